@@ -35,7 +35,7 @@ jobs:
       - uses: ./.github/actions/linux
       - name: Take the suite and its kubectl from upstream's image
         run: |
-          container=$(docker create registry.k8s.io/conformance:v1.35.0)
+          container=$(docker create registry.k8s.io/conformance:v1.37.0)
           docker cp "$container:/usr/local/bin" "$RUNNER_TEMP/e2e"
           docker rm "$container"
       - run: npm ci

@@ -1,7 +1,7 @@
 // Reads the OpenAPI documents of a Kubernetes checkout (api/openapi-spec).
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { withFurtherVersions } from './further-versions.ts';
+import { withFormerVersions } from './former-versions.ts';
 
 export interface GroupVersionKind {
   readonly group: string;
@@ -72,7 +72,7 @@ export type Schemas = Readonly<Record<string, SchemaDocument>>;
 /** @param complete adds the definitions and properties that the documents lack */
 export function readDefinitions(folder: string, complete: (schemas: Schemas) => Schemas): Definitions {
   const swagger = readJson<{ definitions: Record<string, SchemaDocument> }>(join(folder, 'swagger.json'));
-  const schemas = complete(withFurtherVersions(swagger.definitions));
+  const schemas = complete(withFormerVersions(swagger.definitions));
   const all = new Map<string, Definition>();
   const packages = new Map<string, ApiPackage>();
   for (const fullName of Object.keys(schemas).sort()) {
@@ -120,7 +120,7 @@ export function readDefaults(folder: string): ReadonlyMap<string, unknown> {
   if (!existsSync(v3)) throw new Error(`Cannot find the folder ${v3}: it must hold the OpenAPI v3 documents`);
   for (const file of readdirSync(v3).sort()) {
     const document = readJson<{ components?: { schemas?: Record<string, SchemaDocument> } }>(join(v3, file));
-    for (const [name, schema] of Object.entries(withFurtherVersions(document.components?.schemas ?? {}))) {
+    for (const [name, schema] of Object.entries(withFormerVersions(document.components?.schemas ?? {}))) {
       for (const [field, property] of Object.entries(schema.properties ?? {})) {
         if (property.default !== undefined) defaults.set(`${name}.${field}`, property.default);
       }

@@ -1,7 +1,7 @@
 // Prints the field facts of every definition as a compact text with one definition on each line, which is parsed on first use.
 
 import { type Definition, type Definitions, refName, type SchemaDocument } from './document.ts';
-import type { Writing } from './go-fields.ts';
+import type { GoField, Writing } from './go-fields.ts';
 
 /** Definitions that are values of their own rather than objects with fields, with their type letter. */
 const scalars: Readonly<Record<string, string>> = {
@@ -18,7 +18,7 @@ const scalars: Readonly<Record<string, string>> = {
   'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaPropsOrStringArray': 'S',
 };
 
-type WritingOf = (definition: string, field: string) => Writing | undefined;
+type GoFieldOf = (definition: string, field: string) => GoField | undefined;
 
 const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZero: 'o', ifGiven: '', orNull: 'n' };
 
@@ -27,15 +27,15 @@ const writingMarks: Readonly<Record<Writing, string>> = { always: 'w', unlessZer
  * - `=<package> <group> <version>` starts a package (`-` for the core group, `-` for no version);
  * - `<Name>[@|@*]|<field>|<field>…` is a definition; `@` marks a kind of the package's group and version,
  *   `@*` one that exists in every group;
- * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o|n]`,
+ * - a field is `<name>[!] <type>[ l<listType>][ k<mapKeys,>][ m<mergeKey>][ s<strategy,>][ a<mapType>][ e<enum,>][ d<default>][ z][ w|o|n][ g<struct.>]`,
  *   where `z` marks a field whose schema has an empty default, `w` one that Go writes even if it is empty, and `o` one
- *   that it leaves out then; `n` marks a pointer that it writes as null;
+ *   that it leaves out then; `n` marks a pointer that it writes as null, and `g` names the embedded structs that declare it;
  * - a type is a letter (see `src/schema/table.ts`), `[]T`, `{}T` or `#<line number of a definition>`.
  */
 export function factsFile(
   definitions: Definitions,
   defaults: ReadonlyMap<string, unknown>,
-  writingOf: WritingOf,
+  goFieldOf: GoFieldOf,
 ): string {
   const lines: string[] = [];
   const lineOf = new Map<string, number>();
@@ -54,7 +54,7 @@ export function factsFile(
       lines.push(`=${definition.package} ${home?.group || '-'} ${home?.version || '-'}`);
     }
     current = definition.package;
-    lines.push(definitionLine(definition, lineOf, defaults, writingOf));
+    lines.push(definitionLine(definition, lineOf, defaults, goFieldOf));
   }
   const everywhere = [...definitions.all.values()].find((d) => d.kinds.length > 1)?.kinds ?? [];
   const groups = everywhere.map(({ group, version }) => `  '${group}/${version}',\n`).join('');
@@ -71,7 +71,7 @@ function definitionLine(
   definition: Definition,
   lineOf: ReadonlyMap<string, number>,
   defaults: ReadonlyMap<string, unknown>,
-  writingOf: WritingOf,
+  goFieldOf: GoFieldOf,
 ): string {
   const { fullName, name, kinds, schema } = definition;
   const mark = kinds.length > 1 ? '@*' : kinds.length === 1 ? '@' : '';
@@ -80,6 +80,7 @@ function definitionLine(
   const required = new Set(schema.required ?? []);
   const fields = Object.entries(schema.properties ?? {}).map(([field, property]) => {
     const preset = defaults.get(`${fullName}.${field}`);
+    const declared = goFieldOf(fullName, field);
     const parts = [
       `${field}${required.has(field) ? '!' : ''}`,
       typeCode(property, lineOf),
@@ -91,7 +92,8 @@ function definitionLine(
       option('e', property.enum?.join(',')),
       option('d', preset !== undefined && !isZero(preset) ? String(preset) : undefined),
       isZero(preset) && (typeof preset === 'object' || required.has(field)) ? 'z' : '',
-      writingMarks[writingOf(fullName, field) ?? 'ifGiven'],
+      writingMarks[declared?.writing ?? 'ifGiven'],
+      option('g', declared?.embeddedIn.join('.')),
     ];
     return parts.filter((part) => part !== '').join(' ');
   });

@@ -5,7 +5,7 @@ import { apiParts } from './api-parts.ts';
 import { readDefaults, readDefinitions } from './document.ts';
 import type { Messages } from './extract-fields.ts';
 import { factsFile } from './facts.ts';
-import { goneVersions } from './further-versions.ts';
+import { isFormerVersion } from './former-versions.ts';
 import { goFields } from './go-fields.ts';
 import { flatNames, isOrderedGroup } from './names.ts';
 import { clashingNames, openDecisions, removedVersions } from './open-decisions.ts';
@@ -26,7 +26,10 @@ export function generatedFiles(checkout: string, release: string, messages: Mess
   const kinds = [...definitions.all.values()].flatMap(({ kinds: [first] }) => first ?? []);
   const open = [
     ...openDecisions(gateTable, gates, apiParts(resources, definitions, messages)),
-    ...removedVersions(resourceTable, resources, goneVersions),
+    ...removedVersions(
+      resourceTable.filter((each) => !isFormerVersion(each)),
+      resources,
+    ),
     ...clashingNames(kinds, isOrderedGroup),
   ];
   if (open.length > 0) {

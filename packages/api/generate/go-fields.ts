@@ -1,4 +1,4 @@
-// When Go's JSON encoder writes a field, which the OpenAPI documents do not say.
+// When Go's JSON encoder writes a field, and in which embedded struct it stands, which the OpenAPI documents do not say.
 import type { MessageField, Messages } from './extract-fields.ts';
 
 /**
@@ -7,17 +7,32 @@ import type { MessageField, Messages } from './extract-fields.ts';
  */
 export type Writing = 'always' | 'unlessZero' | 'ifGiven' | 'orNull';
 
-/** Looks up when a field of an OpenAPI definition is written. */
-export function goFields(messages: Messages): (definition: string, field: string) => Writing | undefined {
+export interface GoField {
+  readonly writing: Writing;
+  /** The names of the embedded structs in which the field is declared, the outermost first. */
+  readonly embeddedIn: readonly string[];
+}
+
+/** Looks up how a field of an OpenAPI definition is declared. */
+export function goFields(messages: Messages): (definition: string, field: string) => GoField | undefined {
   return (definition, field) => {
     const found = fieldOf(messages, definition, field);
-    return found === undefined ? undefined : writingOf(messages, found);
+    if (found === undefined) return undefined;
+    return { writing: writingOf(messages, found), embeddedIn: embeddingOf(messages, messageOf(definition), field) };
   };
 }
 
 /** Looks up a field of an OpenAPI definition, also in the structs that are embedded in it. */
 export function fieldOf(messages: Messages, definition: string, field: string): MessageField | undefined {
   return findField(messages, messageOf(definition), field);
+}
+
+function embeddingOf(messages: Messages, message: string, field: string): readonly string[] {
+  const inner = Object.values(messages[message] ?? {}).find(
+    ({ t, inline }) => inline === 1 && findField(messages, t, field) !== undefined,
+  );
+  if (inner === undefined) return [];
+  return [inner.t.slice(inner.t.lastIndexOf('.') + 1), ...embeddingOf(messages, inner.t, field)];
 }
 
 /** `io.k8s.api.core.v1.Pod` is the message `k8s.io.api.core.v1.Pod`. */

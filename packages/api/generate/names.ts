@@ -1,10 +1,23 @@
 // Flat type names: the preferred version of a kind has the plain name, everything that would clash gets a longer one.
 
 import { capitalize, type Definition, type Definitions } from './document.ts';
-import { furtherVersionOf } from './further-versions.ts';
+import { isFormerVersion } from './former-versions.ts';
 
 /** Groups whose types get the plain name when two groups have one. */
-const groupOrder = ['core', 'meta', 'apps', 'batch', 'rbac', 'autoscaling', 'networking', 'admissionregistration'];
+const groupOrder = [
+  'core',
+  'meta',
+  'apps',
+  'batch',
+  'rbac',
+  'autoscaling',
+  'networking',
+  'admissionregistration',
+  'policy',
+];
+
+/** After every served version of its group. */
+const FORMER_VERSION_RANK = 99;
 
 /** @param group its name in the API, as `rbac.authorization.k8s.io` */
 export const isOrderedGroup = (group: string): boolean => groupOrder.includes(group.split('.')[0] || 'core');
@@ -56,11 +69,11 @@ export function flatNames(
     if (apiPackage === undefined) return Number.MAX_SAFE_INTEGER;
     const family = apiPackage.file.split('-')[0] ?? '';
     const group = groupOrder.indexOf(family);
-    const { hasPlainNames } = furtherVersionOf(apiPackage.group, apiPackage.version, definition.name) ?? {};
+    const isFormer = isFormerVersion({ ...apiPackage, kind: definition.name });
     return (
       (definition.kinds.length > 0 ? 0 : 10_000) +
       (group === -1 ? groupOrder.length : group) * 100 +
-      (hasPlainNames ? -1 : versionRank(apiPackage.group, apiPackage.version))
+      (isFormer ? FORMER_VERSION_RANK : versionRank(apiPackage.group, apiPackage.version))
     );
   }
 

@@ -1,6 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { RELEASED_KUBERNETES_MINOR } from '@wherry/formats';
 import { expect, it, onTestFinished } from 'vitest';
 import { clashingNames, openDecisions, removedVersions } from './open-decisions.ts';
 import { readUpstreamGates } from './upstream-gates.ts';
@@ -30,10 +31,11 @@ it('reads each gate as it is in the release, under the name that the flag takes'
   const checkout = mkdtempSync(join(tmpdir(), 'gates-'));
   onTestFinished(() => rmSync(checkout, { recursive: true }));
   const spec = (version, preRelease, isOn, lockToDefault) => ({ version, preRelease, default: isOn, lockToDefault });
+  const released = `1.${RELEASED_KUBERNETES_MINOR}`;
   const listed = [
-    { name: 'Tint', versionedSpecs: [spec('1.8', 'Alpha', false, false), spec('1.10', 'GA', true, true)] },
+    { name: 'Tint', versionedSpecs: [spec('1.8', 'Alpha', false, false), spec(released, 'GA', true, true)] },
     { name: 'Old', versionedSpecs: [spec('1.9', 'Deprecated', false, true)] },
-    { name: 'Later', versionedSpecs: [spec('1.10', 'Alpha', false, false), spec('1.11', 'Beta', true, false)] },
+    { name: 'Later', versionedSpecs: [spec(released, 'Alpha', false, false), spec('1.99', 'Beta', true, false)] },
   ];
   const files = {
     'test/compatibility_lifecycle/reference/versioned_feature_list.yaml': JSON.stringify(listed),
@@ -45,19 +47,18 @@ it('reads each gate as it is in the release, under the name that the flag takes'
     mkdirSync(dirname(join(checkout, path)), { recursive: true });
     writeFileSync(join(checkout, path), text);
   }
-  expect(Object.fromEntries(readUpstreamGates(checkout, 'v1.10.2'))).toEqual({
-    CustomTint: { stage: 'GA', default: true, lockedSince: 'this version' },
+  expect(Object.fromEntries(readUpstreamGates(checkout, `v${released}.2`))).toEqual({
+    CustomTint: { stage: 'GA', default: true, lockedSince: 'lately' },
     Old: { stage: 'DEPRECATED', default: false, lockedSince: 'earlier' },
     Later: off,
     Quick: on,
   });
 });
 
-it('lists a version that is no longer served, until it is kept or given up', () => {
+it('lists a version that is no longer served', () => {
   const [beta, stable] = ['v1beta1', 'v1'].map((version) => ({ group: 'apps', version, resource: 'tints' }));
-  expect(removedVersions([beta, stable], [stable], [])).toEqual(['Removed version: apps/v1beta1/tints']);
-  expect(removedVersions([beta, stable], [stable], ['apps/v1beta1/tints'])).toEqual([]);
-  expect(removedVersions([beta], [beta, stable], [])).toEqual([]);
+  expect(removedVersions([beta, stable], [stable])).toEqual(['Removed version: apps/v1beta1/tints']);
+  expect(removedVersions([beta], [beta, stable])).toEqual([]);
 });
 
 it('lists a kind of two groups, until one of them is put first', () => {

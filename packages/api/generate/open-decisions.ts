@@ -34,10 +34,9 @@ interface ResourceVersion {
 export function removedVersions(
   before: readonly ResourceVersion[],
   after: readonly ResourceVersion[],
-  gone: readonly string[],
 ): readonly string[] {
   const nameOf = ({ group, version, resource }: ResourceVersion): string => `${group}/${version}/${resource}`;
-  const decided = new Set([...after.map(nameOf), ...gone]);
+  const decided = new Set(after.map(nameOf));
   return before.map(nameOf).flatMap((name) => (decided.has(name) ? [] : `Removed version: ${name}`));
 }
 

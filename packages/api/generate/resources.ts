@@ -1,7 +1,6 @@
 // Prints the table of served resources from the two discovery documents.
 import { join } from 'node:path';
 import { capitalize, type GroupVersionKind, readJson } from './document.ts';
-import { furtherVersionOf, furtherVersions } from './further-versions.ts';
 
 export interface ServedSubresource extends GroupVersionKind {
   readonly name: string;
@@ -58,13 +57,10 @@ export function readResources(checkout: string): readonly ServedResource[] {
   const core = readJson<{ resources: readonly CoreResource[] }>(join(folder, 'api__v1.json'));
   const groups = readJson<{ items: readonly AggregatedGroup[] }>(join(folder, 'aggregated_v2.json'));
   const returning = kindsReturnedByDelete(join(checkout, 'api/openapi-spec'));
-  return [...coreResources(core.resources), ...groups.items.map(withFurtherResources).flatMap(groupResources)].map(
-    (resource) => {
-      const { group, version, kind } = resource;
-      const documented = furtherVersionOf(group, version, kind)?.from ?? version;
-      return { ...resource, returnsDeleted: returning.has(`${group}/${documented}/${kind}`) };
-    },
-  );
+  return [...coreResources(core.resources), ...groups.items.flatMap(groupResources)].map((resource) => {
+    const { group, version, kind } = resource;
+    return { ...resource, returnsDeleted: returning.has(`${group}/${version}/${kind}`) };
+  });
 }
 
 interface OperationDocument {
@@ -110,17 +106,6 @@ function coreResources(entries: readonly CoreResource[]): readonly Described[] {
           verbs: sub.verbs,
         })),
     }));
-}
-
-/** A version that the group lacks becomes its last. */
-function withFurtherResources({ metadata, versions }: AggregatedGroup): AggregatedGroup {
-  const byVersion = new Map(versions.map(({ version, resources }) => [version, resources]));
-  for (const { from, to, types } of furtherVersions.filter(({ group }) => group === metadata.name)) {
-    const copied = byVersion.get(from)?.filter(({ responseKind }) => types.test(responseKind.kind)) ?? [];
-    const resources = [...(byVersion.get(to) ?? []), ...copied].sort((a, b) => (a.resource < b.resource ? -1 : 1));
-    byVersion.set(to, resources);
-  }
-  return { metadata, versions: [...byVersion].map(([version, resources]) => ({ version, resources })) };
 }
 
 function groupResources(entry: AggregatedGroup): readonly Described[] {
@@ -171,16 +156,14 @@ export function resourceFile(
     const key = holder === undefined ? entry.resource : entry.resource + capitalize(entry.version);
     if (taken.has(key)) throw new Error(`Two resources have the constant resources.${key}`);
     taken.set(key, entry);
-    const { group, resource, kind, namespaced } = entry;
-    const named = furtherVersions.find((each) => each.hasPlainNames && each.group === group && each.types.test(kind));
-    const version = named?.to ?? entry.version;
+    const { group, version, resource, kind, namespaced } = entry;
     const type = typeName(group, version, kind);
     constants.push(`  ${key}: ${literal({ group, version, resource, kind, namespaced })} as Resource<T.${type}>,`);
   }
   return [
     `import type { Resource, ServedResource } from '../../meta/resource.ts';`,
     `import type * as T from '../../generated/types.ts';\n`,
-    '/** Every served resource by its plural name, in the version whose type has the plain name. */',
+    '/** Every served resource by its plural name, in its preferred version. */',
     `export const resources = {\n${constants.join('\n')}\n} as const;\n`,
     '/** Every served resource: the core group first, the preferred version of each group first. */',
     `export const resourceTable: readonly ServedResource[] = [\n${resources.map((r) => `  ${literal(r)},`).join('\n')}\n];\n`,

@@ -1,18 +1,29 @@
-// Fields that Kubernetes has removed or changed, and that stored objects may have.
+// Fields that Kubernetes has removed or changed, and that stored objects may have. Protobuf decodes all of them, but only
+// those of a version that is no longer served are in a schema.
 import type { SchemaDocument, Schemas } from './document.ts';
 import type { MessageField, Messages } from './extract-fields.ts';
 
+const CORE = 'k8s.io.api.core.v1';
 const DEVICES = 'k8s.io.api.resource.v1alpha3';
 const MIGRATION = 'k8s.io.api.storagemigration.v1alpha1';
 
 /** A field without `omitempty` is required. */
-const retired: Messages = {
+const ofServedVersions: Messages = {
+  [`${CORE}.PodSpec`]: { workloadRef: { n: 42, t: `${CORE}.WorkloadReference`, omitempty: 1, pointer: 1 } },
+  [`${CORE}.WorkloadReference`]: {
+    name: { n: 1, t: 'string' },
+    podGroup: { n: 2, t: 'string' },
+    podGroupReplicaKey: { n: 3, t: 'string', omitempty: 1 },
+  },
   [`${DEVICES}.CELDeviceSelector`]: { expression: { n: 1, t: 'string' } },
   [`${DEVICES}.DeviceSelector`]: { cel: { n: 1, t: `${DEVICES}.CELDeviceSelector`, omitempty: 1, pointer: 1 } },
   [`${DEVICES}.DeviceTaintSelector`]: {
     deviceClassName: { n: 1, t: 'string', omitempty: 1, pointer: 1 },
     selectors: { n: 5, t: `${DEVICES}.DeviceSelector`, omitempty: 1, repeated: 1 },
   },
+};
+
+const ofFormerVersions: Messages = {
   [`${MIGRATION}.GroupVersionResource`]: {
     group: { n: 1, t: 'string', omitempty: 1 },
     version: { n: 2, t: 'string', omitempty: 1 },
@@ -38,13 +49,15 @@ const retired: Messages = {
 
 export function withRetiredFields(messages: Messages): Messages {
   const all = { ...messages };
-  for (const [name, fields] of Object.entries(retired)) all[name] = { ...messages[name], ...fields };
+  for (const [name, fields] of Object.entries({ ...ofServedVersions, ...ofFormerVersions })) {
+    all[name] = { ...messages[name], ...fields };
+  }
   return all;
 }
 
 export function withRetiredProperties(schemas: Schemas): Schemas {
   const all = { ...schemas };
-  for (const [message, fields] of Object.entries(retired)) {
+  for (const [message, fields] of Object.entries(ofFormerVersions)) {
     const current = schemas[definitionOf(message)];
     const properties = { ...current?.properties };
     const required = new Set(current?.required);

@@ -17,6 +17,26 @@ const smallIntegers: ReadonlySet<string> = new Set([
   'NodeSwapStatus.capacity',
 ]);
 
+/** Fields that a client may leave out and Go always writes, so that every decoded object has them. */
+const alwaysPresent: Readonly<Record<string, readonly string[]>> = {
+  ControllerRevision: ['revision'],
+  DaemonSetCondition: ['status', 'type'],
+  DeploymentCondition: ['status', 'type'],
+  DeviceClass: ['spec'],
+  EndpointSlice: ['endpoints'],
+  PodDisruptionBudgetStatus: ['currentHealthy', 'desiredHealthy', 'disruptionsAllowed', 'expectedPods'],
+  PriorityClass: ['value'],
+  ReplicaSetCondition: ['status', 'type'],
+  ResourceClaim: ['spec'],
+  ResourceClaimTemplate: ['spec'],
+  ResourceClaimTemplateSpec: ['spec'],
+  RoleRef: ['apiGroup'],
+  StatefulSetCondition: ['status', 'type'],
+  TokenRequest: ['spec'],
+  TokenRequestSpec: ['audiences'],
+  TokenRequestStatus: ['expirationTimestamp', 'token'],
+};
+
 /** File path below `src/generated/` → text. */
 export function typeFiles(definitions: Definitions, flat: ReadonlyMap<string, string>): ReadonlyMap<string, string> {
   const files = new Map<string, string>();
@@ -43,7 +63,7 @@ function packageFile(definitions: Definitions, apiPackage: ApiPackage, own: read
   return `${lines.join('\n')}${lines.length > 0 ? '\n' : ''}\n${body.join('\n')}`;
 
   function interfaceText(definition: Definition): string {
-    const required = new Set(definition.schema.required ?? []);
+    const required = new Set([...(definition.schema.required ?? []), ...(alwaysPresent[definition.name] ?? [])]);
     const fields = Object.entries(definition.schema.properties ?? {}).map(([name, schema]) => {
       const key = /^[A-Za-z_$][\w$]*$/.test(name) ? name : `'${name}'`;
       const isSmall = smallIntegers.has(name) || smallIntegers.has(`${definition.name}.${name}`);

@@ -1,7 +1,7 @@
 // Reads upstream's feature gates: the list that its own tools generate, and those of client-go, which that list lacks.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { UpstreamGate } from '@wherry/formats';
+import { RELEASED_KUBERNETES_MINOR, type UpstreamGate } from '@wherry/formats';
 import { load } from 'js-yaml';
 
 export type UpstreamGates = ReadonlyMap<string, UpstreamGate>;
@@ -20,10 +20,7 @@ interface ListedGate {
   readonly versionedSpecs: readonly VersionedSpec[];
 }
 
-/** Kubernetes has these off while they are beta. The checkouts of some distributions have them on. */
-const offInBeta: readonly string[] = ['NodeLogQuery'];
-
-/** @param release as `v1.35.6` */
+/** @param release as `v1.37.3` */
 export function readUpstreamGates(checkout: string, release: string): UpstreamGates {
   const read = (path: string): string => readFileSync(join(checkout, path), 'utf8');
   const listed = load(read('test/compatibility_lifecycle/reference/versioned_feature_list.yaml')) as ListedGate[];
@@ -60,16 +57,16 @@ function minorOf(version: string): number {
 
 function gateIn(minor: number, { name, versionedSpecs }: ListedGate): UpstreamGate {
   const current = versionedSpecs.findLast(({ version }) => minorOf(version) <= minor);
-  const previous = versionedSpecs.findLast(({ version }) => minorOf(version) < minor);
+  const previous = versionedSpecs.findLast(({ version }) => minorOf(version) < RELEASED_KUBERNETES_MINOR);
   if (current === undefined) {
     throw new Error(`The feature gate ${name} is newer than 1.${minor}: is that the checkout's version?`);
   }
   const stage = current.preRelease.toUpperCase() as UpstreamGate['stage'];
-  const isOn = current.default && !(stage === 'BETA' && offInBeta.includes(name));
+  const isOn = current.default;
   if (!current.lockToDefault) {
     return { stage, default: isOn };
   }
-  return { stage, default: isOn, lockedSince: previous?.lockToDefault ? 'earlier' : 'this version' };
+  return { stage, default: isOn, lockedSince: previous?.lockToDefault ? 'earlier' : 'lately' };
 }
 
 export function upstreamGatesFile(gates: UpstreamGates): string {

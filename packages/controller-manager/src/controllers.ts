@@ -166,6 +166,7 @@ export const descriptors = [
     retries: { baseMs: 100, maxMs: 30_000, backOff: waits.CLOUD_RETRIES },
   }),
   defineController('replicaset-controller', startReplicaSets, {
+    consistencyGate: 'StaleControllerConsistencyReplicaSet',
     aliases: ['replicaset'],
     account: 'replicaset-controller',
     limitWait: waits.REPLICA_REQUESTS,
@@ -194,6 +195,7 @@ export const descriptors = [
     },
   }),
   defineController('statefulset-controller', startStatefulSets, {
+    consistencyGate: 'StaleControllerConsistencyStatefulSet',
     aliases: ['statefulset'],
     account: 'statefulset-controller',
     limitWait: waits.ROLLOUT_REQUESTS,
@@ -202,6 +204,7 @@ export const descriptors = [
     words: { queue: 'statefulset', message: 'Error syncing StatefulSet, requeuing' },
   }),
   defineController('daemonset-controller', startDaemonSets, {
+    consistencyGate: 'StaleControllerConsistencyDaemonSet',
     aliases: ['daemonset'],
     account: 'daemon-set-controller',
     limitWait: waits.ROLLOUT_REQUESTS,
@@ -210,6 +213,7 @@ export const descriptors = [
     words: { queue: 'daemonset', prefix: failedWith },
   }),
   defineController('job-controller', startJobs, {
+    consistencyGate: 'StaleControllerConsistencyJob',
     aliases: ['job'],
     account: 'job-controller',
     limitWait: waits.JOB_REQUESTS,
@@ -234,11 +238,13 @@ export const descriptors = [
   defineController('disruption-controller', startDisruption, {
     aliases: ['disruption'],
     account: 'disruption-controller',
+    workers: { flag: 'concurrent-disruption-syncs', default: 1, subject: 'PodDisruptionBudgets' },
     clientCount: 2,
     retries: { backOff: waits.WORKLOAD_RETRIES },
     words: { queue: 'disruption', message: 'Error syncing PodDisruptionBudget, requeuing' },
   }),
   defineController('horizontal-pod-autoscaler-controller', startHorizontalPodAutoscalers, {
+    consistencyGate: 'StaleControllerConsistencyHPA',
     aliases: ['horizontalpodautoscaling'],
     account: 'horizontal-pod-autoscaler',
     clientCount: 2,
@@ -322,7 +328,7 @@ export const descriptors = [
     aliases: ['resource-claim-controller'],
     account: 'resource-claim-controller',
     requiredGate: 'DynamicResourceAllocation',
-    workers: 50,
+    workers: { flag: 'concurrent-resourceclaim-syncs', default: 50, subject: 'ResourceClaims' },
     words: { queue: 'resource_claim', message: 'Work item failed' },
   }),
   defineController('persistentvolumeclaim-protection-controller', startPvcProtection, {

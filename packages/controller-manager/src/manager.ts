@@ -1,5 +1,6 @@
 import { InformerFactory, QueueMetrics } from '@wherry/client';
 import type { Clock, Logger, Metrics, Random, Scope } from '@wherry/daemon';
+import { type Gated, isGateOn } from '@wherry/formats';
 import type { ControllerName } from './controllers.ts';
 import type { ControllerRules } from './mitigations.ts';
 import { Caches } from './runtime/caches.ts';
@@ -13,6 +14,7 @@ import { ServedResources } from './runtime/served-resources.ts';
 
 export interface ManagerOptions
   extends ControllerRules,
+    Gated,
     Pick<ControllerContext, 'parts' | 'cryptography' | 'listMachines'> {
   readonly clients: ControllerClients;
   readonly clock: Clock;
@@ -41,7 +43,10 @@ export function startControllers(manager: ManagerOptions): void {
     shared.logger.info({ controller: name }, 'starting controller');
     const own = { ...base, client: clients.of(descriptor) };
     const workers = shared.options.concurrent[name];
-    const controller = new Controller(own, { ...descriptor, workers, startDelayMs: startDelayMs(manager) });
+    const { consistencyGate } = descriptor;
+    const awaitsOwnWrites = consistencyGate !== undefined && isGateOn(manager, consistencyGate);
+    const settings = { ...descriptor, workers, awaitsOwnWrites, startDelayMs: startDelayMs(manager) };
+    const controller = new Controller(own, settings);
     descriptor.start({ ...own, controller, served, recorder: recorders(own) });
   }
 }

@@ -1,12 +1,11 @@
 import { type RequestLimit, requestLimit } from '@wherry/client';
 import { isMitigated, type Mitigated, promptLengths, upstreamLengths } from '@wherry/daemon';
-import { outageMs } from './clients/outage-discount.ts';
 import { type Flags, REQUEST_LIMIT } from './flags.ts';
 import { batchMs, PARALLEL_MAX } from './runtime/batches.ts';
 import type { ControllerContext } from './runtime/context.ts';
 
 /** The values and parts of the controllers that depend on `--failures` and `--mitigation`. */
-export type ControllerRules = Pick<ControllerContext, 'lengthOf' | 'outageMs'> & LoadRules;
+export type ControllerRules = Pick<ControllerContext, 'lengthOf'> & LoadRules;
 type LoadRules = Pick<ControllerContext, 'retriesOf' | 'podRequestsMax' | 'workloadBatchMs'>;
 
 /** The bucket that the retries of one work queue share in client-go: ten a second, after a burst of 100. */
@@ -31,7 +30,6 @@ export function controllerRules(host: Mitigated): ControllerRules {
   return {
     ...(isMitigated(host, 'no-request-limit') ? unlimitedLoad : upstreamLoad),
     lengthOf: isMitigated(host, 'prompt-controllers') ? promptLengths : upstreamLengths,
-    outageMs: isMitigated(host, 'discount-outage') ? outageMs : async () => 0,
   };
 }
 

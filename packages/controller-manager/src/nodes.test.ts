@@ -1,5 +1,5 @@
 import { getCondition, internalError, resources } from '@wherry/api';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import { World, type WorldSettings } from './testing/world.ts';
 
 const controllers = ['node-ipam-controller', 'node-lifecycle-controller', 'taint-eviction-controller'];
@@ -127,7 +127,7 @@ it('a failed eviction is retried without waiting for the toleration again', asyn
   expect(isEvicted()).toBe(true);
 });
 
-describe('with discount-outage, time in which heartbeats cannot reach the controller', () => {
+describe('the Lease of a silent node is read from the API server', () => {
   const namespace = 'kube-node-lease';
   const spec = () => ({ renewTime: new Date(world.clock.now()).toISOString() });
   const markedNodes = () => world.api.writes.filter((write) => write.startsWith('PATCH nodes/status'));
@@ -139,83 +139,56 @@ describe('with discount-outage, time in which heartbeats cannot reach the contro
     }
   }
 
-  beforeEach(async () => {
-    await start(['a', 'b'], 300, { mitigations: ['discount-outage'] });
+  async function startWithLeases(settings = {}) {
+    await start(['a', 'b'], 300, settings);
     for (const name of ['a', 'b']) {
       await world.client.create(resources.leases, { metadata: { name, namespace }, spec: spec() });
     }
     await renewLeases(10, 'a', 'b');
-  });
+  }
+
+  function refuse(paths: RegExp): () => void {
+    const { send } = world;
+    world.send = async (request) => {
+      if (paths.test(request.path)) throw new Error('connect ECONNREFUSED');
+      return send(request);
+    };
+    return () => {
+      world.send = send;
+    };
+  }
 
   it.each([
-    ['refuses requests', 48],
-    ['refuses requests', 120],
-    ['does not respond', 48],
-    ['does not respond', 120],
-  ])('does not count while the API server %s for %i s', async (fault, seconds) => {
-    const { send } = world;
-    const outage = world.clock.sleep(seconds * 1_000).then(() => {
-      world.send = send;
-    });
-    world.send = async (request) => {
-      if (fault === 'refuses requests') throw new Error('connect ECONNREFUSED');
-      await outage;
-      return send(request);
-    };
-    // The kubelets need some more time to try again, and that of node a has died meanwhile.
-    await renewLeases(seconds + 10);
-    expect(markedNodes()).toEqual([]);
-    await renewLeases(25, 'b');
-    expect(markedNodes()).toEqual(['PATCH nodes/status a']);
-  });
-
-  it('does not count for a node that changes while the read of a Lease hangs', async () => {
+    [true, 0],
+    [false, 2],
+  ])('with the gate %s, a stale cache of Leases marks %i healthy nodes', async (isOn, count) => {
+    await startWithLeases({ gates: new Map([['NodeControllerLeaseCircuitBreaker', isOn]]) });
     const { send } = world;
     world.send = async (request) => {
-      if (request.path.includes(`${namespace}/leases`)) await world.clock.sleep(600_000, request.signal);
-      return send(request);
-    };
-    await renewLeases(120);
-    await world.client.patch(resources.nodes, 'a', { metadata: { labels: { changed: 'yes' } } });
-    await renewLeases(5);
-    expect(markedNodes()).toEqual([]);
-  });
-
-  it('does not count while the watch of Leases is down', async () => {
-    const { send } = world;
-    world.send = async (request) => {
-      if (/leases\?.*watch=true/.test(request.path)) throw new Error('connect ECONNREFUSED');
+      if (/leases\?.*watch=true/.test(request.path)) await world.clock.sleep(600_000, request.signal);
       return send(request);
     };
     await world.restart();
-    await renewLeases(120, 'a', 'b');
-    expect(markedNodes()).toEqual([]);
-    world.send = send;
-    // The informer's back-off takes up to a minute.
+    await renewLeases(70, 'a', 'b');
+    expect(markedNodes()).toHaveLength(count);
+  });
+
+  it('and no node is marked while that read fails, however long it has been silent', async () => {
+    await startWithLeases();
+    const mend = refuse(/kube-node-lease\/leases/);
     await renewLeases(120, 'b');
+    expect(markedNodes()).toEqual([]);
+    mend();
+    await renewLeases(6, 'b');
     expect(markedNodes()).toEqual(['PATCH nodes/status a']);
   });
 
-  it('is judged by the late node that was heard last, because the Lease of a dead one is never stale', async () => {
-    await renewLeases(10, 'b');
-    const { send } = world;
-    const read = [];
-    world.send = (request) => {
-      if (request.path.includes(`${namespace}/leases?`)) read.push(request.path.at(-1));
-      return send(request);
-    };
-    await renewLeases(35);
-    expect(read).toEqual(['a', 'a', 'b', 'b', 'b']);
-  });
-
-  it('is measured with one read in each period, and only while a node is late', async () => {
+  it('only after its grace period', async () => {
+    await startWithLeases();
     const reads = () => world.api.reads.filter((path) => path.includes(`${namespace}/leases`));
-    await renewLeases(60, 'a', 'b');
+    await renewLeases(48);
     expect(reads()).toEqual([]);
-    await renewLeases(56);
-    expect(markedNodes()).toHaveLength(2);
-    await renewLeases(60);
-    // After 25, 30 and so on to 50 s of silence, when both nodes are marked.
-    expect(reads()).toHaveLength(6);
+    await renewLeases(10);
+    expect([reads().length > 0, markedNodes().length]).toEqual([true, 2]);
   });
 });

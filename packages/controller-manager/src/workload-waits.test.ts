@@ -106,13 +106,10 @@ async function createAutoscaled(world: World): Promise<void> {
 
 const isScaled = (world: World) => world.api.list(resources.deployments)[0]?.spec?.replicas === 2;
 
-it.each([
-  [UPSTREAM, 15],
-  [PROMPT, 0],
-])('with %j a new autoscaler acts after %i s', async (mitigations, seconds) => {
-  const world = start(['horizontal-pod-autoscaler-controller'], mitigations);
+it('a new autoscaler acts at once', async () => {
+  const world = start(['horizontal-pod-autoscaler-controller'], UPSTREAM);
   await createAutoscaled(world);
-  expect(await secondsUntil(world, () => isScaled(world))).toBe(seconds);
+  expect(await secondsUntil(world, () => isScaled(world))).toBe(0);
 });
 
 it('an autoscaler repeats a scale that conflicts at once', async () => {
@@ -120,7 +117,7 @@ it('an autoscaler repeats a scale that conflicts at once', async () => {
   let conflicts = 2;
   world.api.fail = (call) => (/^PUT deployments.*scale/.test(call) && conflicts-- > 0 ? CONFLICT : undefined);
   await createAutoscaled(world);
-  expect(await secondsUntil(world, () => isScaled(world))).toBe(15);
+  expect(await secondsUntil(world, () => isScaled(world))).toBe(0);
   expect(conflicts).toBe(-1);
 });
 

@@ -30,6 +30,7 @@ export {
   featureGatesField,
   fixedLoggingFields,
 } from './flags/config-format.ts';
+export { readFeatureGates } from './flags/feature-gates.ts';
 export {
   type FixedFlags,
   fixedLimit,

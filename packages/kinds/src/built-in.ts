@@ -42,7 +42,7 @@ import { csiDriverStrategy, csiNodeStrategy, csiStorageCapacityStrategy } from '
 import { storageClassStrategy, volumeAttachmentStrategy, volumeAttributesClassStrategy } from './storage/strategy.ts';
 import { storageVersionMigrationStrategy, storageVersionStrategy } from './storageversion/strategy.ts';
 import { defaultStrategy } from './strategy/define.ts';
-import { withRatcheting } from './strategy/ratcheting.ts';
+import { withRatcheting, withStoredAddressesValid } from './strategy/ratcheting.ts';
 import type { Strategy } from './strategy/strategy.ts';
 
 /** A strategy receives objects in their storage version, whichever version the client uses. */
@@ -133,7 +133,8 @@ function keyOf(group: string, resource: string): string {
 
 /** The registry passes a strategy only objects of its own kind, which the type of the map cannot express. */
 function entry<T extends ApiObject>(group: string, resource: string, strategy: Strategy<T>): [string, Strategy] {
-  const rules = isRatcheted(group, resource) ? withRatcheting(strategy) : strategy;
+  const lenient = withStoredAddressesValid(strategy);
+  const rules = isRatcheted(group, resource) ? withRatcheting(lenient) : lenient;
   return [keyOf(group, resource), rules as unknown as Strategy];
 }
 

@@ -141,7 +141,7 @@ test.each([
     'an attribute without a name',
     slices,
     withDevice({ attributes: { '': { int: 1 } } }),
-    ['spec.devices[0].attributes[]: Invalid value: "": a valid C identifier'],
+    ['spec.devices[0].attributes: Invalid value: "": a valid C identifier m'],
   ],
   ['16 taints without effect', slices, withDevice({ taints: Array(16).fill({ key: 'a', effect: 'None' }) }), []],
 ])('%s', (_name, { strategy, object }, fields, beginnings) => {

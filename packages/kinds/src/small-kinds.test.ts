@@ -53,7 +53,7 @@ it('a RuntimeClass has an immutable handler', () => {
     'handler: Invalid value: "a.b": must not contain dots',
   ]);
   expect(updateErrors(runtimeClassStrategy, runtimeClass, { ...runtimeClass, handler: 'kata' })).toEqual([
-    'handler: Invalid value: "kata": field is immutable',
+    'handler: Invalid value: null: field is immutable',
   ]);
   expect(row(runtimeClassStrategy, runtimeClass)).toMatchObject({ Handler: 'runc' });
 });
@@ -131,5 +131,5 @@ it('a StorageVersionMigration needs a resource', () => {
     spec: { resource: { group: 'apps', version: 'v1', resource: 'deployments' } },
   };
   expect(createErrors(storageVersionMigrationStrategy, migration)).toEqual([]);
-  expect(row(storageVersionMigrationStrategy, migration)).toMatchObject({ Resource: 'deployments.v1.apps' });
+  expect(row(storageVersionMigrationStrategy, migration)).toMatchObject({ Resource: 'deployments.apps' });
 });

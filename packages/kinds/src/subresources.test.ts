@@ -25,6 +25,7 @@ describe('the metadata that passes through a subresource', () => {
   /** From PrepareForUpdate of upstream's strategies. All metadata passes through the others. */
   const exceptions = {
     'apiservices/status': ['generateName', 'deletionTimestamp'],
+    'csinodes/status': ['generateName'],
     'deployments/status': allBut('labels'),
     'devicetaintrules/status': ['generateName'],
     'flowschemas/status': [],
@@ -124,7 +125,7 @@ describe('a status update', () => {
     ['storageversionmigrations', conditions('Running'), conditions('Succeeded'), undefined],
     ['storageversionmigrations', { resourceVersion: '1' }, { resourceVersion: '2' }, 'field is immutable'],
     ['storageversionmigrations', {}, conditions('Succeeded', 'Failed'), 'Both success and failed conditions'],
-    ['storageversionmigrations', {}, conditions('Running', 'Failed'), 'Running condition cannot be true'],
+    ['storageversionmigrations', {}, conditions('Running', 'Failed'), undefined],
     ['storageversionmigrations', conditions('Succeeded'), {}, 'Success condition cannot be set to false'],
     ['validatingadmissionpolicies', {}, conditions('A', 'A'), 'status.conditions[1].type: Duplicate value'],
     ['volumeattachments', {}, { attachError: { errorCode: -1 } }, 'status.attachError.errorCode: Invalid value: -1'],

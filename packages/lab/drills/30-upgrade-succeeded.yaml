@@ -3,7 +3,7 @@ difficulty: medium
 upgradable: true
 machine: control-plane
 complaint: |
-  I upgraded {{machine}} to v1.35, and kubeadm said SUCCESS. The nodes are planned for next week. But the shop's rollout hangs.
+  I upgraded {{machine}} to v1.37, and kubeadm said SUCCESS. The nodes are planned for next week. But the shop's rollout hangs.
   Please stay on the new version, and make sure that the next upgrade does not do this again.
 variants:
   - { flag: port, value: '0' }
@@ -11,7 +11,7 @@ variants:
 fault:
   # These phases leave what "kubeadm upgrade apply" would, and do not wait for one pod after the other.
   - run: |
-      sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list
+      sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
       apt-get update -o Dir::Etc::SourceList=sources.list.d/kubernetes.list -o Dir::Etc::SourceParts=-
       apt-get install -y --allow-change-held-packages kubeadm
       apt-mark hold kubeadm
@@ -25,7 +25,7 @@ fault:
       rm /run/next.yaml
       # It would wait half a minute for its watches to end.
       [ ! -e /proc/$server ] || kill -KILL $server
-  - until: kubectl get --raw /version | grep v1.35
+  - until: kubectl get --raw /version | grep v1.37
   - until: grep 'unknown flag' /var/log/pods/*/kube-scheduler/*.log
   - until: kubectl -n shop rollout restart deployment web
 signs:
@@ -57,7 +57,7 @@ check:
   - symptom: The shop's rollout has not ended.
     run: kubectl -n shop rollout status deployment web --watch=false | grep 'successfully rolled out'
   - symptom: Not all of the control plane has the new version.
-    run: "! grep 'image: .*/kube-.*:v1.34' /etc/kubernetes/manifests/*"
+    run: "! grep 'image: .*/kube-.*:v1.36' /etc/kubernetes/manifests/*"
   - symptom: It works now, but the next upgrade would break it again.
     run: |
       configuration=$(kubectl -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration})

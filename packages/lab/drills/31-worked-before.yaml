@@ -3,7 +3,7 @@ difficulty: medium
 upgradable: true
 machine: control-plane
 complaint: |
-  I upgraded {{machine}} to v1.35 without an error. Since then this step of our pipeline fails, which had worked for years:
+  I upgraded {{machine}} to v1.37 without an error. Since then this step of our pipeline fails, which had worked for years:
     {{step}}
   We cannot change the pipeline. Please make it work, also after the next upgrade.
 variants:
@@ -22,7 +22,7 @@ variants:
 fault:
   # These phases leave what "kubeadm upgrade apply" would, and do not wait for one pod after the other.
   - run: |
-      sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list
+      sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
       apt-get update -o Dir::Etc::SourceList=sources.list.d/kubernetes.list -o Dir::Etc::SourceParts=-
       apt-get install -y --allow-change-held-packages kubeadm
       apt-mark hold kubeadm
@@ -37,7 +37,7 @@ fault:
       rm /run/next.yaml
       # It would wait half a minute for its watches to end.
       [ ! -e /proc/$server ] || kill -KILL $server
-  - until: kubectl get --raw /version | grep v1.35
+  - until: kubectl get --raw /version | grep v1.37
 signs:
   - run: '{{step}}'
     shows: '{{error}}'
@@ -66,6 +66,6 @@ check:
   - symptom: The pipeline's step fails.
     run: '{{step}}'
   - symptom: The API server does not have the new version.
-    run: kubectl get --raw /version | grep v1.35
+    run: kubectl get --raw /version | grep v1.37
   - symptom: It works now, but the next upgrade would break it again.
     run: kubectl -n kube-system get configmap kubeadm-config -o jsonpath={.data.ClusterConfiguration} | grep -e {{flag}}

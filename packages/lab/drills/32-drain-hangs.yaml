@@ -3,7 +3,7 @@ difficulty: medium
 upgradable: true
 machine: control-plane
 complaint: |
-  I upgraded {{machine}} to v1.35, and went on with {{second}}. Its drain ran for an hour, until I pressed Ctrl-C.
+  I upgraded {{machine}} to v1.37, and went on with {{second}}. Its drain ran for an hour, until I pressed Ctrl-C.
   Please finish the upgrade of {{second}}. The shop must stay protected from losing both its pods to a drain.
 variants:
   - { budget: min-available 2, what: 'minAvailable 2, and the shop has only two pods' }
@@ -14,7 +14,7 @@ fault:
       kubectl taint node {{machine}} node-role.kubernetes.io/control-plane-
       kubectl -n shop create poddisruptionbudget web --selector app=web --{{budget}}
       kubectl cordon {{second}}
-      sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list
+      sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
       apt-get update -o Dir::Etc::SourceList=sources.list.d/kubernetes.list -o Dir::Etc::SourceParts=-
       apt-get install -y --allow-change-held-packages kubeadm
       apt-mark hold kubeadm
@@ -27,10 +27,10 @@ fault:
       rm /run/next.yaml
       # It would wait half a minute for its watches to end.
       [ ! -e /proc/$server ] || kill -KILL $server
-  - until: kubectl get --raw /version | grep v1.35
+  - until: kubectl get --raw /version | grep v1.37
 signs:
   - run: kubectl get nodes
-    shows: ^{{second}} +Ready,SchedulingDisabled .* v1.34
+    shows: ^{{second}} +Ready,SchedulingDisabled .* v1.36
     means: The drain has cordoned the node, which still has the old kubelet.
   - run: kubectl drain {{second}} --pod-selector app=web --dry-run=server --timeout 1s
     shows: Cannot evict pod as it would violate the pod's disruption budget
@@ -54,7 +54,7 @@ solution:
       kubectl drain {{second}} --ignore-daemonsets
   - at: second
     run: |
-      sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list
+      sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
       apt-get update -o Dir::Etc::SourceList=sources.list.d/kubernetes.list -o Dir::Etc::SourceParts=-
       apt-mark unhold kubeadm kubelet kubectl
       apt-get install -y kubeadm
@@ -66,7 +66,7 @@ solution:
       kubectl uncordon {{second}}
 check:
   - symptom: '{{second}} does not have the new version.'
-    run: kubectl get node {{second}} -o jsonpath={.status.nodeInfo.kubeletVersion} | grep v1.35
+    run: kubectl get node {{second}} -o jsonpath={.status.nodeInfo.kubeletVersion} | grep v1.37
   - symptom: The next drain would hang again, or could take all of the shop's pods at once.
     run: |
       kubectl -n shop get poddisruptionbudgets -o json |

@@ -1,14 +1,14 @@
 title: The API is back, but the controllers are not
 summary: >-
   The API server was away for about a minute. The controllers returned much later, because their informers had backed
-  off, and from a stale cache they marked a healthy node NotReady.
+  off.
 description: |
   While the API server is away, informers back off until they wait 30 to 60 seconds between attempts. When it is back,
   their next watch gets 410, and they wait as long again before they list. Until then controllers work from stale caches.
 
-  One of those caches has the nodes' Leases. The grace period has run on during the outage, so the controller-manager
-  now marks a healthy node NotReady. Leader election is off here: with it, the manager would exit and begin with new
-  grace periods, but it would back off as well.
+  One of those caches has the nodes' Leases, whose grace period has run on during the outage. The controller-manager reads
+  a Lease from the server before it marks a node, so a node is safe once its kubelet has renewed that. `stale-leases` shows
+  this by itself. Leader election is off here: with it, the manager would exit, but it would back off as well.
 cluster: { hollowNodes: 1 }
 steps:
   - run: up --kube-controller-manager-arg leader-elect=false
@@ -29,16 +29,11 @@ steps:
     name: back
   - apply:
       - { apiVersion: v1, kind: Namespace, metadata: { name: lab-after } }
-  - parallel:
-      - until: { node: hollow-node-1, ready: false }
-        within: 40s
-        phase: impact
-        note: A node whose kubelet renews its Lease is NotReady.
-      - until: { object: serviceaccounts/lab-after/default, exists: true }
-        within: 180s
-        name: reconciled
-        phase: recovery
-        note: A controller has seen the new namespace.
+  - until: { object: serviceaccounts/lab-after/default, exists: true }
+    within: 180s
+    name: reconciled
+    phase: recovery
+    note: A controller has seen the new namespace.
   - until: { fact: controller-manager listed again, since: away }
     within: 120s
   - until: { fact: scheduler listed again, since: away }
@@ -56,4 +51,4 @@ expect:
     atLeast: 20s
     atMost: 130s
     upstream: a reflector backs off from 0.8 s to between 30 and 60 s
-    source: https://github.com/kubernetes/kubernetes/blob/v1.34.3/staging/src/k8s.io/client-go/tools/cache/reflector.go
+    source: https://github.com/kubernetes/kubernetes/blob/v1.37.3/staging/src/k8s.io/client-go/tools/cache/reflector.go

@@ -33,6 +33,7 @@ export {
   hasMitigation,
   mitigatedNote,
   mitigations,
+  withoutAdopted,
 } from './mitigations.ts';
 export {
   type DaemonExit,

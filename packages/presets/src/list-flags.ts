@@ -12,7 +12,8 @@ const commaSeparated = `
   node-labels nodeport-addresses oidc-signing-algs preloaded-images-verification-allowlist qos-reserved
   register-with-taints requestheader-allowed-names requestheader-extra-headers-prefix requestheader-group-headers
   requestheader-uid-headers requestheader-username-headers runtime-config shared-dirs
-  strict-transport-security-directives system-reserved tls-cipher-suites topology-manager-policy-options vmodule watch-cache-sizes`
+  strict-transport-security-directives system-reserved tls-cipher-suites tls-curve-preferences topology-manager-policy-options
+  vmodule watch-cache-sizes`
   .trim()
   .split(/\s+/);
 

@@ -142,12 +142,6 @@ export const mitigations: readonly MitigationRow[] = [
     what: 'a leader that was paused stops at once',
   },
   {
-    name: 'discount-outage',
-    daemons: ['controller-manager'],
-    experiment: 'slow-reconnect',
-    what: 'an API outage does not count against nodes',
-  },
-  {
     name: 'prompt-controllers',
     daemons: ['apiserver', 'scheduler', 'controller-manager'],
     experiment: 'short-pods',
@@ -210,6 +204,13 @@ export const mitigations: readonly MitigationRow[] = [
   },
 ];
 
+/** The mitigations that Kubernetes has adopted, each with the feature gate that now does its work. */
+const adopted: Readonly<Record<string, string>> = { 'discount-outage': 'NodeControllerLeaseCircuitBreaker' };
+
+/** For the names that a release has saved in a cluster's folder or in a link. */
+export const withoutAdopted = (names: readonly string[] = []): readonly string[] =>
+  names.filter((name) => !Object.hasOwn(adopted, name));
+
 /** How a cluster fails. */
 export interface FailureSettings {
   /** `upstream` if absent. */
@@ -233,10 +234,15 @@ export function changeFailures(
   changes: FailureChanges,
 ): FailureSettings & { readonly failures: FailureMode } {
   const { failures = recorded.failures ?? 'upstream', mitigation: named = [] } = changes;
-  const chosen = new Set(recorded.mitigations);
+  const chosen = new Set(withoutAdopted(recorded.mitigations));
   for (const change of named) {
     const name = change.replace(/-$/, '');
     const names: readonly string[] = mitigations.map((known) => known.name);
+    if (Object.hasOwn(adopted, name)) {
+      throw new Error(
+        `Leave out the mitigation "${name}": Kubernetes now has it, as the feature gate ${adopted[name]}`,
+      );
+    }
     if (!names.includes(name)) {
       throw new Error(`There is no mitigation "${name}"${didYouMean(name, names) ?? ': see "wherry lab mitigations"'}`);
     }

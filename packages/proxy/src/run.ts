@@ -8,6 +8,7 @@ import { bitsOf, familyOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from './dataplane/dataplane.ts';
 import { type Flags, PRIMARY } from './flags.ts';
 import { failureChoices } from './mitigations.ts';
+import { exitReasons } from './node-changes.ts';
 import { addressesOf } from './plan/addresses.ts';
 import type { Ranges } from './plan/skeleton.ts';
 import type { Enforcement } from './policy/enforcement.ts';
@@ -36,6 +37,11 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
   const nodeName = flags['hostname-override'];
   const informers = new InformerFactory({ ...host, client });
   const nodes = informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` });
+  const exitReason = exitReasons();
+  nodes.onChange((change) => {
+    const reason = exitReason(change);
+    if (reason !== undefined) host.exit(1, reason);
+  });
   // kube-proxy filters out headless Services and those of other proxies by selector; here planService does.
   const services = informers.informer(resources.services);
   const slices = informers.informer(resources.endpointslices, {

@@ -1,4 +1,4 @@
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { printRows, type Row } from '../figures.ts';
 import type { Daemon } from './commands.ts';
 import { type Make, MeasuredDaemons } from './measured-daemons.ts';
@@ -37,9 +37,7 @@ export class Comparison implements AsyncDisposable {
     const other: readonly Make[] = process.env.WHERRY_BENCH_CHECKOUT === undefined ? [] : ['other-checkout'];
     for (const make of isAlone ? subjects.slice(0, 1) : [...subjects, ...other, peer]) {
       if (make === 'official' && (await officialApiServerProgram()) === undefined) {
-        process.stderr.write(
-          'No official programs here, so no peer: install micromamba, or set WHERRY_KUBE_APISERVER\n',
-        );
+        process.stderr.write('No official programs here, so no peer: set WHERRY_OFFICIAL_DIR\n');
       } else comparison.planes.push(await MeasuredDaemons.prepare(make));
     }
     return comparison;

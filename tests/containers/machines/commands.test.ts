@@ -3,9 +3,8 @@ import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { writeRelease } from '../../../packages/cli/src/bundles/release.ts';
-import { condaPackages } from '../../../packages/cli/src/official/outside-programs.ts';
-import { fetchFromConda } from '../../harness/conda-programs.ts';
 import { eventually } from '../../harness/eventually.ts';
+import { machinePrograms } from '../../harness/fetched-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';
@@ -47,9 +46,7 @@ beforeAll(async () => {
   const programs = join(folder, 'bin');
   mkdirSync(programs);
   // With their times, so that the image of the other tests fits.
-  await succeed('cp', ['-p', process.execPath, programs]);
-  for (const name of ['kubeadm', 'kubectl', 'coredns', 'helm'])
-    await succeed('cp', ['-p', join(await fetchFromConda([condaPackages[name]]), name), programs]);
+  await succeed('cp', ['-p', process.execPath, ...(await machinePrograms()), programs]);
   cluster = new TestMachines('machines-member', join(member.home, '.wherry'));
   cluster.launch = (words, { environment, ...options }) =>
     member.wherry(words, { ...environment, WHERRY_OFFICIAL_DIR: programs }, true, options);

@@ -21,13 +21,13 @@ async function expectHarmlessPulls(cluster: TestMachines, variants: readonly str
 
 describe('a bare machine', () => {
   const cluster = new TestMachines('machines-pull');
-  const variants = ['', CONFIG, '--kubernetes-version v1.35.0'];
+  const variants = ['', CONFIG, '--kubernetes-version v1.37.0'];
   beforeAll(() => cluster.create('--bare --nodes 0'));
   afterAll(() => cluster.remove());
 
   test('pulls its own images without any registry, also one that was removed', async () => {
     const before = await imageDigests(cluster, FIRST);
-    await cluster.on(FIRST, 'ctr -n k8s.io images rm registry.k8s.io/kube-scheduler:v1.35.0');
+    await cluster.on(FIRST, 'ctr -n k8s.io images rm registry.k8s.io/kube-scheduler:v1.37.0');
     await expectHarmlessPulls(cluster, [CONFIG]);
     expect(await imageDigests(cluster, FIRST)).toEqual(before);
   });
@@ -41,7 +41,7 @@ describe('a bare machine', () => {
   test('keeps them before init, and gets others from the registry', async () => {
     await startMockRegistry(cluster, FIRST);
     await expectHarmlessPulls(cluster, variants);
-    expect(await imageDigests(cluster, FIRST)).toHaveProperty(['registry.k8s.io/kube-apiserver:v1.34.3']);
+    expect(await imageDigests(cluster, FIRST)).toHaveProperty(['registry.k8s.io/kube-apiserver:v1.37.3']);
     await cluster.on(FIRST, `kubeadm init ${CONFIG}`);
     await cluster.wherry('up');
     await cluster.wherry('create configmap kept');

@@ -1,9 +1,8 @@
 // What the parts with kubeadm or Compose need on the disk, since guests can download nothing.
 import { copyFileSync, mkdirSync, utimesSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { condaPackages } from '../../../packages/cli/src/official/outside-programs.ts';
-import { fetchFromConda } from '../../harness/conda-programs.ts';
 import { debianMirror } from '../../harness/debian.ts';
+import { machinePrograms } from '../../harness/fetched-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { pathOf, run, succeed } from '../../harness/run.ts';
 import { ensureBaseImages } from '../compose/images.ts';
@@ -41,16 +40,9 @@ export async function addComposeFiles(tree: string): Promise<void> {
   await moveImage(COMPOSE_IMAGE, join(tree, 'tmp/compose.tar'));
 }
 
-const programsOfConda = ['kubeadm', 'kubectl', 'coredns', 'helm'] as const;
-
-/** @returns the folder that has those programs */
-export const fetchPrograms = (): Promise<string> =>
-  fetchFromConda(programsOfConda.flatMap((name) => condaPackages[name] ?? []));
-
 async function copyPrograms(folder: string): Promise<void> {
-  const fetched = await fetchPrograms();
   // The image gets a crictl that is on the host's PATH, so the guest must find it too.
-  const files = [...programsOfConda.map((name) => join(fetched, name)), await pathOf('crictl')];
+  const files = [...(await machinePrograms()), await pathOf('crictl')];
   mkdirSync(folder);
   for (const file of files.filter((each) => each !== undefined)) {
     const copy = join(folder, basename(file));

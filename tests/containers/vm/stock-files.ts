@@ -5,10 +5,10 @@ import { appendFileSync, copyFileSync, mkdirSync, readFileSync, writeFileSync } 
 import { basename, dirname, join } from 'node:path';
 import { pinnedNodeVersion } from '../../../packages/cli/src/host/pinned-node.ts';
 import { type Release, releaseOf } from '../../../packages/cli/src/official/outside-programs.ts';
+import { machinePrograms } from '../../harness/fetched-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { succeed } from '../../harness/run.ts';
 import { unpackedPackage } from '../../harness/unpacked-package.ts';
-import { fetchPrograms } from './disk-files.ts';
 
 const TARBALL = '/srv/wherry.tgz';
 const MIRROR = '/srv/releases';
@@ -32,11 +32,15 @@ export async function addStockFiles(
   writeFileSync(join(seed, 'meta-data'), 'instance-id: test\n');
 }
 
-/** The makers' paths, with the builds of npm, conda-forge and Debian. */
+/** The makers' paths, with their own builds and those of npm, conda-forge and Debian. */
 async function writeMirror(mirror: string): Promise<void> {
-  const fetched = await fetchPrograms();
+  const fetched = await machinePrograms();
   for (const name of ['kubeadm', 'kubectl', 'coredns'] as const) {
-    await publish(mirror, releaseOf(name, 'amd64'), [join(fetched, name)]);
+    await publish(
+      mirror,
+      releaseOf(name, 'amd64'),
+      fetched.filter((file) => file.endsWith(`/${name}`)),
+    );
   }
 
   const tools = [

@@ -82,7 +82,6 @@ function compare(official: unknown, wherry: unknown, at: string): readonly Diffe
   if (isRecord(official) && isRecord(wherry)) {
     const [theirs, ours] = [official, wherry].map((record) => new Map(Object.entries(record)));
     const names = new Set([...theirs.keys(), ...ours.keys()]);
-    if (isNewerStatus(ours)) names.delete('status');
     return [...names].flatMap((name) => compare(theirs.get(name), ours.get(name), `${at}.${name}`));
   }
   if (Array.isArray(official) && Array.isArray(wherry)) {
@@ -92,11 +91,6 @@ function compare(official: unknown, wherry: unknown, at: string): readonly Diffe
   const areTexts = typeof official === 'string' && typeof wherry === 'string';
   const [theirs, ours] = areTexts ? differingWords(official, wherry) : [official, wherry];
   return [{ at, official: shown(theirs), wherry: shown(ours) }];
-}
-
-/** Since v1.35 a DeviceTaintRule has a status. As an item of a list, it is known only by its taint. */
-function isNewerStatus(wherry: ReadonlyMap<string, { readonly taint?: unknown } | null>): boolean {
-  return wherry.get('spec')?.taint !== undefined && isDeepStrictEqual(wherry.get('status'), {});
 }
 
 /** Go writes null for a list or a time that is not set, where Wherry writes `[]` or nothing. */

@@ -3,8 +3,8 @@ import { defineKinds } from './definitions.ts';
 import { readResources } from './resources.ts';
 import { CaseRunner, type Finding } from './run-cases.ts';
 import { readSamples } from './samples.ts';
-import { Schemas } from './schema.ts';
-import type { Servers } from './servers.ts';
+import { definitionsOf, Schemas } from './schema.ts';
+import { askOfficial, clientsOf, type Servers } from './servers.ts';
 import { suites } from './suites/index.ts';
 
 const atOnce = 12;
@@ -33,9 +33,9 @@ export interface Outcome {
 export async function prepareServers(servers: Servers): Promise<Material> {
   await makeNamespace(servers);
   return {
-    schemas: await Schemas.read(servers),
+    schemas: new Schemas(await askOfficial(servers, 'definitions', definitionsOf)),
     samples: readSamples(),
-    resources: await readResources(servers.official),
+    resources: new Map(await askOfficial(servers, 'resources', async (server) => [...(await readResources(server))])),
     ownResources: await readResources(servers.wherry),
   };
 }
@@ -52,7 +52,7 @@ export async function compareServers(
   const material = { ...whole, samples: whole.samples.filter(({ kind }) => kinds?.includes(kind) !== false) };
   const all = new Set<string>();
   const isSelected = (each: Case, index: number) => index % share === 0 && names?.has(each.name) !== false;
-  const runner = new CaseRunner(servers);
+  const runner = new CaseRunner(servers, name);
   try {
     await runner.run(uniquelyNamed(suite.prepare?.(material) ?? [], all), 1);
     await runner.run(uniquelyNamed(suite.cases(material), all).filter(isSelected), atOnce);
@@ -76,7 +76,7 @@ function* uniquelyNamed(cases: Iterable<Case>, taken: Set<string>): Generator<Ca
 
 /** Creates the namespace and what pods need in it, since no controller runs. */
 async function makeNamespace(servers: Servers): Promise<void> {
-  for (const server of Object.values(servers)) {
+  for (const server of clientsOf(servers)) {
     await server.send({ method: 'POST', path: '/api/v1/namespaces', body: { metadata: { name: namespace } } });
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts`;
     await server.send({ method: 'POST', path, body: { metadata: { name: 'default' } } });

@@ -1,6 +1,6 @@
 import { testComparisons } from './comparison-tests.ts';
 
-testComparisons(
+await testComparisons(
   [
     ['extremes', {}],
     ['random-blanks', {}],

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ControlPlane } from '../../harness/control-plane.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { readAccepted, verdictOn } from './accepted.ts';
 import { ApiClient } from './api-client.ts';
 import type { Material } from './cases.ts';

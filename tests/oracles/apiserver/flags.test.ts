@@ -7,7 +7,7 @@ import { SignJWT } from 'jose';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ControlPlane } from '../../harness/control-plane.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { ApiClient } from './api-client.ts';
 
 const program = await officialApiServerProgram();

@@ -1,5 +1,4 @@
-# Objects with each field whose feature gate is off in v1.34. Each is created, and then written to its status if it has one.
-# `newlyDropped` names the fields of its spec that v1.35 drops, and that v1.34 keeps by mistake.
+# Objects with the fields of feature gates. Each is created, and then written to its status if it has one.
 path: /api/v1/namespaces/default/pods
 spec:
   os: { name: linux }
@@ -88,7 +87,6 @@ spec:
       consumesCounters: [{ counterSet: bus, counters: { lanes: { value: '1' } } }]
 ---
 path: /apis/resource.k8s.io/v1/namespaces/default/resourceclaimtemplates
-newlyDropped: [tolerations, distinctAttribute]
 isValidOnlyWhenDropped: true
 spec:
   spec:
@@ -97,7 +95,6 @@ spec:
       constraints: [{ matchAttribute: example.com/a, distinctAttribute: example.com/b }]
 ---
 path: /apis/resource.k8s.io/v1/namespaces/default/resourceclaims
-newlyDropped: [tolerations]
 spec:
   devices:
     requests:

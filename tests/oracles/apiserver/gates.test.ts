@@ -2,12 +2,12 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { connect } from 'node:http2';
-import { gateTable, omit } from '@wherry/formats';
+import { gateTable, obeysGate, omit } from '@wherry/formats';
 import { loadAll } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ControlPlane } from '../../harness/control-plane.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { ApiClient } from './api-client.ts';
 
 const program = await officialApiServerProgram();
@@ -31,10 +31,18 @@ const allOn = [...gatesOfFields, 'ClusterTrustBundle', 'ComponentFlagz', 'Compon
 const common = [
   '--advertise-address=192.0.2.1',
   '--disable-admission-plugins=ServiceAccount',
-  '--runtime-config=resource.k8s.io/v1beta1=true,coordination.k8s.io/v1beta1=true,certificates.k8s.io/v1beta1=true,certificates.k8s.io/v1alpha1=true',
+  '--runtime-config=resource.k8s.io/v1beta1=true,coordination.k8s.io/v1beta1=true,certificates.k8s.io/v1beta1=true',
 ];
-const off = common;
-const on = [...common, `--feature-gates=${allOn.map((gate) => `${gate}=true`).join(',')}`];
+const switched = (gates: string[], isOn: boolean) =>
+  `--feature-gates=${gates.map((gate) => `${gate}=${isOn}`).join(',')}`;
+const off = [
+  ...common,
+  switched(
+    allOn.filter((gate) => obeysGate('kube-apiserver', gate)),
+    false,
+  ),
+];
+const on = [...common, switched(allOn, true)];
 
 test('the objects have each field of those gates, and no gate whose fields can be stored is left out', () => {
   const fields = gatesOfFields.flatMap((gate) => gateTable[gate].fields);
@@ -92,10 +100,9 @@ describe.skipIf(program === undefined)('both servers', () => {
     expect(answer.status, answer.body.toString()).toBeLessThan(300);
     const { metadata, spec, status } = JSON.parse(answer.body.toString());
     const owners = metadata.managedFields?.map((entry) => omit(entry, 'time'));
-    // As in the other suites, `null` equals `[]`, and the deprecations of v1.35 are left out.
+    // As in the other suites, `null` equals `[]`.
     const stored = without({ spec, status }, (_, value) => value === null || value?.length === 0);
-    const warning = answer.headers.warning?.includes('deprecated in v1.35') ? undefined : answer.headers.warning;
-    return { ...stored, owners, generation: metadata.generation, warning };
+    return { ...stored, owners, generation: metadata.generation, warning: answer.headers.warning };
   }
 
   async function writeWhole(client: ApiClient, { path, spec, status }, name: string) {
@@ -107,11 +114,7 @@ describe.skipIf(program === undefined)('both servers', () => {
   }
 
   test.each(objects)('drop the same fields of $name at $path', async (object) => {
-    await same(async (side) => {
-      const answers = await writeWhole(side.off, object, `${object.name}-dropped`);
-      const keptByMistake = side === sides[0] ? (object.newlyDropped ?? []) : [];
-      return answers.map((answer) => ({ ...answer, spec: without(answer.spec, (key) => keptByMistake.includes(key)) }));
-    });
+    await same((side) => writeWhole(side.off, object, `${object.name}-dropped`));
   });
 
   test.each(objects.filter((object) => !object.isValidOnlyWhenDropped))(
@@ -141,8 +144,7 @@ describe.skipIf(program === undefined)('both servers', () => {
         body: { spec },
       });
       const isAllowed = JSON.parse(review.body.toString()).status.allowed;
-      // v1.35 has changed this heading.
-      const lines = body.toString().replace(' flags\n', ' flagz\n').split('\n');
+      const lines = body.toString().split('\n');
       return [status, lines[1], lines[2], headers['content-type'], isAllowed, (await off.send(request)).status];
     });
     expect(heading).toContain(path.slice(1));

@@ -2,11 +2,11 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { readAccepted, verdictOn } from './accepted.ts';
 import { compareServers, prepareServers } from './compare-servers.ts';
-import { directions, startServers, stopServers } from './servers.ts';
+import { clientsOf, directions, startServers, stopServers } from './servers.ts';
 import { suites } from './suites/index.ts';
 import { verdictText } from './verdict-text.ts';
 
@@ -40,7 +40,7 @@ try {
     if (unaccepted.length + outdated.length > 0) process.exitCode = 1;
   }
 } finally {
-  for (const server of Object.values(servers)) server.close();
+  for (const server of clientsOf(servers)) server.close();
   if (values.keep) process.stdout.write(directions());
   else await stopServers();
 }

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync, openSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gateNames, gateTable, obeysGate } from '@wherry/formats';
+import { gateNames, gateTable } from '@wherry/formats';
 import { eventually } from '../../harness/eventually.ts';
 
 export interface OfficialOptions {
@@ -49,67 +49,15 @@ function runningPid(pidFile: string): number | undefined {
   return existsSync(command) && readFileSync(command, 'utf8').includes('kube-apiserver') ? pid : undefined;
 }
 
-/**
- * Feature gates that the older official server disables by default, and whose fields Wherry stores or can store.
- */
-const newerGates = [
-  'ClearingNominatedNodeNameAfterBinding',
-  'ClusterTrustBundle',
-  'ClusterTrustBundleProjection',
-  'ContainerRestartRules',
-  'ContainerStopSignals',
-  'CoordinatedLeaderElection',
-  'DRAConsumableCapacity',
-  'DRADeviceBindingConditions',
-  'DRADeviceTaints',
-  'DRAExtendedResource',
-  'DRAPartitionableDevices',
-  'DeploymentReplicaSetTerminatingReplicas',
-  'EnvFiles',
-  'HPAConfigurableTolerance',
-  'HostnameOverride',
-  'ImageVolume',
-  'MutatingAdmissionPolicy',
-  'MutableCSINodeAllocatableCount',
-  'NominatedNodeNameForExpectation',
-  'PodCertificateRequest',
-  'PodTopologyLabelsAdmission',
-  'ResourceHealthStatus',
-  'StorageVersionMigrator',
-];
-
-/** Versions that Wherry serves beside the newest. */
-const olderVersions = [
-  'admissionregistration.k8s.io/v1alpha1',
-  'admissionregistration.k8s.io/v1beta1',
-  'certificates.k8s.io/v1alpha1',
-  'certificates.k8s.io/v1beta1',
-  'coordination.k8s.io/v1alpha2',
-  'coordination.k8s.io/v1beta1',
-  'internal.apiserver.k8s.io/v1alpha1',
-  'networking.k8s.io/v1beta1',
-  'resource.k8s.io/v1alpha3',
-  'resource.k8s.io/v1beta1',
-  'resource.k8s.io/v1beta2',
-  'storage.k8s.io/v1alpha1',
-  'storage.k8s.io/v1beta1',
-  'storagemigration.k8s.io/v1alpha1',
-];
-
-const switchedOn = (gates: readonly string[]): string => gates.map((gate) => `${gate}=true`).join(',');
-
 /** With this value of `--feature-gates` Wherry stores all that it can validate. `gates.test.ts` has the defaults. */
-export const storingGates = switchedOn([
-  ...gateNames().filter((name) => gateTable[name].state === 'absent' && obeysGate('kube-apiserver', name)),
-  'ClusterTrustBundle',
-  'ContainerStopSignals',
-  'MutatingAdmissionPolicy',
-]);
+export const storingGates = [...gateNames().filter((name) => gateTable[name].isStored), 'ContainerStopSignals']
+  .map((gate) => `${gate}=true`)
+  .join(',');
 
 /** With these flags the official server has the resources and fields that Wherry has. */
 export const sameApis = [
-  `--runtime-config=${olderVersions.map((version) => `${version}=true`).join(',')}`,
-  `--feature-gates=${switchedOn(newerGates)}`,
+  '--runtime-config=api/all=true,resource.k8s.io/v1alpha3/resourcepoolstatusrequests=false',
+  `--feature-gates=${storingGates}`,
 ];
 
 function storeUrl(home: string): string {

@@ -1,11 +1,10 @@
 import { type Difference, differencesOf, outcomeDifferencesOf } from './answer-differences.ts';
-import type { ApiAnswer } from './api-client.ts';
+import type { ApiAnswer, ApiClient } from './api-client.ts';
 import type { Case } from './cases.ts';
 import { Conversation } from './conversation.ts';
-import { newlyWorded, withoutNewerDeprecation } from './newer-words.ts';
 import { normalise, type PlainAnswer } from './normalise.ts';
 import { ObjectWatches } from './object-watches.ts';
-import type { Servers } from './servers.ts';
+import { askOfficial, type Servers } from './servers.ts';
 
 /** A step of a case whose answers differ. */
 export interface Finding {
@@ -20,8 +19,6 @@ export interface Finding {
   readonly wherry: PlainAnswer;
 }
 
-const sides = ['official', 'wherry'] as const;
-
 /** Runs the cases of one suite against both servers, and collects what differs. */
 export class CaseRunner {
   readonly findings: Finding[] = [];
@@ -30,11 +27,12 @@ export class CaseRunner {
   answerCount = 0;
   eventCount = 0;
   readonly #servers: Servers;
-  readonly #watches: Readonly<Record<keyof Servers, ObjectWatches>>;
+  readonly #suite: string;
+  readonly #watches = new Map<ApiClient, ObjectWatches>();
 
-  constructor(servers: Servers) {
+  constructor(servers: Servers, suite: string) {
     this.#servers = servers;
-    this.#watches = { official: new ObjectWatches(servers.official), wherry: new ObjectWatches(servers.wherry) };
+    this.#suite = suite;
   }
 
   async run(cases: Iterable<Case>, atOnce: number): Promise<void> {
@@ -46,14 +44,18 @@ export class CaseRunner {
   }
 
   async close(): Promise<void> {
-    for (const side of sides) await this.#watches[side].close();
+    for (const watches of this.#watches.values()) await watches.close();
   }
 
   async #runCase(each: Case): Promise<void> {
     this.ran.add(each.name);
-    const [theirs, ours] = await Promise.all(sides.map((side) => this.#play(each, side)));
-    for (const [index, { request, plain: official }] of theirs.entries()) {
-      const wherry = ours[index].plain;
+    const plainAnswers = async (server: ApiClient) => (await this.#play(each, server)).map(({ plain }) => plain);
+    const [theirs, ours] = await Promise.all([
+      askOfficial(this.#servers, `${this.#suite}: ${each.name}`, plainAnswers),
+      this.#play(each, this.#servers.wherry),
+    ]);
+    for (const [index, { request, plain: wherry }] of ours.entries()) {
+      const official = theirs[index];
       this.answerCount += 1;
       this.eventCount += official.events.length;
       const title = `${request.method} ${request.path}`;
@@ -71,9 +73,9 @@ export class CaseRunner {
   }
 
   /** Sends all requests of a case to one server. */
-  async #play({ after = [], before = [], literals, steps, view }: Case, side: keyof Servers) {
-    const server = this.#servers[side];
-    const conversation = new Conversation(server, this.#watches[side]);
+  async #play({ after = [], before = [], literals, steps, view }: Case, server: ApiClient) {
+    const watches = this.#watches.getOrInsertComputed(server, () => new ObjectWatches(server));
+    const conversation = new Conversation(server, watches);
     for (const request of before) await conversation.exchange(request);
     const answers: ApiAnswer[] = [];
     const played = [];
@@ -82,8 +84,7 @@ export class CaseRunner {
       const request = isOwn ? step(answers) : step;
       const { answer, events } = await conversation.exchange(request);
       answers.push(answer);
-      const worded = side === 'official' ? newlyWorded(answer) : withoutNewerDeprecation(answer);
-      const plain = normalise(request, { answer: worded, events }, { isOwn, literals, view, port: server.port });
+      const plain = normalise(request, { answer, events }, { isOwn, literals, view, port: server.port });
       played.push({ request, plain });
     }
     for (const request of after) await conversation.exchange(request);

@@ -17,25 +17,12 @@ export interface Schema {
   }[];
 }
 
-/** The fields that both servers know. A field that only one has is a difference between versions, and is ignored. */
 export class Schemas {
   readonly #official: Readonly<Record<string, Schema>>;
-  readonly #wherry: Readonly<Record<string, Schema>>;
   readonly #kinds = new Map<string, string>();
 
-  static async read({
-    official,
-    wherry,
-  }: {
-    readonly official: ApiClient;
-    readonly wherry: ApiClient;
-  }): Promise<Schemas> {
-    return new Schemas(await definitionsOf(official), await definitionsOf(wherry));
-  }
-
-  private constructor(official: Readonly<Record<string, Schema>>, wherry: Readonly<Record<string, Schema>>) {
+  constructor(official: Readonly<Record<string, Schema>>) {
     this.#official = official;
-    this.#wherry = wherry;
     for (const [name, schema] of Object.entries(official)) {
       for (const { group, version, kind } of schema['x-kubernetes-group-version-kind'] ?? []) {
         this.#kinds.set(`${group === '' ? version : `${group}/${version}`} ${kind}`, name);
@@ -49,15 +36,9 @@ export class Schemas {
     return { $ref: `#/definitions/${name}` };
   }
 
-  /** Follows a reference; fields that Wherry does not have are left out. */
+  /** Follows a reference. */
   resolve(schema: Schema): Schema {
-    if (schema.$ref === undefined) return schema;
-    const name = schema.$ref.slice('#/definitions/'.length);
-    const found = this.#official[name] ?? {};
-    const ours = this.#wherry[name]?.properties;
-    if (found.properties === undefined || ours === undefined) return found;
-    const shared = Object.entries(found.properties).filter(([field]) => field in ours);
-    return { ...found, properties: Object.fromEntries(shared) };
+    return schema.$ref === undefined ? schema : (this.#official[schema.$ref.slice('#/definitions/'.length)] ?? {});
   }
 
   /** The format of a value that has a special string form. */
@@ -70,7 +51,9 @@ export class Schemas {
   }
 }
 
-async function definitionsOf(server: ApiClient): Promise<Readonly<Record<string, Schema>>> {
+/** Without the descriptions, which no case needs. */
+export async function definitionsOf(server: ApiClient): Promise<Readonly<Record<string, Schema>>> {
   const { body } = await server.send({ method: 'GET', path: '/openapi/v2' });
-  return (JSON.parse(body.toString()) as { readonly definitions: Readonly<Record<string, Schema>> }).definitions;
+  const isDescription = (key: string, value: unknown) => key === 'description' && typeof value === 'string';
+  return JSON.parse(body.toString(), (key, value) => (isDescription(key, value) ? undefined : value)).definitions;
 }

@@ -4,21 +4,20 @@ import { eventually } from '../../harness/eventually.ts';
 import { longTimers } from '../../harness/long-timers.ts';
 import { repository } from '../../harness/repository.ts';
 import { freePorts } from '../../harness/store-processes.ts';
+import type { Recording } from '../recording.ts';
 import { ApiClient } from './api-client.ts';
 import { startOfficialApiserver, stopOfficialApiserver, storingGates } from './official-apiserver.ts';
 
 const [port = 0, officialPort = 0] = await freePorts(2);
 /** Each checkout has a cluster of its own, so that several can run the oracle at once. */
 const checkout = hash('sha256', repository).slice(0, 6);
-/** The official server is too old for these. */
-const newerVersions = ['certificates.k8s.io/v1beta1/podcertificaterequests', 'storagemigration.k8s.io/v1beta1'];
 const cluster = new Cluster({
   name: `oracle-${checkout}`,
   nodes: 0,
   port,
   flags: [
     '--kube-apiserver-arg=enable-admission-plugins=OwnerReferencesPermissionEnforcement',
-    `--kube-apiserver-arg=runtime-config=api/all=true,${newerVersions.map((version) => `${version}=false`).join(',')}`,
+    '--kube-apiserver-arg=runtime-config=api/all=true',
     `--kube-apiserver-arg=feature-gates=${storingGates}`,
     ...longTimers,
   ],
@@ -28,22 +27,39 @@ export const logFiles = { official: cluster.path('official.log'), wherry: cluste
 
 /** Clients of both servers, with the same credentials. */
 export interface Servers {
-  readonly official: ApiClient;
+  /** Absent where its answers come from the recording. */
+  readonly official?: ApiClient;
   readonly wherry: ApiClient;
+  readonly recording?: Recording;
 }
 
-/** Starts both servers on an empty store, in the place of those of an earlier run. Only they act on the objects. */
-export async function startServers(program: string): Promise<Servers> {
+export const clientsOf = (servers: Servers | undefined): readonly ApiClient[] =>
+  [servers?.official, servers?.wherry].filter((client) => client !== undefined);
+
+export function askOfficial<T>(
+  { official, recording }: Servers,
+  key: string,
+  ask: (server: ApiClient) => Promise<T>,
+): Promise<T> {
+  return recording === undefined ? ask(official) : recording.answer(key, () => ask(official));
+}
+
+/**
+ * Starts both servers on an empty store, in the place of those of an earlier run. Only they act on the objects.
+ * @param program without it, only Wherry's starts
+ */
+export async function startServers(program: string | undefined, recording?: Recording): Promise<Servers> {
   await stopOfficialApiserver(home);
   await cluster.up();
   for (const daemon of ['scheduler-1', 'controller-manager-1']) await cluster.wherryOk(['daemon', 'kill', daemon]);
-  startOfficialApiserver({ program, port: officialPort, home });
-  const credentials = cluster.credentials();
+  const clientAt = (at: number) => new ApiClient(`https://127.0.0.1:${at}`, cluster.credentials());
+  if (program !== undefined) startOfficialApiserver({ program, port: officialPort, home });
   const servers = {
-    official: new ApiClient(`https://127.0.0.1:${officialPort}`, credentials),
-    wherry: new ApiClient(`https://127.0.0.1:${port}`, credentials),
+    official: program === undefined ? undefined : clientAt(officialPort),
+    wherry: clientAt(port),
+    recording,
   };
-  for (const server of Object.values(servers)) await eventually('ready', () => isReady(server));
+  for (const server of clientsOf(servers)) await eventually('ready', () => isReady(server));
   return servers;
 }
 

@@ -2,7 +2,7 @@
 // again, unless the store has exactly the bytes that it would write.
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { ControlPlane } from '../../harness/control-plane.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { type ApiAnswer, ApiClient } from './api-client.ts';
 import { namespace } from './cases.ts';
 import { sameApis, storingGates } from './official-apiserver.ts';
@@ -77,20 +77,7 @@ describe.skipIf(program === undefined)('two servers on one store', () => {
   }
 
   test('the official one would write the bytes that Wherry has written', async () => {
-    expect(await rewritten(wherry, official)).toEqual([
-      // v1.34 stores these as v1alpha1, and v1.35 as v1beta1.
-      'MutatingAdmissionPolicy oracle-full',
-      'MutatingAdmissionPolicyBinding oracle-full',
-      // Its status is new in v1.35.
-      'DeviceTaintRule oracle-full',
-      // Upstream stores it as v1beta1.
-      'VolumeAttributesClass oracle-full',
-      // v1.34 stores these as v1beta2, and v1.35 as v1.
-      'DeviceClass oracle-full',
-      'ResourceClaim full',
-      'ResourceClaimTemplate full',
-      'ResourceSlice oracle-full',
-    ]);
+    expect(await rewritten(wherry, official)).toEqual([]);
   });
 
   test('Wherry finds no change in an object that the official one has written', async () => {

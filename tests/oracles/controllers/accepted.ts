@@ -217,24 +217,6 @@ const chances: readonly Chance[] = [
 
 const translations: readonly Translation[] = [
   {
-    name: 'When a PreFilter plugin refuses a pod, an error of the DRA plugin of 1.34 ends the message',
-    from: /(0\/(\d+) nodes are available: (?:[^"\\]|\\")*\.) not found"/g,
-    to: '$1 no new claims to deallocate, preemption: 0/$2 nodes are available: $2 Preemption is not helpful for scheduling."',
-    seenIn: 'volume-classes',
-  },
-  ...['Create', 'Delete', 'Update'].map((verb) => ({
-    name: `In 1.34 the events of a StatefulSet begin with "${verb.toLowerCase()}"`,
-    from: new RegExp(`(?<=from statefulset-controller: )${verb.toLowerCase()}(?= (Pod|Claim) )`, 'g'),
-    to: verb,
-    seenIn: 'statefulset-claims',
-  })),
-  {
-    name: 'In 1.34 a generated ResourceClaim blocks the deletion of its pod',
-    from: /("kind":"ResourceClaim","metadata":(?:(?!"kind":).)*?)"blockOwnerDeletion":true,(?="controller":true,"kind":"Pod")/g,
-    to: '$1',
-    seenIn: 'devices-templates',
-  },
-  {
     name: 'Upstream lists the autoscalers of an ambiguous selector in random order',
     from: /\[([\w-]+\/web) ([\w-]+\/second)\]/g,
     to: '[$2 $1]',

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { testSeed } from '../../harness/seed.ts';
-import { officialPrograms, PATIENCE, runScenarios } from './run.ts';
+import { PATIENCE, runScenarios } from './run.ts';
 import { scenarios } from './scenarios/index.ts';
 
-const programs = await officialPrograms();
+const programs = await officialFolder();
 
 test.skipIf(programs === undefined)(
   'the official controllers and scheduler react alike to changes of settled objects',

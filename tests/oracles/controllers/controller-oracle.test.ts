@@ -1,10 +1,14 @@
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { longTimersOf } from '../../harness/long-timers.ts';
+import { fetchOfficial } from '../../harness/official-programs.ts';
 import { testSeed } from '../../harness/seed.ts';
-import { officialPrograms, runScenarios } from './run.ts';
+import { Recording } from '../recording.ts';
+import { runScenarios } from './run.ts';
 import { scenarios } from './scenarios/index.ts';
 
-const programs = await officialPrograms();
+const recording = new Recording(join(import.meta.dirname, 'recorded.jsonl'));
+const programs = recording.isLive ? await fetchOfficial() : undefined;
 
 /**
  * Each of their steps names the state to reach, and that state does not depend on the order of events. No Job is among
@@ -19,10 +23,11 @@ const share = [
   'scheduler-gates',
 ];
 
-test.skipIf(programs === undefined)('the official controllers and scheduler settle on the same objects', async () => {
+test('the official controllers and scheduler settle on the same objects', async () => {
   const reports: Record<string, string> = {};
   await runScenarios({
-    programs: programs ?? '',
+    programs,
+    recording,
     seed: testSeed(),
     managerFlags: longTimersOf['controller-manager'],
     scenarios: Object.entries(scenarios).filter(([name]) => share.includes(name)),
@@ -31,5 +36,6 @@ test.skipIf(programs === undefined)('the official controllers and scheduler sett
       reports[name] = report;
     },
   });
+  await recording.save(programs, ['kube-controller-manager', 'kube-scheduler']);
   expect(reports).toEqual(Object.fromEntries(share.map((name) => [name, ''])));
 });

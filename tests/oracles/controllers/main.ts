@@ -1,6 +1,7 @@
 // npm run oracle:controllers -- [scenario…] [--seed N]
 import { parseArgs } from 'node:util';
-import { officialPrograms, PATIENCE, runScenarios } from './run.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
+import { PATIENCE, runScenarios } from './run.ts';
 import { scenarios } from './scenarios/index.ts';
 
 const { positionals, values } = parseArgs({
@@ -12,7 +13,7 @@ if (!Number.isSafeInteger(seed)) throw new Error(`--seed must be a whole number,
 const names = Object.keys(scenarios);
 const unknown = positionals.find((prefix) => !names.some((name) => name.startsWith(prefix)));
 if (unknown !== undefined) throw new Error(`No scenario begins with "${unknown}". There are: ${names.join(', ')}`);
-const programs = await officialPrograms();
+const programs = await officialFolder();
 if (programs === undefined) throw new Error('No official programs: tests/oracles/README.md says how to get them');
 
 await runScenarios({

@@ -41,13 +41,17 @@ export class Play {
   readonly name: string;
   readonly seed: number;
   readonly steps: Step[] = [];
-  readonly sides: readonly [official: Side, wherry: Side];
+  /** The official one, unless its snapshots are recorded, and then Wherry's. */
+  readonly sides: readonly Side[];
+  readonly #recorded: readonly Snapshot[] | undefined;
   readonly #patience: Patience;
   readonly #reported = new Set<string>();
   #comparesEvents = false;
   #draws = 0;
 
-  constructor(name: string, sides: readonly [Side, Side], patience: Patience, seed: number) {
+  /** @param recorded the official side's snapshot at each step */
+  constructor(name: string, sides: readonly Side[], patience: Patience, seed: number, recorded?: readonly Snapshot[]) {
+    this.#recorded = recorded;
     this.name = name;
     this.seed = seed;
     this.sides = sides;
@@ -169,7 +173,8 @@ export class Play {
   }
 
   #step(until: readonly string[], after: string | undefined): Step {
-    const [official, wherry] = this.sides.map((side) => this.#snapshot(side)) as [Snapshot, Snapshot];
+    const recorded = this.#recorded === undefined ? [] : [this.#recorded[this.steps.length] ?? {}];
+    const [official, wherry] = [...recorded, ...this.sides.map((side) => this.#snapshot(side))];
     const { differences, allowed } = verdictOf(this.name, official, wherry);
     const unreached = Object.entries({ official, wherry }).flatMap(([side, snapshot]) =>
       until.filter((goal) => !isReached(snapshot, goal)).map((goal) => `never on ${side}: ${goal}`),

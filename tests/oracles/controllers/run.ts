@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { leaveOut } from '../../harness/left-out.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { repository } from '../../harness/repository.ts';
 import { classesOf, reportText } from '../apiserver/report.ts';
+import type { Recording } from '../recording.ts';
 import { startKubelet } from './kubelet.ts';
 import { startMetricsServer } from './metrics-server.ts';
 import { type Patience, Play, type Scenario } from './play.ts';
@@ -16,18 +15,10 @@ const AT_ONCE = 12;
 export const PATIENCE: Patience = { agreedMs: 1_500, differingMs: 6_000, events: true };
 const folder = join(repository, '.cache/controller-oracle');
 
-/** The folder of the official programs: they come with the official API server. */
-export async function officialPrograms(): Promise<string | undefined> {
-  const server = await officialApiServerProgram();
-  if (server === undefined) return undefined;
-  const missing = ['kube-controller-manager', 'kube-scheduler'].find(
-    (name) => !existsSync(join(dirname(server), name)),
-  );
-  return missing === undefined ? dirname(server) : leaveOut(`there is no ${missing} beside ${server}`);
-}
-
 export interface Run {
-  readonly programs: string;
+  /** Their folder. Without it, the official side is read from the recording. */
+  readonly programs: string | undefined;
+  readonly recording?: Recording;
   readonly scenarios: readonly (readonly [name: string, Scenario])[];
   readonly seed: number;
   readonly patience: Patience;
@@ -44,9 +35,9 @@ export async function runScenarios(run: Run): Promise<void> {
   mkdirSync(folder, { recursive: true });
   const { managerFlags: flags = [] } = run;
   const starts = [
-    Side.start(join(folder, 'official'), flags, run.programs),
+    ...(run.programs === undefined ? [] : [Side.start(join(folder, 'official'), flags, run.programs)]),
     Side.start(join(folder, 'wherry'), flags),
-  ] as const;
+  ];
   const started = (await Promise.allSettled(starts)).flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
   const stops = started.map(startKubelet);
   try {
@@ -58,9 +49,10 @@ export async function runScenarios(run: Run): Promise<void> {
       await report(run, play);
       await play.clear();
     }
-    const shared = new Play('shared', sides, run.patience, run.seed);
+    const shared = newPlay(run, sides, 'shared');
     await shared.create(node('shared', { cpu: '1000', memory: '1Ti', pods: '5000' }));
     await shared.settle('Node shared:kind=Node', 'Node shared:spec.taints=undefined');
+    keepSnapshots(run, shared);
     const waiting = run.scenarios.filter(([, { alone }]) => !alone).values();
     const played: Play[] = [];
     const worker = async (): Promise<void> => {
@@ -75,8 +67,19 @@ export async function runScenarios(run: Run): Promise<void> {
   }
 }
 
-async function playOne(run: Run, sides: readonly [Side, Side], [name, scenario]: Run['scenarios'][number]) {
-  const play = new Play(name, sides, run.patience, run.seed);
+function newPlay({ patience, programs, recording, seed }: Run, sides: readonly Side[], name: string): Play {
+  return new Play(name, sides, patience, seed, programs === undefined ? recording.get(name) : undefined);
+}
+
+function keepSnapshots({ recording }: Run, { name, steps }: Play): void {
+  recording?.keep(
+    name,
+    steps.map(({ official }) => official),
+  );
+}
+
+async function playOne(run: Run, sides: readonly Side[], [name, scenario]: Run['scenarios'][number]) {
+  const play = newPlay(run, sides, name);
   try {
     await play.create({ kind: 'Namespace', metadata: { name } });
     await play.settle('ServiceAccount default:kind=ServiceAccount', 'ConfigMap kube-root-ca.crt:kind=ConfigMap');
@@ -89,6 +92,7 @@ async function playOne(run: Run, sides: readonly [Side, Side], [name, scenario]:
 
 async function report(run: Run, play: Play): Promise<void> {
   if (run.scenarios.find(([name]) => name === play.name)?.[1].events !== false) await play.settleEvents();
+  keepSnapshots(run, play);
   const { name, steps } = play;
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(steps, undefined, 1));
   const findings = steps.map(({ differences }, step) => ({ case: name, step, differences }));

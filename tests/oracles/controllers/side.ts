@@ -13,20 +13,8 @@ import { ApiClient } from '../apiserver/api-client.ts';
 import type { Capture } from '../evidence/capture.ts';
 import { type Item, kinds, pathOf, scenarioOf } from './objects.ts';
 
-/** Off in 1.34, on in v1.35. */
-const gates = [
-  'DeploymentReplicaSetTerminatingReplicas',
-  'HPAConfigurableTolerance',
-  'ContainerRestartRules',
-  'NominatedNodeNameForExpectation',
-  'ClearingNominatedNodeNameAfterBinding',
-];
 const limitFlags = ['--kube-api-qps=1000', '--kube-api-burst=1000'];
-export const officialFlags = [
-  `--feature-gates=${gates.map((gate) => `${gate}=true`).join(',')}`,
-  ...limitFlags,
-  '--logging-format=json',
-];
+export const officialFlags = [...limitFlags, '--logging-format=json'];
 
 /** With these, a client of the API server can read a daemon's metrics. */
 export const metricsFlags = (home: string): readonly string[] => [

@@ -1,7 +1,7 @@
 // Plays a scenario of one daemon.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { DEADLINE_MS } from '../../harness/deadline.ts';
-import { officialPrograms } from '../controllers/run.ts';
+import { fetchOfficial } from '../../harness/official-programs.ts';
 import type { Capture, Captures, SideName } from './capture.ts';
 import { Stage } from './stage.ts';
 
@@ -14,8 +14,7 @@ export type Player = (side: SideName, isEnough?: (capture: Capture) => boolean) 
 export const onStage =
   (setUp: (stage: Stage) => Promise<void>): Player =>
   async (side, isEnough) => {
-    const official = side === 'official' ? await officialPrograms() : undefined;
-    if (side === 'official' && official === undefined) throw new Error('No official programs: install micromamba');
+    const official = side === 'official' ? await fetchOfficial() : undefined;
     await using stage = await Stage.open(official);
     await setUp(stage);
     const endMs = Date.now() + DEADLINE_MS;

@@ -5,7 +5,7 @@ import { type Host, parseFlags } from '@wherry/daemon';
 import { flags } from '../../../packages/apiserver/src/boot/flags.ts';
 import { nodePlatform } from '../../../packages/apiserver/src/boot/node-platform.ts';
 import { startApiserver } from '../../../packages/apiserver/src/boot/start.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { etcdFlags } from '../../harness/real-etcd.ts';
 import { freePorts, StoreProcesses } from '../../harness/store-processes.ts';
 import { Api } from './api.ts';

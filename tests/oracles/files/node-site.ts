@@ -5,9 +5,8 @@ import { dirname, join } from 'node:path';
 import { type CommandLine, configurationOf, type FlagSpec, type FlagValues } from '@wherry/daemon';
 import { testAuthority } from '@wherry/daemon/testing';
 import { isObject, type Json, messageOf } from '@wherry/formats';
-import { officialComponents } from '../../../packages/cli/src/state/official.ts';
 import { readSettings } from '../../../packages/daemon/src/host/command-line.ts';
-import { condaPrograms } from '../../harness/conda-programs.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { runOfficial } from './daemons.ts';
 import { FILE_NAME, type Outcome, type Probe, type Side, type Site, type Subject } from './subject.ts';
 
@@ -73,7 +72,7 @@ async function open<S extends FlagSpec>(subject: NodeSubject<S>, side: Side): Pr
   const flags = subject.flags.map(fill);
   let start = () => readAsWherry(subject, flags);
   if (side === 'official') {
-    const programs = await condaPrograms([officialComponents.apiserver.conda]);
+    const programs = await officialFolder(['kubelet', 'kube-proxy']);
     if (programs === undefined) throw new Error(`Cannot record without the official ${subject.daemon.name}`);
     const command = [join(programs, subject.daemon.name), ...flags, ...subject.official.flags.map(fill)];
     parts.use(await subject.official.prepare?.(folder));

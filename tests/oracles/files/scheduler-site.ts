@@ -1,11 +1,10 @@
 import { join } from 'node:path';
 import { nodePlatform } from '@wherry/client';
 import { type Host, parseFlags } from '@wherry/daemon';
-import { officialComponents } from '../../../packages/cli/src/state/official.ts';
 import { connectExtender } from '../../../packages/scheduler/src/extenders/connect.ts';
 import { flags } from '../../../packages/scheduler/src/flags.ts';
 import { runScheduler as runOurScheduler } from '../../../packages/scheduler/src/run.ts';
-import { fetchFromConda } from '../../harness/conda-programs.ts';
+import { fetchOfficial } from '../../harness/official-programs.ts';
 import { type Observer, runOfficial, runWherry } from './daemons.ts';
 import type { Places } from './places.ts';
 import type { Outcome, Side } from './subject.ts';
@@ -19,8 +18,7 @@ export async function runScheduler(
 ): Promise<Outcome> {
   const args = [...given, '--secure-port=0'];
   if (side === 'wherry') return runWherry((host) => startOurs(args, host), observer);
-  const { conda, program } = officialComponents.scheduler;
-  const outcome = await runOfficial([join(await fetchFromConda([conda]), program), ...args], observer);
+  const outcome = await runOfficial([join(await fetchOfficial(), 'kube-scheduler'), ...args], observer);
   return outcome.kind === 'exits' ? { ...outcome, message: places.hide(outcome.message) } : outcome;
 }
 

@@ -1,7 +1,7 @@
 // Who a client is and what it may do, on a default cluster and on one with the official API server and controller-manager.
 import { once } from 'node:events';
 import { createServer } from 'node:https';
-import { dirname } from 'node:path';
+import { dirname, join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { contextOptions, seededRandom } from '@wherry/daemon';
 import { headerOfText, parseCertificates, parseKeyPair } from '@wherry/formats';
@@ -10,14 +10,17 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vit
 import { Cluster } from '../../harness/cluster.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { longTimers } from '../../harness/long-timers.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
-import { testSeed } from '../../harness/seed.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
+import { GATE_SEED, testSeed } from '../../harness/seed.ts';
+import { isRecording, Recording } from '../recording.ts';
 import { IdentityClient } from './identity-client.ts';
 import { BOOTSTRAP_TOKEN, core, createObjects } from './objects.ts';
 import { chooser, keyOf, nameOf, oddChain, oddRequest, oddSubject, requestOf } from './odd-certificates.ts';
 import { listing, permissionsOf } from './permissions.ts';
 
-const program = await officialApiServerProgram();
+// Only the gate's seed is recorded. With any other, as in `test:full`, the official programs run.
+const recording = new Recording(join(import.meta.dirname, 'recorded.jsonl'), isRecording || testSeed() !== GATE_SEED);
+const program = recording.isLive ? await officialApiServerProgram() : undefined;
 const CASES = 80;
 const requests = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 
@@ -35,7 +38,7 @@ function isUsable({ cert, key }) {
   }
 }
 
-describe.skipIf(program === undefined)('as the official programs', () => {
+describe.skipIf(recording.isLive && program === undefined)('as the official programs', () => {
   const clientOf = (name, port, flags = []) =>
     new IdentityClient(new Cluster({ name, nodes: 0, port, flags: [...longTimers, ...flags] }));
   const ours = clientOf('identity-ours', 17_655);
@@ -44,20 +47,29 @@ describe.skipIf(program === undefined)('as the official programs', () => {
     `--official-dir=${dirname(program ?? '')}`,
   ]);
   const identities = new Map();
-  /** Waits for both even if one fails, so that no cluster is removed while it starts. */
-  async function both(act) {
-    const runs = [ours, official].map((side) => act(side, identities.get(side)));
+  /** Waits for all even if one fails, so that no cluster is removed while it starts. */
+  async function onRunning(act) {
+    const runs = (recording.isLive ? [ours, official] : [ours]).map((side) => act(side, identities.get(side)));
     await Promise.allSettled(runs);
     return Promise.all(runs);
   }
 
+  /** Wherry's answer and the official one. A test has one such question. */
+  async function both(ask) {
+    const [wherry, live] = await onRunning(ask);
+    return [wherry, await recording.answer(expect.getState().currentTestName, async () => live)];
+  }
+
   beforeAll(() =>
-    both(async (side) => {
+    onRunning(async (side) => {
       await side.cluster.up();
       identities.set(side, await createObjects(side));
     }),
   );
-  afterAll(() => both((side) => side.close()));
+  afterAll(async () => {
+    await onRunning((side) => side.close());
+    await recording.save(dirname(program ?? ''), ['kube-apiserver', 'kube-controller-manager']);
+  });
 
   /**
    * @param answer gives lines for one side.
@@ -236,7 +248,7 @@ describe.skipIf(program === undefined)('as the official programs', () => {
       ...drawn((choose) => ({ ...oddRequest(choose), sender: choose.one(senders) })),
       { ...ordinary, sender: 'node' },
     ];
-    const refusals = await both((side, senderNamed) =>
+    const refusals = await onRunning((side, senderNamed) =>
       inTurn(cases.entries(), async ([index, { request, sender }]) => {
         const signerName = `kubernetes.io/kube-apiserver-client${sender === 'administrator' ? '' : '-kubelet'}`;
         const spec = { request: btoa(request), signerName, usages: ['digital signature', 'client auth'] };
@@ -318,7 +330,7 @@ describe.skipIf(program === undefined)('as the official programs', () => {
       return inTurn(
         chains.entries(),
         async ([index, { about }]) =>
-          `${about}: ${(await call(index)).body.message.replace(/current time \S+|failed to (?:verify|parse) certificate(?: from server)?/g, '…')}`,
+          `${about}: ${(await call(index)).body.message.replace(/current time \S+|(?<=127\.0\.0\.1:)\d+|failed to (?:verify|parse) certificate(?: from server)?/g, '…')}`,
       );
     });
     expect(lines[0]).toMatch(/trusted: 1, .* reached \/validate\?/);

@@ -63,7 +63,7 @@ export async function permissionsOf(side, identities) {
     }
   }
   for (const [object, allowed] of await nodeAnswers(side, identities.node)) add('node', object, allowed);
-  return verbsOf;
+  return Object.fromEntries([...verbsOf].map(([subject, allowed]) => [subject, [...allowed].sort()]));
 }
 
 async function controllerAccounts(side) {
@@ -123,9 +123,9 @@ async function nodeAnswers(side, node) {
 
 /** One line for each identity and object. `+verb` is allowed only by Wherry, `-verb` only by the official server. */
 export function listing(wherry, official) {
-  const lines = [...new Set([...wherry.keys(), ...official.keys()])].sort().map((subject) => {
-    const ours = wherry.get(subject) ?? new Set();
-    const theirs = official.get(subject) ?? new Set();
+  const lines = [...new Set([...Object.keys(wherry), ...Object.keys(official)])].sort().map((subject) => {
+    const ours = new Set(wherry[subject]);
+    const theirs = new Set(official[subject]);
     const marked = [...ours.union(theirs)]
       .sort()
       .map((verb) => `${ours.has(verb) ? (theirs.has(verb) ? '' : '+') : '-'}${verb}`);

@@ -7,7 +7,7 @@ import { type Random, shuffled } from '@wherry/daemon';
 import { dump } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { condaPrograms } from '../../harness/conda-programs.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 import type { ApiRequest } from '../apiserver/api-client.ts';
@@ -16,7 +16,7 @@ import { type Material, namespace, resourceOf } from '../apiserver/cases.ts';
 import { prepareServers } from '../apiserver/compare-servers.ts';
 import { collectionPath } from '../apiserver/resources.ts';
 import type { Sample } from '../apiserver/samples.ts';
-import { type Servers, startServers, stopServers } from '../apiserver/servers.ts';
+import { clientsOf, type Servers, startServers, stopServers } from '../apiserver/servers.ts';
 import { randomFor, suitedSamples } from '../apiserver/suites/random-blanks.ts';
 import { WriteRecorder } from './write-recorder.ts';
 
@@ -60,7 +60,7 @@ describe.runIf(clients && server)('wherry sends what kubectl sends', { timeout: 
   }, TIMEOUT_MS);
   afterAll(async () => {
     recorder?.close();
-    for (const client of Object.values(servers ?? {})) client.close();
+    for (const client of clientsOf(servers)) client.close();
     await stopServers();
     rmSync(folder, { recursive: true, force: true });
   });

@@ -8,7 +8,7 @@ import { inTurns, observe } from './observe.ts';
 
 const cases = Object.entries({ ...seeded(testSeed(), 24), ...changes }).map(([name, podCase]) => ({ name, podCase }));
 
-test.skipIf(!canRun)(
+test.skipIf(!(await canRun()))(
   'changes to pods and their neighbours have the effects that the official kubelet gives them (cgroup v1 only)',
   async () => {
     const found = [];

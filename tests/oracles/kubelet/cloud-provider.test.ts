@@ -34,7 +34,7 @@ async function removeAll() {
   for (const folder of [scratch, cluster.home]) rmSync(folder, { recursive: true, force: true });
 }
 
-describe.skipIf(!canRun)('kubelets with --cloud-provider=external (cgroup v1 only)', () => {
+describe.skipIf(!(await canRun()))('kubelets with --cloud-provider=external (cgroup v1 only)', () => {
   beforeAll(async () => {
     await removeOfficialNode();
     await cluster.up();

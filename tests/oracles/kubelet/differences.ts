@@ -1,6 +1,6 @@
 import { isObject } from '@wherry/formats';
 import { type Observation, type PodEvent, sortedJson } from './observe.ts';
-import { isNewEvent, type Pair, type Translation, translations } from './translations.ts';
+import { type Pair, type Translation, translations } from './translations.ts';
 
 /** Values that always differ between two nodes: names, addresses, ids and times. */
 const variable: readonly (readonly [RegExp, string])[] = [
@@ -20,8 +20,6 @@ const variable: readonly (readonly [RegExp, string])[] = [
   [/\/proc\/self\/fd\/\d+/g, '/proc/self/fd/N'],
   [/kube-api-access-\w{5}/g, 'kube-api-access'],
   [/, used: \d+/g, ', used: BY-OTHER-PODS'],
-  // v1.35 added it to the events of a resize.
-  [/,\\"generation\\":\d+/g, ''],
   [/current usage \(\d+\)/g, 'current usage (BYTES)'],
   // Whether upstream has measured the pod's own usage yet depends on timing.
   [/\[attempting to set pod memory limit \(\d+\) below current usage \(BYTES\), (.*?)\]/g, '$1'],
@@ -86,8 +84,6 @@ function compareEvents({ official, wherry }: Pair, observed: Pair): readonly str
   const isSeries = (official.earlier ?? []).length > 0;
   const sentOf = (type: string) =>
     observed.official.events.filter((event) => event.type === type).reduce((sum, { count = 1 }) => sum + count, 0);
-  const newOf = (type: string) =>
-    observed.wherry.events.filter((event) => event.type === type && isNewEvent(event)).length;
   const only = (
     side: string,
     these: readonly PodEvent[],
@@ -100,7 +96,7 @@ function compareEvents({ official, wherry }: Pair, observed: Pair): readonly str
     );
   };
   return [
-    ...only('official', official.events, wherry.events, (type) => sentOf(type) + newOf(type)),
+    ...only('official', official.events, wherry.events, sentOf),
     ...only('wherry', wherry.events, official.events, sentOf),
   ];
 }

@@ -71,6 +71,8 @@ export const bootScript = ({ number, folder }: Site): string => `
 mount --make-rshared /
 hostname node-${number}
 mount -t tmpfs tmpfs /run
+mkdir /run/containerd
+ln -s ${folder}/containerd.sock /run/containerd/containerd.sock
 mount --bind lib /var/lib
 mount --bind log /var/log
 for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/panic_on_oops=1 \\
@@ -154,8 +156,6 @@ const kubeletConfiguration = (at: At, pki: string) => ({
   volumePluginDir: at('volume-plugins'),
   // 0 would mean client-go's default of 5, and events would still be queued when a pod is compared.
   eventRecordQPS: 1000,
-  // On by default in v1.35, which Wherry follows.
-  featureGates: { ContainerRestartRules: true, EnvFiles: true, HostnameOverride: true, ImageVolume: true },
 });
 
 const podNetwork = {

@@ -2,16 +2,16 @@ import { once } from 'node:events';
 import { existsSync, rmSync } from 'node:fs';
 import { createServer } from 'node:http';
 import { Cluster } from '../../harness/cluster.ts';
-import { condaPrograms } from '../../harness/conda-programs.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { leaveOut } from '../../harness/left-out.ts';
 import { longTimers } from '../../harness/long-timers.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 import { testRuntime } from '../../harness/test-runtime.ts';
 import { ApiClient } from '../apiserver/api-client.ts';
 import { images, makeImages, removeImages } from './images.ts';
 import { create, makeNamespace, type Side, send } from './observe.ts';
-import { officialVersion, removeOfficialNode, startOfficialNode } from './official-node.ts';
+import { removeOfficialNode, startOfficialNode } from './official-node.ts';
 import { fixtures } from './pod-case.ts';
 import { detachLoopDevices, startDrivers } from './storage.ts';
 
@@ -21,9 +21,9 @@ const registryPort = 17_792;
 /** Has no images. On the official node, whose loopback is its own, it does not answer. */
 export const emptyRegistry = `127.0.0.1:${registryPort}`;
 
-const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
+export const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
 if (!hasCgroupV1) leaveOut('the official node is set up for cgroup v1, and this machine has none');
-export const canRun = hasCgroupV1 && (await condaPrograms([`kubernetes-node=${officialVersion}`])) !== undefined;
+export const canRun = async (): Promise<boolean> => hasCgroupV1 && (await officialFolder(['kubelet'])) !== undefined;
 
 const onContainerd = testRuntime === 'containerd';
 // Like the official node, it has the files of this machine.

@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { KUBERNETES_MINOR } from '@wherry/formats';
 import { repository } from '../../harness/repository.ts';
 import type { Observation } from './observe.ts';
-import { officialVersion } from './official-node.ts';
 import { fixtures, type PodCase } from './pod-case.ts';
 
 export type SideName = 'official' | 'wherry';
@@ -17,9 +17,9 @@ export const folder = join(repository, '.cache/kubelet-oracle');
 mkdirSync(folder, { recursive: true });
 
 const fileOf = (side: SideName, name: string): string => join(folder, `${name}.${side}.json`);
-const digestOf = (podCase: PodCase): string =>
+export const digestOf = (podCase: PodCase): string =>
   createHash('sha256')
-    .update(JSON.stringify([officialVersion, fixtures, podCase]))
+    .update(JSON.stringify([KUBERNETES_MINOR, fixtures, podCase]))
     .digest('hex');
 
 /** The last observation, unless the case has changed since. */

@@ -2,13 +2,12 @@ import { spawn } from 'node:child_process';
 import { openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cluster } from '../../harness/cluster.ts';
-import { fetchFromConda } from '../../harness/conda-programs.ts';
+import { fetchOfficial } from '../../harness/official-programs.ts';
 import { testFolder } from '../../harness/test-folder.ts';
 import { unpackedPackage } from '../../harness/unpacked-package.ts';
 import { images } from './images.ts';
 import { bootScript, inNewNamespaces, kubeletArguments, prepareSite, removeSite, type Site } from './node-site.ts';
 
-export const officialVersion = '1.34.3';
 export const place: Site = {
   name: 'the official node',
   namespace: 'wherry-official-node',
@@ -33,16 +32,11 @@ export async function startOfficialNode(
   flags: readonly string[] = [],
 ): Promise<string[]> {
   const newer = containerd2 ? [join(await unpackedPackage('containerd', 'testing'), 'usr/bin')] : [];
-  const programs = await fetchFromConda([`kubernetes-node=${officialVersion}`]);
+  const programs = await fetchOfficial(['kubelet']);
   const settings = { cgroupRoot: place.controlGroup };
   const address = await prepareSite(place, { cluster, peerAddress, images, settings });
   const log = openSync(officialLogFile, 'w');
-  const kubelet = [
-    join(programs, 'kubelet'),
-    ...kubeletArguments(place, address),
-    `--containerd=${place.folder}/containerd.sock`,
-    ...flags,
-  ];
+  const kubelet = [join(programs, 'kubelet'), ...kubeletArguments(place, address), ...flags];
   const [program, ...args] = [
     ...inNewNamespaces(place),
     'sh',

@@ -52,41 +52,7 @@ const withContainers =
     return copy;
   };
 
-/** The events that v1.35 added. */
-export const isNewEvent = ({ reason }: PodEvent): boolean => /^Resize(Started|Error|Infeasible)$/.test(reason);
-
-/** The resources that an event about a resize names. */
-const sizesOf = ({ message }: PodEvent): string => message.replace(/^[^{]*|,"generation":\d+/g, '');
-
 export const translations: readonly Translation[] = [
-  {
-    reason: 'v1.35 no longer names the container that was created',
-    witness: 'exit-0',
-    apply: reworded('official', /^Created container: .*/, 'Container created'),
-  },
-  {
-    reason: 'v1.35 no longer names the container that was started',
-    witness: 'exit-0',
-    apply: reworded('official', /^Started container .*/, 'Container started'),
-  },
-  {
-    reason: 'v1.35 says that the pod may use an image that is present',
-    witness: 'exit-0',
-    apply: reworded('official', /already present on machine$/, '$& and can be accessed by the pod'),
-  },
-  {
-    reason: 'v1.34 may also report a resize as completed with the sizes from before it',
-    apply: withoutEvents('official', (event, { wherry }) => {
-      const started = wherry.events.filter(({ reason }) => reason === 'ResizeStarted').map(sizesOf);
-      const isShared = wherry.events.some((ours) => ours.reason === event.reason && sizesOf(ours) === sizesOf(event));
-      return event.reason === 'ResizeCompleted' && !isShared && !started.includes(sizesOf(event));
-    }),
-  },
-  {
-    reason: 'v1.35 added events for a resize that starts, fails or is infeasible',
-    witness: 'resize-cpu',
-    apply: withoutEvents('wherry', isNewEvent),
-  },
   {
     reason: 'containerd names an image in full, and Docker without the default registry',
     witness: 'user-numeric-group',

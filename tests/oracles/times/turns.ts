@@ -7,8 +7,8 @@ import { hasCode } from '@wherry/formats';
 import { measureLoad } from '@wherry/lab';
 import { hostCpus } from '../../../packages/clusters/src/lab/host-cpus.ts';
 
-/** A cluster that waits needs about a quarter of a core. */
-export const CLUSTERS_MAX = 2 * availableParallelism();
+/** With more, the start of one cluster slows the containers of another. */
+export const CLUSTERS_MAX = availableParallelism();
 /** No run begins above this load. */
 const LOAD_MAX = 3 * availableParallelism();
 /** A cluster's start takes all cores for some seconds, so starts are this far apart. */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { extraFlagOptions, joinValues } from '@wherry/presets';
 import { expect, test } from 'vitest';
 import { officialComponents } from '../../../packages/cli/src/state/official.ts';
-import { condaPrograms } from '../../harness/conda-programs.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 
@@ -28,8 +28,8 @@ function wantedFor(name, type) {
 }
 
 for (const component of ['apiserver', 'scheduler', 'controller-manager', 'kubelet']) {
-  const { program, conda } = officialComponents[component];
-  const folder = await condaPrograms([conda]);
+  const { program } = officialComponents[component];
+  const folder = await officialFolder([program]);
   test.runIf(folder)(`the flags of the official ${program}`, async () => {
     const { stdout } = await run(join(folder, program), ['--help']);
     const flags = [...stdout.matchAll(/^ +(?:-., )?--([a-z0-9-]+) (\S*)/gm)].filter(

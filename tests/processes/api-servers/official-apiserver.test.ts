@@ -6,7 +6,7 @@ import { AcknowledgedWriter, clientOf } from '../../harness/acknowledged-writer.
 import { Cluster } from '../../harness/cluster.ts';
 import { ControlPlane } from '../../harness/control-plane.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 import { etcdFlags } from '../../harness/real-etcd.ts';
 import { StoreProcesses } from '../../harness/store-processes.ts';
 

@@ -5,16 +5,15 @@ import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { renegotiation } from '@wherry/daemon/testing';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
-import { officialComponents } from '../../../packages/cli/src/state/official.ts';
 import { killChild, spawnChild } from '../../harness/child-process.ts';
 import { Cluster } from '../../harness/cluster.ts';
-import { condaPrograms } from '../../harness/conda-programs.ts';
 import { daemonFile } from '../../harness/daemon-file.ts';
 import { eventually } from '../../harness/eventually.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { freePorts } from '../../harness/store-processes.ts';
 import { parseClientHello, serverProfile } from '../../harness/tls-profile.ts';
 
-const programs = await condaPrograms([officialComponents.scheduler.conda]);
+const programs = await officialFolder();
 const official = [join(programs ?? '', 'kube-scheduler')];
 const ours = [process.execPath, await daemonFile('scheduler'), '--stand-in'];
 const cluster = new Cluster({
@@ -95,8 +94,6 @@ test.runIf(programs).each([[[]], [[`--tls-cipher-suites=${named}`]]])('with an R
   expect(await renegotiation(port)).not.toBe('renegotiated');
 });
 
-/** Kubernetes 1.34 is built with GODEBUG=tlssha1=1, since its go.mod names Go 1.24. */
-const WITH_SHA1 = [0x0201, 0x0203];
 /** OpenSSL lists the suites of TLS 1.3 first, and Go last. Neither version's choice depends on that. */
 const byVersion = ({ suites, ...rest }) => ({
   ...rest,
@@ -106,6 +103,5 @@ const byVersion = ({ suites, ...rest }) => ({
 test.runIf(programs)('a client offers what Go offers, in its order', async () => {
   const wanted = await (await startScheduler(official, [])).hello;
   const offered = await (await startScheduler(ours, [])).hello;
-  const signatures = wanted.signatures.filter((id) => !WITH_SHA1.includes(id));
-  expect(byVersion(offered)).toEqual(byVersion({ ...wanted, signatures }));
+  expect(byVersion(offered)).toEqual(byVersion(wanted));
 });

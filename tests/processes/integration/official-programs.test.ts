@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '../../harness/cluster.ts';
 import { ensureProgram } from '../../harness/debian.ts';
 import { eventually } from '../../harness/eventually.ts';
-import { officialApiServerProgram } from '../../harness/official-apiserver.ts';
+import { officialApiServerProgram } from '../../harness/official-programs.ts';
 
 const program = await officialApiServerProgram();
 

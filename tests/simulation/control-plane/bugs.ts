@@ -112,12 +112,9 @@ export const bugs: readonly Bug[] = [
     profile: { load: ['job'] },
   },
   {
-    name: "an outage of the API counts against the nodes' grace period",
-    ...reverted({
-      'await this.#extendGracePeriods(signal);': '',
-      'monotonicMs: monitoredMs,': 'monotonicMs,',
-    }),
-    profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45, failures: 'mitigated' },
+    name: 'nodes are judged by a stale cache of Leases',
+    ...reverted({ 'this.#skipped = await leaseCheck.skipped(nodes, signal);': '' }),
+    profile: { faults: { apiOutage: 1, touch: 3 }, leaderLeaseSeconds: 45, failures: 'upstream' },
   },
   {
     name: 'a silent node is tainted under the zone states of the pass before',

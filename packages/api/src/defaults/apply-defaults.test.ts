@@ -114,14 +114,6 @@ describe('applyDefaults', () => {
     });
   });
 
-  it('takes pod-level requests from containers, then from limits', () => {
-    const resources = { limits: { cpu: '2', memory: '1Gi' } };
-    const containers = [{ name: 'c', resources: { requests: { cpu: '300m' } } }];
-    expect(defaulted('v1', 'Pod', { spec: { resources, containers } })).toMatchObject({
-      spec: { resources: { ...resources, requests: { cpu: '300m', memory: '1Gi' } } },
-    });
-  });
-
   it('gives templates no service links and no host ports', () => {
     const hosted = { spec: { hostNetwork: true, containers: [{ name: 'c', ports: [{ containerPort: 80 }] }] } };
     const result = defaulted('v1', 'PodTemplate', { template: hosted });

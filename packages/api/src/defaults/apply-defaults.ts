@@ -49,6 +49,7 @@ const defaulters: Readonly<Record<string, Defaulter>> = {
   'autoscaling/v2/HorizontalPodAutoscaler': of(workloads.defaultAutoscaler),
   'batch/v1/CronJob': of(workloads.defaultCronJob),
   'batch/v1/Job': of(workloads.defaultJob),
+  'certificates.k8s.io/v1/PodCertificateRequest': of(groups.defaultPodCertificateRequest),
   'certificates.k8s.io/v1alpha1/PodCertificateRequest': of(groups.defaultPodCertificateRequest),
   'certificates.k8s.io/v1beta1/PodCertificateRequest': of(groups.defaultPodCertificateRequest),
   'discovery.k8s.io/v1/EndpointSlice': of(groups.defaultEndpointSlice),

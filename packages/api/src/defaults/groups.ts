@@ -41,6 +41,7 @@ export function defaultCsiDriver({ spec }: Draft<CSIDriver>): void {
   if ((spec.volumeLifecycleModes?.length ?? 0) === 0) spec.volumeLifecycleModes = ['Persistent'];
   spec.requiresRepublish ??= false;
   spec.seLinuxMount ??= false;
+  spec.preventPodSchedulingIfMissing ??= false;
 }
 
 export function defaultNetworkPolicy({ spec }: Draft<NetworkPolicy>): void {

@@ -9,7 +9,6 @@ import type {
   PodTemplateSpec,
   Probe,
 } from '../generated/types.ts';
-import { containerTotals } from '../pods/requests.ts';
 import type { Draft } from './draft.ts';
 import { defaultPullPolicy } from './image.ts';
 import { fillResources, roundResources } from './resource-list.ts';
@@ -33,7 +32,6 @@ export function defaultPod(pod: Draft<Pod>): void {
       for (const port of container.ports ?? []) port.hostPort ||= port.containerPort;
     }
   }
-  if (spec.resources?.limits !== undefined) defaultPodLevelRequests(spec);
   spec.enableServiceLinks ??= true;
 }
 
@@ -43,24 +41,6 @@ function defaultPodIps({ status }: Draft<Pod>): void {
   if (status.podIP && status.podIPs?.[0]?.ip !== status.podIP) status.podIPs = [{ ip: status.podIP }];
   const first = status.podIPs?.[0]?.ip;
   if (first) status.podIP = first;
-}
-
-/** Pod-level requests default to the sum of the containers' requests, or else to the pod-level limits (KEP-2837). */
-function defaultPodLevelRequests(spec: Draft<PodSpec>): void {
-  const { resources } = spec;
-  if (resources?.limits === undefined) return;
-  const requests = resources.requests ?? {};
-  const containerRequests = containerTotals(spec, 'requests');
-  for (const name of ['cpu', 'memory']) {
-    const amount = containerRequests[name];
-    if (amount !== undefined) requests[name] ??= amount;
-  }
-  for (const name in resources.limits) {
-    if (name === 'cpu' || name === 'memory' || name.startsWith('hugepages-')) {
-      requests[name] ??= resources.limits[name] ?? '0';
-    }
-  }
-  if (Object.keys(requests).length > 0) resources.requests = requests;
 }
 
 export function defaultTemplate(template: Draft<PodTemplateSpec> | undefined): void {

@@ -5,7 +5,7 @@ describe('names', () => {
   it.each([
     [names.dns1123LabelProblems, 'a-1', []],
     [names.dns1123LabelProblems, 'a.b', ['must not contain dots']],
-    [names.dns1123LabelProblems, 'a'.repeat(64), ['must be no more than 63 bytes']],
+    [names.dns1123LabelProblems, 'a'.repeat(64), ['must be no more than 63 characters']],
     [names.dns1123SubdomainProblems, 'a.b-c.d', []],
     [
       names.dns1123SubdomainProblems,

@@ -33,14 +33,17 @@ export function dns1123LabelProblems(value: string): string[] {
 }
 
 export function dns1123SubdomainProblems(value: string): string[] {
-  const problems = utf8Length(value) > 253 ? [lengthText(253)] : [];
+  return subdomainProblems(value, 'characters');
+}
+
+function subdomainProblems(value: string, unit: LengthUnit): string[] {
+  const problems = utf8Length(value) > 253 ? [lengthText(253, unit)] : [];
   if (dns1123Subdomain.test(value)) return problems;
   const text =
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character";
   return [...problems, patternText(text, dns1123SubdomainPattern, ['example.com'])];
 }
 
-/** The rule for names of Services. */
 export function dns1035LabelProblems(value: string): string[] {
   const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
   if (dns1035Label.test(value)) return problems;
@@ -56,15 +59,15 @@ export function qualifiedNameProblems(value: string): string[] {
   const problems: string[] = [];
   if (parts.length > 2) {
     const text = patternText(QUALIFIED_NAME_TEXT, QUALIFIED_NAME_PATTERN, qualifiedNameExamples);
-    return [`a qualified name ${text} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
+    return [`a valid label key ${text} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
   }
   if (parts.length === 2) {
     const prefix = parts[0] ?? '';
     if (prefix === '') problems.push('prefix part must be non-empty');
-    else problems.push(...dns1123SubdomainProblems(prefix).map((text) => `prefix part ${text}`));
+    else problems.push(...subdomainProblems(prefix, 'bytes').map((text) => `prefix part ${text}`));
   }
   if (name === '') problems.push('name part must be non-empty');
-  else if (utf8Length(name) > 63) problems.push(`name part ${lengthText(63)}`);
+  else if (utf8Length(name) > 63) problems.push(`name part ${lengthText(63, 'bytes')}`);
   if (!qualifiedName.test(name)) {
     problems.push(`name part ${patternText(QUALIFIED_NAME_TEXT, QUALIFIED_NAME_PATTERN, qualifiedNameExamples)}`);
   }
@@ -78,7 +81,7 @@ export function isExtendedResourceName(name: string): boolean {
 }
 
 export function labelValueProblems(value: string): string[] {
-  const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
+  const problems = utf8Length(value) > 63 ? [lengthText(63, 'bytes')] : [];
   if (labelValue.test(value)) return problems;
   const text =
     "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
@@ -139,8 +142,11 @@ function dotProblems(value: string): string[] {
   return value.startsWith('..') ? ["must not start with '..'"] : [];
 }
 
-function lengthText(max: number): string {
-  return `must be no more than ${max} bytes`;
+/** Every limit counts bytes, but upstream's message says so only for labels. */
+type LengthUnit = 'characters' | 'bytes';
+
+function lengthText(max: number, unit: LengthUnit = 'characters'): string {
+  return `must be no more than ${max} ${unit}`;
 }
 
 function rangeText(low: number, high: number): string {

@@ -26,6 +26,29 @@ PodSpec.terminationGracePeriodSeconds Seconds between the stop signal and SIGKIL
 PodSpec.tolerations Node taints that the pod tolerates.
 PodSpec.topologySpreadConstraints How evenly pods are spread over zones, nodes or other domains.
 PodSpec.volumes Volumes that the containers can mount.
+PodSpec.evictionResponders The controllers that may answer a request to evict the pod.
+EvictionResponder.name The name of the controller, with its domain.
+EvictionResponder.priority The place of the controller in the order in which they are asked.
+PodStatus.volumeHealth What the CSI drivers report of the health of the pod's volumes.
+PodVolumeHealth.name The name of the volume in the pod.
+PodVolumeHealth.healthConditions What is wrong with the volume on this node.
+PodVolumeHealth.lastTransitionTime When these conditions last changed.
+PersistentVolumeClaimStatus.healthStatus What the CSI driver reports of the health of the claim's volume.
+VolumeHealthStatus.healthConditions What is wrong with the volume.
+VolumeHealthStatus.lastTransitionTime When these conditions last changed.
+VolumeHealthCondition.status The kind of the problem.
+VolumeHealthCondition.reason The cause, as one word for programs.
+VolumeHealthCondition.message The cause, for people.
+ConfigMapVolumeSource.defaultUser The user ID that owns the volume's files, unless an item names another.
+DownwardAPIVolumeSource.defaultUser The user ID that owns the volume's files, unless an item names another.
+ProjectedVolumeSource.defaultUser The user ID that owns the volume's files, unless an item names another.
+SecretVolumeSource.defaultUser The user ID that owns the volume's files, unless an item names another.
+KeyToPath.user The user ID that owns this file.
+DownwardAPIVolumeFile.user The user ID that owns this file.
+ServiceAccountTokenProjection.user The user ID that owns the token's file.
+EmptyDirVolumeSource.mode The permission bits of the directory.
+VolumeMount.bindMountOptions Further options of the bind mount, such as noexec.
+NodeSystemInfo.runningInUserNamespace Whether the node's components run in a user namespace.
 PodStatus.conditions The pod's conditions, such as PodScheduled, Initialized and Ready.
 PodStatus.phase A summary of where the pod is in its lifecycle.
 PodStatus.podIP The pod's IP address.

@@ -73,8 +73,8 @@ export function strictDecodingText(problems: readonly string[]): string {
 
 type JsonObject = Record<string, unknown>;
 
-/** A field name, a list index or a map key. Go's type errors include only the field names. */
-type Step = string | number | { readonly key: string };
+/** A field, a list index or a map key. Go's type errors include only the field names. */
+type Step = Pick<Field, 'name' | 'embeddedIn'> | number | { readonly key: string };
 
 class Decoder {
   readonly strictProblems: string[] = [];
@@ -136,7 +136,7 @@ class Decoder {
       } else if (needsNoDecoding(field.node.type, input)) {
         if (field.omitsZero && (input === '' || input === false)) dropped = (dropped ?? new Set()).add(key);
       } else {
-        this.#path.push(key);
+        this.#path.push(field);
         const decoded = this.decode(field.node, input);
         if (decoded !== input) value[key] = decoded;
         this.#path.pop();
@@ -225,7 +225,7 @@ class Decoder {
 
   #unknown(key: string): void {
     if (!this.#reportUnknown || this.strictProblems.length >= STRICT_PROBLEMS_MAX) return;
-    this.#path.push(key);
+    this.#path.push({ name: key });
     this.strictProblems.push(`unknown field "${pathText(this.#path)}"`);
     this.#path.pop();
   }
@@ -236,7 +236,9 @@ class Decoder {
   }
 
   #mismatch(node: SchemaNode, value: unknown): unknown {
-    const names = this.#path.filter((step) => typeof step === 'string');
+    const names = this.#path
+      .filter(isField)
+      .flatMap(({ name, embeddedIn }) => (embeddedIn ? [embeddedIn, name] : name));
     const type = goType(node);
     const struct = this.#struct.slice(this.#struct.lastIndexOf('.') + 1);
     const place = names.length === 0 ? 'Go value' : `Go struct field ${struct}.${names.join('.')}`;
@@ -248,6 +250,10 @@ class Decoder {
     this.error ??= text;
     return undefined;
   }
+}
+
+function isField(step: Step): step is Pick<Field, 'name' | 'embeddedIn'> {
+  return typeof step === 'object' && 'name' in step;
 }
 
 /** The fast path: most fields hold a string or a boolean, which needs no decoding. */
@@ -294,9 +300,8 @@ function without(value: JsonObject, dropped: ReadonlySet<string>): JsonObject {
 function pathText(path: readonly Step[]): string {
   let text = '';
   for (const step of path) {
-    const name = typeof step === 'object' ? step.key : step;
-    if (typeof name === 'number') text += `[${name}]`;
-    else text += text === '' ? name : `.${name}`;
+    if (typeof step === 'number') text += `[${step}]`;
+    else text += `${text === '' ? '' : '.'}${isField(step) ? step.name : step.key}`;
   }
   return text;
 }

@@ -24,6 +24,8 @@ export interface Field {
   readonly omitsZero: boolean;
   /** Whether upstream writes null when the field is not set. Here such a list is empty, and anything else absent. */
   readonly writesNull?: boolean;
+  /** The embedded Go structs that declare the field, as `RuleWithOperations.Rule`. Type errors name them. */
+  readonly embeddedIn?: string;
 }
 
 export interface ObjectNode {

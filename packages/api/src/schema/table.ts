@@ -120,13 +120,11 @@ class LazyObjectNode implements ObjectNode {
   }
 }
 
-/**
- * Required lists are always present, as the types promise; Go writes null for an unset one and reads it as empty. An
- * unset time, which Go also writes as null, is left out.
- */
+/** Go writes null for an unset list and reads it as empty. Other values that it writes as null are left out. */
 function isAlwaysWritten({ always, written, required, node }: Field): boolean {
-  const isNullWhenEmpty = node.type === 'time' || node.type === 'microTime' || node.type === 'any';
-  return always || (written && !isNullWhenEmpty) || (required && node.type === 'array');
+  const isNullWhenEmpty =
+    node.type === 'time' || node.type === 'microTime' || node.type === 'any' || (node.type === 'bytes' && !required);
+  return always || (written && !isNullWhenEmpty);
 }
 
 const nullWhenUnset: ReadonlySet<SchemaNode['type']> = new Set(['time', 'microTime', 'array']);
@@ -140,6 +138,7 @@ function parseField(text: string): [string, Field] {
   const mapType = option('a');
   const patchMergeKey = option('m');
   const defaultText = option('d');
+  const embeddedIn = option('g');
   const node = nodeOf(type);
   const field: Field = {
     name,
@@ -154,6 +153,7 @@ function parseField(text: string): [string, Field] {
     writesNull: option('n') !== undefined || (option('w') !== undefined && nullWhenUnset.has(node.type)),
     ...(listType === 'atomic' || listType === 'set' || listType === 'map' ? { listType } : {}),
     ...(mapType === 'atomic' || mapType === 'granular' ? { mapType } : {}),
+    ...(embeddedIn === undefined ? {} : { embeddedIn }),
     ...(patchMergeKey === undefined ? {} : { patchMergeKey }),
     ...(defaultText === undefined ? {} : { default: node.type === 'integer' ? Number(defaultText) : defaultText }),
   };

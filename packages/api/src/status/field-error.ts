@@ -70,9 +70,12 @@ export function notFoundValue(path: string, value: unknown): FieldError {
   return withValue('FieldValueNotFound', path, value, '');
 }
 
-export function tooLong(path: string, lengthMax: number): FieldError {
-  const unit = lengthMax === 1 ? 'byte' : 'bytes';
-  return withoutValue('FieldValueTooLong', path, `may not be more than ${lengthMax} ${unit}`);
+export function tooLong(path: string, lengthMax: number, unit: 'byte' | 'character' = 'byte'): FieldError {
+  return withoutValue(
+    'FieldValueTooLong',
+    path,
+    `may not be more than ${lengthMax} ${unit}${lengthMax === 1 ? '' : 's'}`,
+  );
 }
 
 export function tooMany(path: string, count: number, countMax: number): FieldError {

@@ -3,16 +3,16 @@
 /** In the order in which they run. With --optional-node-restriction, NodeRestriction is off. */
 export const defaultPlugins: readonly string[] = `
   NamespaceLifecycle LimitRanger ServiceAccount NodeRestriction TaintNodesByCondition PodSecurity Priority
-  DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PersistentVolumeClaimResize RuntimeClass
-  CertificateApproval CertificateSigning ClusterTrustBundleAttest CertificateSubjectRestriction DefaultIngressClass
-  PodTopologyLabels MutatingAdmissionPolicy MutatingAdmissionWebhook ValidatingAdmissionPolicy
-  ValidatingAdmissionWebhook ResourceQuota`
+  DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PodGroupProtection
+  PersistentVolumeClaimResize RuntimeClass CertificateApproval CertificateSigning ClusterTrustBundleAttest
+  CertificateSubjectRestriction DefaultIngressClass PodTopologyLabels NodeDeclaredFeatureValidator PodResizeValidator
+  MutatingAdmissionPolicy MutatingAdmissionWebhook ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`
   .trim()
   .split(/\s+/);
 
 export const optionalPlugins: readonly string[] = `
   AlwaysAdmit AlwaysDeny AlwaysPullImages DenyServiceExternalIPs EventRateLimit ExtendedResourceToleration
   ImagePolicyWebhook LimitPodHardAntiAffinityTopology NamespaceAutoProvision NamespaceExists
-  NodeDeclaredFeatureValidator OwnerReferencesPermissionEnforcement PodNodeSelector PodTolerationRestriction`
+  OwnerReferencesPermissionEnforcement PodNodeSelector PodTolerationRestriction`
   .trim()
   .split(/\s+/);

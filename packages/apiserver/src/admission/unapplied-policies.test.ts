@@ -35,7 +35,7 @@ const disabled = (plugin, subject) => [`--disable-admission-plugins=${plugin}`, 
 
 it.each([
   [true, [], []],
-  [undefined, [], [[undefined, expect.stringMatching(/^the stored MutatingAdmissionPolicy "guard" would not be/)]]],
+  [undefined, [], []],
   [false, [], [['--feature-gates=MutatingAdmissionPolicy=false', expect.stringContaining('"guard" is not applied')]]],
   [undefined, ['MutatingAdmissionPolicy'], [disabled('MutatingAdmissionPolicy', 'MutatingAdmissionPolicy "guard"')]],
   [
@@ -58,14 +58,4 @@ it('a policy is applied although --runtime-config does not serve its version', a
   await using api = await startTestServer({ storage: first.storage, gates: allApis.gates });
   const body = { metadata: { name: 'new' } };
   expect((await api.request('POST', '/api/v1/namespaces/default/configmaps', { body })).json.data).toEqual({ a: 'b' });
-});
-
-it.each([
-  [[], true],
-  [[['MutatingAdmissionPolicy', false]], false],
-  [[['MutatingAdmissionPolicy', true]], false],
-])('with the gates %j, the writer of a binding is warned: %s', async (gates, isWarned) => {
-  await using api = await startTestServer({ runtimeConfig: ['api/all=true'], gates: new Map(gates) });
-  const { headers } = await create(api, 'v1beta1/mutatingadmissionpolicybindings', 'b', { spec: { policyName: 'p' } });
-  expect(String(headers['warning']).includes('the policy is not applied')).toBe(isWarned);
 });

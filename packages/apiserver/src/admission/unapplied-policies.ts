@@ -1,9 +1,8 @@
 // Stored policies and webhooks that this server's flags leave without effect.
 //
-// Upstream ignores them in silence. This server ignores them with a warning if a flag asks for that. But a gate that
-// is off only by default is nobody's decision: a restore or an upgrade can bring policies that were applied before.
+// Upstream ignores them in silence, and this server with a warning.
 import { type ApiObject, quote, type Resource, resources } from '@wherry/api';
-import { type Gated, isGateOn } from '@wherry/formats';
+import type { Gated } from '@wherry/formats';
 import type { ObjectReader } from '../cache/object-reader.ts';
 
 /** How many objects a message names. */
@@ -16,8 +15,8 @@ export interface PolicySwitches extends Gated {
 }
 
 export interface UnappliedPolicies {
-  /** The flag that has switched them off. Undefined if none has, and then the server must not run. */
-  readonly switchedOffBy: string | undefined;
+  /** The flag that has switched them off. */
+  readonly switchedOffBy: string;
   readonly message: string;
 }
 
@@ -55,14 +54,11 @@ export function findUnappliedPolicies(reader: ObjectReader, switches: PolicySwit
   ];
   return plugins.flatMap(({ plugin, kind, stored }): readonly UnappliedPolicies[] => {
     const switchedOffBy = flagAgainst(plugin, switches);
-    const isOff = switchedOffBy !== undefined || (plugin === GATE && !isGateOn(switches, GATE));
-    const names = isOff ? stored() : [];
-    if (names.length === 0) {
+    const names = switchedOffBy === undefined ? [] : stored();
+    if (switchedOffBy === undefined || names.length === 0) {
       return [];
     }
-    const subject = `the stored ${kind} ${listed(names)}`;
-    const message = switchedOffBy === undefined ? refusal(subject) : `${subject} is not applied`;
-    return [{ switchedOffBy, message }];
+    return [{ switchedOffBy, message: `the stored ${kind} ${listed(names)} is not applied` }];
   });
 }
 
@@ -80,12 +76,4 @@ function flagAgainst(plugin: string, { gates, disabledPlugins }: PolicySwitches)
 function listed(names: readonly string[]): string {
   const shown = names.slice(0, NAMES_MAX).map(quote).join(', ');
   return names.length > NAMES_MAX ? `${shown} and ${names.length - NAMES_MAX} more` : shown;
-}
-
-function refusal(subject: string): string {
-  return (
-    `${subject} would not be applied, because its feature gate is off by default. ` +
-    `To apply it, give the API server --feature-gates=${GATE}=true --runtime-config=admissionregistration.k8s.io/v1beta1=true. ` +
-    `To run without it, give --feature-gates=${GATE}=false. "wherry up" takes each flag as --kube-apiserver-arg name=value`
-  );
 }

@@ -113,24 +113,30 @@ export function forbiddenText(attributes: AuthorizationAttributes, reason: strin
   return `User ${quote(user.name)} cannot ${verb} resource ${quote(resource)} in API group ${quote(attributes.group)} ${scope}${tail}`;
 }
 
+export interface NamedAuthorizer {
+  /** A mode in lower case, or the name of a webhook. */
+  readonly name: string;
+  readonly authorizer: Authorizer;
+}
+
 /** The first authorizer with an opinion decides. */
 export class AuthorizerChain implements Authorizer {
-  readonly #authorizers: readonly Authorizer[];
+  readonly #authorizers: readonly NamedAuthorizer[];
 
-  constructor(authorizers: readonly Authorizer[]) {
+  constructor(authorizers: readonly NamedAuthorizer[]) {
     this.#authorizers = authorizers;
   }
 
   authorize(attributes: AuthorizationAttributes): Decision {
     const reasons: string[] = [];
     let errors: string[] | undefined;
-    for (const authorizer of this.#authorizers) {
+    for (const { name, authorizer } of this.#authorizers) {
       const decision = authorizer.authorize(attributes);
       if (decision.kind !== 'noOpinion') {
         return decision;
       }
       if (decision.reason !== '') {
-        reasons.push(decision.reason);
+        reasons.push(`${name}: ${decision.reason}`);
       }
       if (decision.error !== undefined) errors = [...(errors ?? []), decision.error];
     }
@@ -138,7 +144,7 @@ export class AuthorizerChain implements Authorizer {
   }
 
   rulesFor(user: UserInfo, namespace: string): EffectiveRules {
-    const found = this.#authorizers.flatMap((authorizer) => authorizer.rulesFor?.(user, namespace) ?? []);
+    const found = this.#authorizers.flatMap(({ authorizer }) => authorizer.rulesFor?.(user, namespace) ?? []);
     return {
       rules: found.flatMap(({ rules }) => rules),
       incomplete: found.some(({ incomplete }) => incomplete),

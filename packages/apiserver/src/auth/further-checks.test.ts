@@ -192,7 +192,7 @@ describe('an owner reference', () => {
 });
 
 describe('a PodCertificateRequest', () => {
-  const path = '/apis/certificates.k8s.io/v1alpha1/namespaces/default/podcertificaterequests';
+  const path = '/apis/certificates.k8s.io/v1/namespaces/default/podcertificaterequests';
   const body = { metadata: { name: 'a' }, spec: { signerName: 'example.com/a' } };
   const mayWrite = rule(['create', 'patch'], 'certificates.k8s.io', ['*']);
 

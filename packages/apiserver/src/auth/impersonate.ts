@@ -1,6 +1,6 @@
 // Upstream: k8s.io/apiserver/pkg/endpoints/filters, WithImpersonation.
 
-import { badRequest, forbidden } from '@wherry/api';
+import { badRequest, forbidden, quote } from '@wherry/api';
 import { extraOf, headerTexts } from '@wherry/client';
 import type { ApiRequest } from '../request/exchange.ts';
 import { type AuthorizationAttributes, type Authorizer, forbiddenText, forResource } from './authorizer.ts';
@@ -21,7 +21,7 @@ export function impersonated(request: ApiRequest, caller: UserInfo, authorizer: 
   const extra = extraOf(request, [EXTRA_PREFIX]);
   if (name === '') {
     if (requestedGroups.length > 0 || uid !== '' || Object.keys(extra).length > 0) {
-      throw badRequest(`requested [${references(requestedGroups, extra, uid)}] without impersonating a user`);
+      throw badRequest(`requested ${goUser(requestedGroups, extra, uid)} without impersonating a user name`);
     }
     return caller;
   }
@@ -63,19 +63,11 @@ function withAuthenticationGroup(name: string, userGroups: readonly string[]): r
     : [...userGroups, states[0] ?? ''];
 }
 
-/**
- * Formats the targets as Go prints ObjectReferences: kind, namespace, name, uid, apiVersion, resourceVersion,
- * fieldPath.
- */
-function references(
-  requestedGroups: readonly string[],
-  extra: Readonly<Record<string, readonly string[]>>,
-  uid: string,
-): string {
-  const version = `${GROUP}/v1`;
-  const texts = requestedGroups.map((group) => `{Group  ${group}    }`);
-  for (const [key, values] of Object.entries(extra)) {
-    texts.push(...values.map((value) => `{UserExtra  ${value}  ${version}  ${key}}`));
-  }
-  return [...texts, ...(uid === '' ? [] : [`{UID  ${uid}  ${version}  }`])].join(' ');
+/** A user without a name, as Go's `%#v` prints it. */
+function goUser(userGroups: readonly string[], extra: UserInfo['extra'], uid: string): string {
+  const literal = (items: readonly string[]): string => (items.length === 0 ? '(nil)' : `{${items.join(', ')}}`);
+  const list = (values: readonly string[]): string => `[]string${literal(values.map(quote))}`;
+  const entries = Object.entries(extra).map(([key, values]) => `${quote(key)}:${list(values)}`);
+  const fields = `UID:${quote(uid)}, Groups:${list(userGroups)}, Extra:map[string][]string${literal(entries.sort())}`;
+  return `&user.DefaultInfo{Name:"", ${fields}}`;
 }

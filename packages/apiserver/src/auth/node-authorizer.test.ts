@@ -53,7 +53,7 @@ async function ask(node: string, verb: string, target: string, selector = ''): P
   };
   const { json } = await api.request('POST', '/apis/authorization.k8s.io/v1/subjectaccessreviews', { body: { spec } });
   const status = json.status as { readonly allowed: boolean; readonly reason?: string };
-  return status.allowed ? 'yes' : (status.reason ?? 'no');
+  return status.allowed ? 'yes' : (status.reason?.replace(/^node: /, '') ?? 'no');
 }
 
 const unrelated = (node: string) => `no relationship found between node '${node}' and this object`;

@@ -1,11 +1,10 @@
-import type { AuthorizationAttributes, Authorizer, Decision } from './authorizer.ts';
+import type { NamedAuthorizer } from './authorizer.ts';
 import { groups } from './user.ts';
 
 /** Allows system:masters everything, regardless of the RBAC objects. */
-export const superuserAuthorizer: Authorizer = {
-  authorize(attributes: AuthorizationAttributes): Decision {
-    return attributes.user.groups.includes(groups.masters)
-      ? { kind: 'allow', reason: '' }
-      : { kind: 'noOpinion', reason: '' };
+export const superuserAuthorizer: NamedAuthorizer = {
+  name: 'superuser',
+  authorizer: {
+    authorize: ({ user }) => ({ kind: user.groups.includes(groups.masters) ? 'allow' : 'noOpinion', reason: '' }),
   },
 };

@@ -338,7 +338,8 @@ function authorizers(login: Login, reader: ObjectReader, rbac: RbacAuthorizer, r
         throw new Error(`authorization-mode ${quote(mode)} is not a valid mode`);
     }
   };
+  const named = (mode: string) => ({ name: mode.toLowerCase(), authorizer: builtIn(mode) });
   return (
-    login.authorizers?.(builtIn) ?? new AuthorizerChain([superuserAuthorizer, ...login.authorizationModes.map(builtIn)])
+    login.authorizers?.(builtIn) ?? new AuthorizerChain([superuserAuthorizer, ...login.authorizationModes.map(named)])
   );
 }

@@ -97,7 +97,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const watchScope = scopeOfWatches(host);
   const cacheLoad = new CacheLoad(async () => {
     await loadFromStore(server, watchScope);
-    guardStoredPolicies(server, options, giveUp);
+    reportUnappliedPolicies(server, options);
   }, host);
   const hooks = new PostStartHooks(health, host.clock, flags['livez-grace-period'], (check) =>
     parts.cacheReadiness.isHookBlocked(server.registry.reader, check),
@@ -160,32 +160,16 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   return health;
 }
 
-/**
- * Reports the stored policies that are not applied: now, and when the store has been restored under this server.
- * @throws StartupFailure if no flag has asked for that; later, `giveUp` gets it
- */
-function guardStoredPolicies(
-  { registry, watchCache }: Apiserver,
-  { flags, host }: StartOptions,
-  giveUp: (error: unknown) => void,
-): void {
+/** Reports the stored policies that are not applied: now, and when the store has been restored under this server. */
+function reportUnappliedPolicies({ registry, watchCache }: Apiserver, { flags, host }: StartOptions): void {
   const switches = { gates: host.gates, disabledPlugins: flags['disable-admission-plugins'] };
-  const check = (): void => {
+  const report = (): void => {
     for (const { switchedOffBy, message } of findUnappliedPolicies(registry.reader, switches)) {
-      if (switchedOffBy === undefined) {
-        throw new StartupFailure(message);
-      }
       host.logger.warn({ switchedOffBy }, message);
     }
   };
-  check();
-  watchCache.onReload(() => {
-    try {
-      check();
-    } catch (error) {
-      giveUp(error);
-    }
-  });
+  report();
+  watchCache.onReload(report);
 }
 
 /** A scope for the work that open watches need. It closes after the listener, whose `onClose` must come later. */

@@ -95,7 +95,7 @@ it.each([
     201,
   ],
   ['seLinuxChangePolicy may be Recursive', { securityContext: { seLinuxChangePolicy: 'Recursive' } }, 201],
-  ['but not MountOption, which needs SELinuxMount', { securityContext: { seLinuxChangePolicy: 'MountOption' } }, 422],
+  ['or MountOption', { securityContext: { seLinuxChangePolicy: 'MountOption' } }, 201],
 ])('%s', async (_, spec, status) => {
   const created = await create(`${core}/pods?dryRun=All`, 'pod', { spec: { containers, ...spec } });
   expect(created.status).toBe(status);

@@ -39,7 +39,7 @@ import { type ComponentProbes, componentStatuses } from '../registry/virtual/com
 import type { Reviews } from '../registry/virtual/reviews.ts';
 import type { ApiResponse } from '../request/exchange.ts';
 import { connectSubresources } from '../request/request-info.ts';
-import { notAllowed, pageNotFound } from '../request/router-errors.ts';
+import { isFromRouter, notAllowed, pageNotFound } from '../request/router-errors.ts';
 import { deprecationOf, removedRelease } from '../resources/deprecation.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 
@@ -63,15 +63,25 @@ export class Dispatcher {
 
   /** @throws StatusError */
   dispatch(context: RequestContext): Promise<ApiResponse> {
-    const { info, kind } = context;
-    const warning = deprecationOf(kind);
-    if (warning !== undefined) {
-      context.warnings.push(warning);
-      context.audit?.annotate('k8s.io/deprecated', 'true');
-      const release = removedRelease(warning);
-      if (release !== '') context.audit?.annotate('k8s.io/removed-release', release);
-    }
+    const warning = deprecationOf(context.kind);
+    return warning === undefined ? this.#route(context) : this.#routeDeprecated(context, warning);
+  }
 
+  async #routeDeprecated(context: RequestContext, warning: string): Promise<ApiResponse> {
+    const position = context.warnings.push(warning) - 1;
+    context.audit?.annotate('k8s.io/deprecated', 'true');
+    const release = removedRelease(warning);
+    if (release !== '') context.audit?.annotate('k8s.io/removed-release', release);
+    try {
+      return await this.#route(context);
+    } catch (error) {
+      if (isFromRouter(error)) context.warnings.splice(position, 1);
+      throw error;
+    }
+  }
+
+  #route(context: RequestContext): Promise<ApiResponse> {
+    const { info, kind } = context;
     if (connectSubresources.has(info.subresource)) {
       this.#checkSubresource(context);
       // Below /watch and /proxy they would be authorized for those verbs.

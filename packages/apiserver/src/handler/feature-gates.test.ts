@@ -38,8 +38,8 @@ function statefulSet(name: string, rollingUpdate: object) {
 }
 
 it.each([
-  [{}, undefined, undefined],
-  [{ MaxUnavailableStatefulSet: true }, 1, 2],
+  [{ MaxUnavailableStatefulSet: false }, undefined, undefined],
+  [{}, 1, 2],
 ])('with %j, the maxUnavailable of a StatefulSet defaults to %s, and 2 becomes %s', async (gates, unset, set) => {
   await using api = await serverWith(gates);
   const first = await api.request('POST', sets, { body: statefulSet('unset', {}) });
@@ -51,24 +51,27 @@ it.each([
 });
 
 it('a StatefulSet that is stored with maxUnavailable keeps the field while its feature gate is off', async () => {
-  await using on = await serverWith({ MaxUnavailableStatefulSet: true });
+  await using on = await serverWith({});
   await on.request('POST', sets, { body: statefulSet('kept', { maxUnavailable: 3 }) });
-  await using off = await startTestServer({ storage: on.storage });
+  await using off = await startTestServer({
+    storage: on.storage,
+    gates: new Map([['MaxUnavailableStatefulSet', false]]),
+  });
   const { json } = await off.request('PUT', `${sets}/kept`, { body: statefulSet('kept', { maxUnavailable: 2 }) });
   expect(json.spec.updateStrategy.rollingUpdate.maxUnavailable).toBe(2);
 });
 
 it.each([
-  [{}, 404],
-  [{ ClusterTrustBundle: true }, 200],
+  [{ ClusterTrustBundle: false }, 404],
+  [{}, 200],
 ])('ClusterTrustBundles are served with %j: %i', async (gates, status) => {
   await using api = await serverWith(gates);
-  expect((await api.request('GET', '/apis/certificates.k8s.io/v1beta1/clustertrustbundles')).status).toBe(status);
+  expect((await api.request('GET', '/apis/certificates.k8s.io/v1/clustertrustbundles')).status).toBe(status);
 });
 
 it.each([
-  [{}, undefined],
-  [{ MutatingAdmissionPolicy: true }, { a: 'b' }],
+  [{ MutatingAdmissionPolicy: false }, undefined],
+  [{}, { a: 'b' }],
 ])('with %j, a MutatingAdmissionPolicy sets %j', async (gates, data) => {
   await using api = await serverWith(gates);
   const create = (path: string, more: object) =>
@@ -106,7 +109,7 @@ it('by default only stable versions are served, and the objects of the others st
   for (const path of ['/apis', '/openapi/v3', '/apis/admissionregistration.k8s.io/v1']) {
     const { status, text } = await byDefault.request('GET', path);
     expect(status).toBe(200);
-    expect(text).not.toMatch(/v1alpha|v1beta|mutatingadmissionpolic/);
+    expect(text).not.toMatch(/v1alpha|v1beta/);
   }
   await using askedAgain = await startTestServer({ storage: asked.storage, runtimeConfig: ['api/alpha=true'] });
   expect((await askedAgain.request('GET', `${rules}/worn`)).json).toEqual(created.json);

@@ -45,8 +45,11 @@ export class ConfiguredAuthorizers implements Authorizer {
   configure(entries: readonly AuthorizerEntry[]): void {
     const authorizers = entries.map((entry, index) =>
       typeof entry === 'string'
-        ? this.#builtIn(entry)
-        : this.#interrupting(webhookAuthorizer(entry, this.#host, this.#observe), index),
+        ? { name: entry.toLowerCase(), authorizer: this.#builtIn(entry) }
+        : {
+            name: entry.name,
+            authorizer: this.#interrupting(webhookAuthorizer(entry, this.#host, this.#observe), index),
+          },
     );
     this.#chain = new AuthorizerChain([superuserAuthorizer, ...authorizers]);
   }

@@ -27,19 +27,18 @@ const excluded: Readonly<Record<string, readonly string[]>> = {
   '/namespaces/finalize': ['status'],
   'apps/deployments/status': ['spec', 'metadata.labels'],
   'admissionregistration.k8s.io/validatingadmissionpolicies/status': ['metadata', 'spec'],
-  'apiextensions.k8s.io/customresourcedefinitions/status': ['metadata', 'spec'],
   'apiregistration.k8s.io/apiservices/status': ['metadata', 'spec'],
   'certificates.k8s.io/certificatesigningrequests': ['spec', 'status'],
   'certificates.k8s.io/certificatesigningrequests/approval': ['spec', 'status.certificate'],
   'certificates.k8s.io/certificatesigningrequests/status': ['spec', 'status.conditions'],
-  'certificates.k8s.io/podcertificaterequests': [],
+  'certificates.k8s.io/podcertificaterequests/status': ['metadata', 'spec'],
   'flowcontrol.apiserver.k8s.io/flowschemas/status': ['metadata', 'spec'],
   'flowcontrol.apiserver.k8s.io/prioritylevelconfigurations/status': ['metadata', 'spec'],
   'internal.apiserver.k8s.io/storageversions/status': ['metadata', 'spec'],
-  'networking.k8s.io/servicecidrs': [],
-  'networking.k8s.io/servicecidrs/status': [],
+  'networking.k8s.io/servicecidrs/status': ['metadata', 'spec'],
   'resource.k8s.io/devicetaintrules/status': ['metadata', 'spec'],
   'resource.k8s.io/resourceclaims/status': ['metadata', 'spec'],
+  'storage.k8s.io/csinodes/status': ['metadata', 'spec'],
   'storage.k8s.io/volumeattachments/status': ['metadata', 'spec'],
   'storagemigration.k8s.io/storageversionmigrations/status': ['metadata', 'spec'],
 };
@@ -50,6 +49,7 @@ const exceptions: ReadonlyMap<string, WriteFilter> = new Map(
   Object.entries(excluded).map(([id, paths]) => [id, excluding(paths)]),
 );
 const withoutSpec = excluding(['spec']);
+const withoutMetadataAndSpec = excluding(['metadata', 'spec']);
 const withoutStatus = excluding(['status']);
 
 export interface WriteTarget {
@@ -59,13 +59,14 @@ export interface WriteTarget {
   readonly subresource: string;
   /** Whether the resource has a `status` subresource. */
   readonly hasStatus: boolean;
+  readonly isCustom?: boolean;
 }
 
-export function writeFilter({ group, resource, subresource, hasStatus }: WriteTarget): WriteFilter {
+export function writeFilter({ group, resource, subresource, hasStatus, isCustom }: WriteTarget): WriteFilter {
   const id = `${group}/${resource}${subresource === '' ? '' : `/${subresource}`}`;
   const exception = exceptions.get(id);
   if (exception !== undefined) return exception;
-  if (subresource === 'status') return withoutSpec;
+  if (subresource === 'status') return isCustom ? withoutMetadataAndSpec : withoutSpec;
   return hasStatus ? withoutStatus : everything;
 }
 

@@ -62,7 +62,7 @@ export function trackUpdate(
   const replacements = managersSent(live, sent, writer.subresource !== '');
   if (replacements === undefined && (live === undefined || live.length === 0)) return undefined;
   if (replacements?.length === 0) return undefined;
-  if (hasItemWithoutKey(kind.shape, before) || hasItemWithoutKey(kind.shape, after)) return undefined;
+  if (hasItemWithoutKey(kind.shape, before) || hasItemWithoutKey(kind.shape, after)) return live;
   const change = new ObjectChange(kind, before, after, writer.filter);
   if (replacements === undefined && isSame(change.own) && !hasOtherVersions(kind, live)) return live;
   return entriesAfterChange(kind, change, replacements ?? managersOf(live), writer);

@@ -77,6 +77,7 @@ const statusAlone: Readonly<Record<string, object>> = {
   flowschemas: { conditions: [{ type: 'E2E', status: 'False', reason: 'e2e' }] },
   prioritylevelconfigurations: { conditions: [{ type: 'E2E', status: 'False', reason: 'e2e' }] },
   volumeattachments: { attached: true },
+  csinodes: {},
 };
 const tested = resourceTable.filter(({ resource, preferred }) => preferred && Object.hasOwn(objects, resource));
 

@@ -121,7 +121,7 @@ describe('an update without a resourceVersion', () => {
 describe('a patch', () => {
   const whole = '{\\"kind\\":\\"ConfigMap\\",\\"apiVersion\\":\\"v1\\"';
   it.each([
-    [merge, '{', 400, 'error decoding patch: unexpected end of JSON input'],
+    [merge, '{', 400, 'invalid JSON patch'],
     [
       merge,
       '[]',

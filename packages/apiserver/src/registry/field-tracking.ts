@@ -31,7 +31,13 @@ export function writerOf(registry: Registry, kind: ServedKind, { name, subresour
   return {
     manager: name,
     subresource,
-    filter: writeFilter({ group, resource, subresource, hasStatus: kind.hasStatus }),
+    filter: writeFilter({
+      group,
+      resource,
+      subresource,
+      hasStatus: kind.hasStatus,
+      isCustom: kind.custom !== undefined,
+    }),
     now: rfc3339(registry.clock.now()),
   };
 }

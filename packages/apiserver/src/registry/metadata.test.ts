@@ -38,7 +38,11 @@ describe('metadata of a new object', () => {
     [
       'an owner that lasts an hour',
       { ownerReferences: [{ apiVersion: 'v1', kind: 'Event', name: 'e', uid: 'e' }] },
-      [expect.stringMatching(/^metadata.ownerReferences: .*: \/v1, Kind=Event is disallowed from being an owner$/)],
+      [
+        expect.stringMatching(
+          /^metadata.ownerReferences\[0\]: .*: \/v1, Kind=Event is disallowed from being an owner$/,
+        ),
+      ],
     ],
     [
       'conflicting finalizers, and one without a domain',

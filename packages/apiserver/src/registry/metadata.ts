@@ -110,16 +110,16 @@ function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
   let controller: string | undefined;
   let repeatedLength = 0;
   const path = 'metadata.ownerReferences';
-  for (const owner of metadata.ownerReferences ?? []) {
+  for (const [index, owner] of (metadata.ownerReferences ?? []).entries()) {
+    const at = `${path}[${index}]`;
+    if (owner.apiVersion && !parseGroupVersion(owner.apiVersion)?.version) {
+      errors.push(invalidValue(`${at}.apiVersion`, owner.apiVersion, 'must be <group>/<version> or <version>'));
+    }
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
-      const value = field === 'apiVersion' ? parseGroupVersion(owner.apiVersion ?? '')?.version : owner[field];
-      if ((value ?? '') === '') {
-        const detail = field === 'apiVersion' ? 'version must not be empty' : 'must not be empty';
-        errors.push(invalidValue(`${path}.${field}`, owner[field] ?? '', detail));
-      }
+      if (!owner[field]) errors.push(required(`${at}.${field}`, 'must not be empty'));
     }
     if (owner.apiVersion === 'v1' && owner.kind === 'Event') {
-      errors.push(invalidValue(path, owner, '/v1, Kind=Event is disallowed from being an owner'));
+      errors.push(invalidValue(at, owner, '/v1, Kind=Event is disallowed from being an owner'));
     }
     if (owner.controller !== true) continue;
     const name = `${owner.kind}/${owner.name}`;

@@ -56,8 +56,8 @@ describe('metadata', () => {
   const owner = { kind: 'K', name: 'n', uid: 'u' };
   it.each([
     [{ generation: -1 }, 'metadata.generation: Invalid value: -1: must be greater than or equal to 0'],
-    [{ ownerReferences: [{ ...owner, apiVersion: 'apps/' }] }, 'version must not be empty'],
-    [{ ownerReferences: [{ ...owner, apiVersion: 'a/b/v1' }] }, 'version must not be empty'],
+    [{ ownerReferences: [{ ...owner, apiVersion: 'apps/' }] }, 'must be <group>/<version> or <version>'],
+    [{ ownerReferences: [{ ...owner, apiVersion: 'a/b/v1' }] }, 'must be <group>/<version> or <version>'],
   ])('%j is invalid', async (metadata, message) => {
     const { json } = await api.request('POST', `${core}/configmaps`, {
       body: { metadata: { name: 'b', ...metadata } },

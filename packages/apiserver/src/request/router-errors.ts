@@ -1,9 +1,17 @@
 // The errors that upstream's router returns before it has found a handler. Their `details` are present but empty.
 import { StatusError } from '@wherry/api';
 
+/** Whether the answer comes before any handler, and so without the warning that a version is deprecated. */
+export function isFromRouter(error: unknown): boolean {
+  return error instanceof RouterError;
+}
+
+class RouterError extends StatusError {}
+
 function routerError(reason: string, code: number, message: string, options?: ErrorOptions): StatusError {
   const typeMeta = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure' } as const;
-  return new StatusError({ ...typeMeta, message, reason, details: {}, code }, options);
+  // A patch that does not apply has reached its handler.
+  return new (code === 422 ? StatusError : RouterError)({ ...typeMeta, message, reason, details: {}, code }, options);
 }
 
 export function notAllowed(): StatusError {

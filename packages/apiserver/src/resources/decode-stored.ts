@@ -15,6 +15,7 @@ import {
 import { isObject } from '@wherry/formats';
 import { converterBetween, definitionToV1 } from '@wherry/kinds';
 import { migrateObject } from '../storage/migrate.ts';
+import { withRetiredFieldsKept } from '../storage/retired-fields.ts';
 
 /**
  * Returns the object itself if it is as an API server writes it, and otherwise a copy in the storage version.
@@ -33,7 +34,7 @@ export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaul
     throw new Error(`converting (${version}.${kind}) to (${resource.kind}): unknown conversion`);
   const isTyped = stored.apiVersion === storageVersion && object.kind === kind;
   if (!lacksDefaults && isTyped && fitsSchema(node, object) && hasServersMetadata(object)) return object;
-  const migrated = lacksDefaults ? object : (migrateObject(node, object) as ApiObject);
+  const migrated = withRetiredFieldsKept(kind, lacksDefaults ? object : (migrateObject(node, object) as ApiObject));
   const defaulted = applyDefaults(group, version, kind, { ...decoded(node, migrated), apiVersion, kind });
   return converterBetween({ ...resource, group, version }, resource)?.(defaulted) ?? defaulted;
 }

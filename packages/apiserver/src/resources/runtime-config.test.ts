@@ -20,21 +20,12 @@ test.each([
 test.each([
   [[], []],
   [['api/beta=true'], ['v1beta1']],
-  [['storage.k8s.io/v1alpha1'], ['v1alpha1']],
+  [['admissionregistration.k8s.io/v1alpha1'], ['v1alpha1']],
   [['api/all=true'], ['v1beta1', 'v1alpha1']],
-])('with %j, VolumeAttributesClasses are served as v1 and %j', (entries, further) => {
-  const versions = resourceTable.filter(({ resource }) => resource === 'volumeattributesclasses');
+])('with %j, MutatingAdmissionPolicies are served as v1 and %j', (entries, further) => {
+  const versions = resourceTable.filter(({ resource }) => resource === 'mutatingadmissionpolicies');
   const served = versions.filter(readRuntimeConfig(entries).isServed);
   expect(served.map(({ version }) => version)).toEqual(['v1', ...further]);
-});
-
-test.each([
-  [[], false],
-  [['api/all=true', 'admissionregistration.k8s.io/v1=true'], false],
-  [['admissionregistration.k8s.io/v1/mutatingadmissionpolicies=true'], true],
-])('with %j, the v1 of MutatingAdmissionPolicy, which 1.35 lacks, is served: %s', (entries, isServed) => {
-  const policies = resourceTable.find(({ kind, version }) => kind === 'MutatingAdmissionPolicy' && version === 'v1');
-  expect(readRuntimeConfig(entries).isServed(policies)).toBe(isServed);
 });
 
 test('an API that does not exist is warned of, and a value that is no boolean is refused', () => {

@@ -35,7 +35,6 @@ const registeredVersions: Readonly<Record<string, readonly string[]>> = {
   apps: ['v1beta1', 'v1beta2'],
   'authentication.k8s.io': ['v1alpha1', 'v1beta1'],
   'authorization.k8s.io': ['v1beta1'],
-  autoscaling: ['v2beta1', 'v2beta2'],
   batch: ['v1beta1'],
   'certificates.k8s.io': ['v1alpha1', 'v1beta1'],
   'coordination.k8s.io': ['v1alpha2', 'v1beta1'],
@@ -44,12 +43,13 @@ const registeredVersions: Readonly<Record<string, readonly string[]>> = {
   extensions: ['v1beta1'],
   'flowcontrol.apiserver.k8s.io': ['v1beta1', 'v1beta2', 'v1beta3'],
   'imagepolicy.k8s.io': ['v1alpha1'],
+  'lifecycle.k8s.io': ['v1alpha1'],
   'networking.k8s.io': ['v1beta1'],
   'node.k8s.io': ['v1alpha1', 'v1beta1'],
   policy: ['v1beta1'],
   'rbac.authorization.k8s.io': ['v1alpha1', 'v1beta1'],
   'resource.k8s.io': ['v1alpha3', 'v1beta1', 'v1beta2'],
-  'scheduling.k8s.io': ['v1alpha1', 'v1beta1'],
+  'scheduling.k8s.io': ['v1alpha3', 'v1beta1'],
   'storage.k8s.io': ['v1alpha1', 'v1beta1'],
 };
 
@@ -65,16 +65,9 @@ export function checkRegistered(entries: readonly string[]): void {
   }
 }
 
-/** Kubernetes has these only since 1.36. So they are served only if an entry names them, and not with their version. */
-const laterResources: ReadonlySet<string> = new Set([
-  'admissionregistration.k8s.io/v1/mutatingadmissionpolicies',
-  'admissionregistration.k8s.io/v1/mutatingadmissionpolicybindings',
-]);
-
 /** The keys that apply to a resource, the most specific first. */
 function keysOf({ group, version, resource }: ServedResource): readonly string[] {
   const own = `${group}/${version}/${resource}`;
-  if (laterResources.has(own)) return [own];
   const stage = /alpha|beta/.exec(version)?.[0] ?? 'ga';
   return [own, `${group}/${version}`, `api/${stage}`, 'api/all'];
 }

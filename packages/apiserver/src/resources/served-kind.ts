@@ -283,15 +283,12 @@ export class KindTable {
   }
 }
 
-/** The resources that are not stored in their preferred version. */
+/** The resources that are not stored in their preferred version. Upstream: NewStorageFactoryConfig in pkg/kubeapiserver. */
 const storageVersions: Readonly<Record<string, string>> = {
-  // As upstream, which has no v1 of these: NewStorageFactoryConfig in pkg/kubeapiserver.
-  'admissionregistration.k8s.io/mutatingadmissionpolicies': 'v1beta1',
-  'admissionregistration.k8s.io/mutatingadmissionpolicybindings': 'v1beta1',
-  // kube-apiserver 1.34, which `--official apiserver` runs on the same store, reads no other.
-  'certificates.k8s.io/podcertificaterequests': 'v1alpha1',
-  // Only this version has the fields of both.
-  'storagemigration.k8s.io/storageversionmigrations': 'v1alpha1',
+  'certificates.k8s.io/clustertrustbundles': 'v1beta1',
+  'certificates.k8s.io/podcertificaterequests': 'v1beta1',
+  'resource.k8s.io/devicetaintrules': 'v1beta2',
+  'storagemigration.k8s.io/storageversionmigrations': 'v1beta1',
 };
 
 /** For the resources of an absent feature `--runtime-config` is enough, and their writers get a warning. */

@@ -5,42 +5,25 @@ const migrations = (version: string) => `/apis/storagemigration.k8s.io/${version
 const requests = (version: string) => `/apis/certificates.k8s.io/${version}/namespaces/default/podcertificaterequests`;
 const metadata = { name: 'one' };
 
-it('a StorageVersionMigration of v1alpha1 loses nothing to writes through v1beta1', async () => {
-  await using api = await startTestServer(allApis);
-  const spec = { resource: { group: 'batch', version: 'v1', resource: 'jobs' }, continueToken: 'next' };
-  await api.request('POST', migrations('v1alpha1'), { body: { metadata, spec } });
-  const path = `${migrations('v1beta1')}/one`;
-  const { json: beta } = await api.request('GET', path);
-  expect(beta.spec).toEqual({ resource: { group: 'batch', resource: 'jobs' } });
-  expect((await api.request('PUT', path, { body: beta })).status).toBe(200);
-
-  const time = '2026-03-01T00:00:00Z';
-  const running = { type: 'Running', status: 'True', reason: 'Begun', observedGeneration: 1 };
-  const status = { resourceVersion: '7', conditions: [{ ...running, message: '', lastTransitionTime: time }] };
-  expect((await api.request('PUT', `${path}/status`, { body: { metadata, status } })).json.status).toEqual(status);
-  const { json: alpha } = await api.request('GET', `${migrations('v1alpha1')}/one`);
-  expect([alpha.spec, alpha.status.conditions]).toEqual([spec, [{ ...running, lastUpdateTime: time }]]);
-});
-
 it('a StorageVersionMigration of v1beta1 names no version', async () => {
   await using api = await startTestServer(allApis);
   const spec = { resource: { group: '', resource: 'secrets' } };
   expect((await api.request('POST', migrations('v1beta1'), { body: { metadata, spec } })).json.spec).toEqual(spec);
 });
 
-it('a PodCertificateRequest of v1beta1 has annotations with a domain, and is served as v1alpha1 too', async () => {
+it('a PodCertificateRequest of v1beta1 has annotations with a domain, and is served as v1 too', async () => {
   await using api = await startTestServer(allApis);
   const create = (unverifiedUserAnnotations: object) =>
     api.request('POST', requests('v1beta1'), { body: { metadata, spec: { unverifiedUserAnnotations } } });
   expect((await create({ team: 'a' })).json.message).toContain('must be a domain-prefixed key');
   expect((await create({ 'example.com/team': 'a' })).status).toBe(201);
-  expect((await api.request('GET', `${requests('v1alpha1')}/one`)).json.spec.maxExpirationSeconds).toBe(86_400);
+  expect((await api.request('GET', `${requests('v1')}/one`)).json.spec.maxExpirationSeconds).toBe(86_400);
 });
 
-it('a DeviceTaintRule has a status, and keeps the selectors of 1.34', async () => {
+it('a DeviceTaintRule has a status', async () => {
   await using api = await startTestServer(allApis);
   const rules = '/apis/resource.k8s.io/v1alpha3/devicetaintrules';
-  const deviceSelector = { deviceClassName: 'gpu', selectors: [{ cel: { expression: 'true' } }] };
+  const deviceSelector = { driver: 'gpu.example.com' };
   const body = { metadata, spec: { deviceSelector, taint: { key: 'worn', effect: 'NoSchedule' } } };
   expect((await api.request('POST', rules, { body })).json).toMatchObject({ ...body, status: {} });
   const status = { conditions: [{ type: 'EvictionInProgress', status: 'Perhaps' }] };
@@ -50,10 +33,10 @@ it('a DeviceTaintRule has a status, and keeps the selectors of 1.34', async () =
 
 it('a field whose feature gate is off passes strict validation, and is dropped', async () => {
   await using api = await startTestServer(allApis);
-  const spec = { containers: [{ name: 'web', image: 'web' }], workloadRef: { name: 'train', podGroup: 'workers' } };
+  const spec = { containers: [{ name: 'web', image: 'web' }], schedulingGroup: { podGroupName: 'workers' } };
   const path = '/api/v1/namespaces/default/podtemplates?fieldValidation=Strict';
   const { status, json } = await api.request('POST', path, { body: { metadata, template: { spec } } });
-  expect([status, json.template.spec.workloadRef]).toEqual([201, undefined]);
+  expect([status, json.template.spec.schedulingGroup]).toEqual([201, undefined]);
 });
 
 it.each([

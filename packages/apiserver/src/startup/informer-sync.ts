@@ -80,6 +80,7 @@ const listedByHooks = new Map<string, readonly Resource[]>([
   ],
   ['poststarthook/rbac/bootstrap-roles', [resources.clusterroles, resources.clusterrolebindings]],
   ['poststarthook/crd-informer-synced', [resources.customresourcedefinitions]],
+  ['poststarthook/storage-readiness', Object.values(resources)],
 ]);
 
 /** Whether the hook waits for a resource that has been unreadable since the server's start. */

@@ -18,6 +18,7 @@ it('is ready when all hooks have finished, and live during the grace period', as
     const { body = '' } = (await health.answer(`/${probe}`, true)) ?? {};
     expect(body).toContain('[+]poststarthook/crd-informer-synced ok\n');
     expect(body).toContain('[+]poststarthook/scheduling/bootstrap-system-priority-classes ok\n');
+    expect(body).toContain('[+]poststarthook/storage-readiness ok\n');
     expect(body).toContain('[+]autoregister-completion ok\n');
   }
 });

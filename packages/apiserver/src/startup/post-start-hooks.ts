@@ -1,5 +1,9 @@
 import type { Clock, Health } from '@wherry/daemon';
 
+/** It waits for the watch caches of all resources, and gives up after upstream's --storage-initialization-timeout. */
+const STORAGE_READINESS = 'poststarthook/storage-readiness';
+const STORAGE_READINESS_MS_MAX = 60_000;
+
 /**
  * The post-start hooks that upstream lists in its health checks, where scripts look for them. Here they finish when
  * the watch cache is loaded. Some hooks were renamed between releases, so both names are listed.
@@ -25,6 +29,7 @@ const loadingHooks = [
   'poststarthook/kube-apiserver-autoregistration',
   'autoregister-completion',
   'poststarthook/start-service-ip-repair-controllers',
+  STORAGE_READINESS,
 ];
 
 /** The hooks of boot/bootstrap.ts. */
@@ -59,7 +64,9 @@ export class PostStartHooks {
   constructor(health: Health, clock: Clock, livezGraceMs: number, isBlocked?: (check: string) => boolean) {
     const startedMs = clock.monotonicMs();
     for (const check of [...loadingHooks, ...bootstrapHookNames.map(checkOf)]) {
-      const ready = () => (this.#done.has(check) && !isBlocked?.(check) ? undefined : 'not finished');
+      const hasGivenUp = () =>
+        check === STORAGE_READINESS && clock.monotonicMs() - startedMs > STORAGE_READINESS_MS_MAX;
+      const ready = () => (hasGivenUp() || (this.#done.has(check) && !isBlocked?.(check)) ? undefined : 'not finished');
       const live = () => (clock.monotonicMs() - startedMs < livezGraceMs ? undefined : ready());
       health.addLive(check, live);
       health.addReady(check, ready);

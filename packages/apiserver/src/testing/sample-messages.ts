@@ -8,7 +8,11 @@ import {
 } from '../codecs/protobuf/messages.ts';
 
 /** The fields of `retired-fields.ts` that upstream's test data lacks in a kind which it has. */
-const retiredFields = new Set(['DeviceTaintSelector.deviceClassName', 'DeviceTaintSelector.selectors']);
+const retiredFields = new Set([
+  'DeviceTaintSelector.deviceClassName',
+  'DeviceTaintSelector.selectors',
+  'PodSpec.workloadRef',
+]);
 
 /** Any JSON object. */
 export type Sample = Record<string, unknown>;

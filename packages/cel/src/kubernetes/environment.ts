@@ -30,7 +30,7 @@ const functions = functionTable(
   versionFunctions,
 );
 
-/** An environment with all libraries of Kubernetes v1.35 and the given variables. */
+/** An environment with all libraries of Kubernetes v1.37 and the given variables. */
 export const kubernetesEnvironment = (
   variables: Readonly<Record<string, Type>>,
   options: EnvironmentOptions = {},

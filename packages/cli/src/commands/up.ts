@@ -73,7 +73,7 @@ export const upCommand: CommandDefinition = (parent, context) => {
     .option('--control-planes <count>', 'with --kubeadm: number of control-plane machines (default: 1)', parseCount)
     .option('--addons', 'with --kubeadm: apply the StorageClass, the metrics-server and the ingress controller')
     .option('--bare', 'with --kubeadm: only boot the machines, so that you run "kubeadm init" and "join"')
-    .option('--upgradable', 'with --kubeadm: begin on the official 1.34, so that "kubeadm upgrade" leads to Wherry')
+    .option('--upgradable', 'with --kubeadm: begin on the official 1.36, so that "kubeadm upgrade" leads to Wherry')
     .optionsGroup('Studying failures:')
     .addOption(mitigation)
     .option('--enable-fault-injection', 'let "wherry fault" and the failure lab inject faults into the daemons')

@@ -47,7 +47,6 @@ import { checkNetworkOpens } from '../nodes/network.ts';
 import { readSurroundings, type Surroundings } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';
 import { checkOfficialFlags } from '../official/refusals.ts';
-import { ignoresPoliciesByDefault, storedPolicies, unappliedPolicies } from '../official/stored-policies.ts';
 import { ALL_ADDRESSES, apiAddresses, isPrivate, LOOPBACK, publicAddress } from '../specs/addresses.ts';
 import { ensureIdentities } from '../specs/certificates.ts';
 import { readHostInfo } from '../specs/host-info.ts';
@@ -361,7 +360,7 @@ class Startup {
     );
     // The API binds the bridge's address, so the bridge must exist first. The nodes need not.
     const prepared = allSettledOrThrow([identities, network]);
-    const servers = prepared.then(() => this.#startServers(specs.filter(isServer), isNewCluster));
+    const servers = prepared.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
     const api = servers.then(() => this.#waitForApi(config));
     const addons = api.then(() =>
       withAdminClient(layout, (client) =>
@@ -386,27 +385,6 @@ class Startup {
     const firewall = allSettledOrThrow([anchors, api]).then(([pids]) => this.#checkFirewall(config, pids));
     const [first, second, third] = await allSettledOrThrow([servers, leaders, clients, firewall]);
     return { ...second, actions: [...stopped, ...first, ...(await runtimes), ...second.actions, ...third] };
-  }
-
-  /** They start together, unless the store must first be asked for policies that upstream's API server would ignore. */
-  async #startServers(servers: readonly DaemonSpec[], isNewCluster: boolean): Promise<readonly DaemonAction[]> {
-    const start = (specs: readonly DaemonSpec[]) =>
-      startDaemons(this.#context, this.#layout, specs, new Map(), this.#undo);
-    const apiserver = isNewCluster ? undefined : servers.find(ignoresPoliciesByDefault);
-    if (apiserver === undefined) {
-      return start(servers);
-    }
-    const isStore = ({ kind }: DaemonSpec): boolean => kind === 'store';
-    const stores = await start(servers.filter(isStore));
-    let policies: readonly string[] = [];
-    const read = async (signal: AbortSignal): Promise<void> => {
-      policies = await storedPolicies({ ...this.#context, signal }, apiserver);
-    };
-    await retryUntilDone(this.#context, this.#layout, 'the store', read, isStore);
-    if (policies.length > 0) {
-      throw unappliedPolicies(policies);
-    }
-    return [...stores, ...(await start(servers.filter((spec) => !isStore(spec))))];
   }
 
   async #startContainerd(

@@ -1,7 +1,7 @@
 // The programs of other makers that a machine has, and where each comes from.
 
 import { standIns, type UpstreamProgram } from '@wherry/clusters/home';
-import { didYouMean } from '@wherry/formats';
+import { didYouMean, KUBERNETES_MINOR } from '@wherry/formats';
 import type { Architecture } from '@wherry/images';
 import { Failure } from '@wherry/kubectl/failure';
 
@@ -9,7 +9,7 @@ export type OutsideProgram =
   UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm' | NextProgram;
 
 /** With these, an upgrade to Wherry's version of Kubernetes needs no `--force`. */
-export const nextPrograms = ['kubeadm-1.35', 'kubectl-1.35'] as const;
+export const nextPrograms = ['kubeadm-1.37', 'kubectl-1.37'] as const;
 type NextProgram = (typeof nextPrograms)[number];
 
 export const upstreamPrograms = Object.keys(standIns) as readonly UpstreamProgram[];
@@ -25,30 +25,42 @@ export interface Release {
   readonly companions?: readonly string[];
 }
 
-/** The newest that conda-forge has. The other versions are those that go with this kubeadm. */
-const KUBERNETES = '1.34.3';
-/** Not the patch that Wherry reports: kubeadm 1.35.0 fails a repeated upgrade, and some joins of etcd members. */
-const NEXT_KUBERNETES = '1.35.9';
-const COREDNS = '1.12.1';
-const ETCD = '3.6.5';
-const CRICTL = '1.34.0';
+/** Wherry's minor version of Kubernetes, or the one before it, on which an upgradable cluster begins. */
+export type Series = 'current' | 'previous';
+
+export const minorOf = (series: Series): string => `1.${KUBERNETES_MINOR - (series === 'previous' ? 1 : 0)}`;
+
+const kubernetesPatches: Readonly<Record<Series, number>> = { current: 3, previous: 4 };
+// These go with the current kubeadm.
+const COREDNS = '1.14.6';
+const ETCD = '3.7.5';
+const CRICTL = '1.36.0';
 /** Exercises use flags that Helm 4 has removed. */
 const HELM = '3.19.0';
 
-/** conda-forge has no crictl, and its etcd is too old for kubeadm. */
-export const condaPackages: Readonly<Partial<Record<OutsideProgram, string>>> = {
-  kubeadm: `kubernetes-node=${KUBERNETES}`,
-  kubelet: `kubernetes-node=${KUBERNETES}`,
-  'kube-proxy': `kubernetes-node=${KUBERNETES}`,
-  'kube-apiserver': `kubernetes-server=${KUBERNETES}`,
-  'kube-scheduler': `kubernetes-server=${KUBERNETES}`,
-  'kube-controller-manager': `kubernetes-server=${KUBERNETES}`,
-  kubectl: `kubernetes-client=${KUBERNETES}`,
+const kubernetesPackages: Readonly<Partial<Record<OutsideProgram, string>>> = {
+  kubeadm: 'kubernetes-node',
+  kubelet: 'kubernetes-node',
+  'kube-proxy': 'kubernetes-node',
+  'kube-apiserver': 'kubernetes-server',
+  'kube-scheduler': 'kubernetes-server',
+  'kube-controller-manager': 'kubernetes-server',
+  kubectl: 'kubernetes-client',
+};
+
+const otherPackages: Readonly<Partial<Record<OutsideProgram, string>>> = {
   coredns: 'coredns=1.8.4',
+  etcd: 'etcd=3.7',
   helm: `kubernetes-helm=${HELM}`,
 };
 
-/** `kubeadm` for `kubeadm-1.35`. */
+/** The package of conda-forge that is asked for if the maker's release is out of reach. It may not be there yet. */
+export function condaPackageOf(program: OutsideProgram, series: Series = 'current'): string | undefined {
+  const name = kubernetesPackages[program];
+  return name === undefined ? otherPackages[program] : `${name}=${minorOf(series)}`;
+}
+
+/** `kubeadm` for `kubeadm-1.37`. */
 export const commandOf = (program: OutsideProgram): string => program.replace(/-[\d.]+$/, '');
 
 /** Before 1.10, CoreDNS needs deploy/kubeadm/old-coredns.sh to start with kubeadm's Corefile. */
@@ -58,7 +70,7 @@ const etcdPrograms: readonly OutsideProgram[] = ['etcd', 'etcdctl', 'etcdutl'];
 
 export const isOfEtcd = (program: OutsideProgram): boolean => etcdPrograms.includes(program);
 
-export function releaseOf(program: OutsideProgram, architecture: Architecture): Release {
+export function releaseOf(program: OutsideProgram, architecture: Architecture, series: Series = 'current'): Release {
   const onGitHub = (repository: string, version: string): string =>
     `github.com/${repository}/releases/download/v${version}`;
   if (isOfEtcd(program)) {
@@ -83,7 +95,8 @@ export function releaseOf(program: OutsideProgram, architecture: Architecture): 
     const location = `get.helm.sh/helm-v${HELM}-linux-${architecture}.tar.gz`;
     return { location, checksums: `${location}.sha256sum`, member: `linux-${architecture}/helm` };
   }
-  const version = nextPrograms.some((next) => next === program) ? NEXT_KUBERNETES : KUBERNETES;
+  const own = nextPrograms.some((next) => next === program) ? 'current' : series;
+  const version = `${minorOf(own)}.${kubernetesPatches[own]}`;
   const location = `dl.k8s.io/release/v${version}/bin/linux/${architecture}/${commandOf(program)}`;
   return { location, checksums: `${location}.sha256` };
 }

@@ -2,7 +2,7 @@
 // that keeps it from what belongs to the whole machine.
 
 import { join } from 'node:path';
-import { type ClusterLayout, containerdFiles, quoted } from '@wherry/clusters/home';
+import { bootIdFile, type ClusterLayout, containerdFiles, quoted } from '@wherry/clusters/home';
 import type { JsonObject } from '@wherry/formats';
 import { CLUSTER_DOMAIN, type ClusterConfig, dnsIp } from '../state/config.ts';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
@@ -12,7 +12,7 @@ import { evictionThresholds } from './node-specs.ts';
 
 /** The flags of Wherry's kubelet that upstream's takes as they are. The others are fields of its file, or Wherry's own. */
 const sharedFlags =
-  /^--(kubeconfig|hostname-override|node-ip|root-dir|boot-id-file|container-runtime-endpoint|client-ca-file|tls-[a-z-]+|address|port|healthz-port|pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
+  /^--(kubeconfig|hostname-override|node-ip|root-dir|container-runtime-endpoint|client-ca-file|tls-[a-z-]+|address|port|healthz-port|pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
 
 /** Of those flags, the defaults. A flag would win over the user's files, so with such files they are fields too. */
 const defaultFlags = /^--(pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
@@ -48,8 +48,6 @@ export function officialKubelet(
     `--config=${user.file || configuration}`,
     ...(user.hasAny ? [`--config-dir=${dropIns}`] : []),
     `--cert-dir=${join(flagValue(spec, 'root-dir'), 'pki')}`,
-    // cAdvisor would ask the machine's own containerd.
-    `--containerd=${containerdFiles(layout, node).socket}`,
     // It has no socket for health checks, and this host cannot reach the node's loopback.
     `--healthz-bind-address=${address}`,
     '--logging-format=json',
@@ -118,7 +116,7 @@ export function officialKubeletFiles(
   };
   const isolating = isolatingFields(config.name, layout, node);
   const isolation = sharesAllFiles(config.mounts)
-    ? HIDE_FIXED_FOLDERS
+    ? hideFixedFolders(containerdFiles(layout, node).socket)
     : enterNodeRoot(config, layout, node, [...readable, layout.pki, layout.kubeconfigs, layout.run]);
   const files = new Map([
     [script, scriptOf(program, layout, config.name, node, isolation)],
@@ -148,10 +146,14 @@ function textOf(fields: object): string {
 }
 
 /** For a node with all files of the computer. */
-const HIDE_FIXED_FOLDERS = `# All other mounts stay in this namespace. These two folders have paths that no flag changes.
-for folder in /proc/sys /var/lib /var/log; do mount --make-slave "$(findmnt -n -o TARGET -T $folder | tail -n 1)"; done
+const hideFixedFolders = (containerdSocket: string): string =>
+  `# All other mounts stay in this namespace. These folders have paths that no flag changes.
+mkdir -p /run/containerd
+for folder in /proc/sys /run/containerd /var/lib /var/log; do mount --make-slave "$(findmnt -n -o TARGET -T $folder | tail -n 1)"; done
 mount -t tmpfs tmpfs /var/lib
-mount -t tmpfs tmpfs /var/log`;
+mount -t tmpfs tmpfs /var/log
+mount -t tmpfs tmpfs /run/containerd
+ln -s ${quoted(containerdSocket)} /run/containerd/containerd.sock`;
 
 const scriptOf = (
   program: string,
@@ -185,5 +187,7 @@ for setting in vm/overcommit_memory=1 vm/panic_on_oom=0 kernel/panic=10 kernel/p
   echo "\${setting#*=}" >"$file"
   mount --bind "$file" "/proc/sys/\${setting%=*}"
 done
+# A node that has been stopped and started has another boot ID.
+mount --bind ${quoted(bootIdFile(layout, node))} /proc/sys/kernel/random/boot_id
 exec ${quoted(program)} "$@"
 `;

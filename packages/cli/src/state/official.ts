@@ -2,18 +2,17 @@ import { didYouMean } from '@wherry/formats';
 import { Failure } from '@wherry/kubectl/failure';
 import type { DaemonKind, DaemonSpec } from './daemon-spec.ts';
 
-/** The components of `--official`: the kind of daemon that each replaces, its program, and its package on conda-forge. */
+/** The components of `--official`: the kind of daemon that each replaces, and its program. */
 export const officialComponents = {
-  etcd: { kind: 'store', program: 'etcd', conda: 'etcd=3.4.16' },
-  apiserver: { kind: 'apiserver', program: 'kube-apiserver', conda: 'kubernetes-server=1.34.3' },
-  scheduler: { kind: 'scheduler', program: 'kube-scheduler', conda: 'kubernetes-server=1.34.3' },
+  etcd: { kind: 'store', program: 'etcd' },
+  apiserver: { kind: 'apiserver', program: 'kube-apiserver' },
+  scheduler: { kind: 'scheduler', program: 'kube-scheduler' },
   'controller-manager': {
     kind: 'controller-manager',
     program: 'kube-controller-manager',
-    conda: 'kubernetes-server=1.34.3',
   },
-  kubelet: { kind: 'kubelet', program: 'kubelet', conda: 'kubernetes-node=1.34.3' },
-} as const satisfies Readonly<Record<string, { kind: DaemonKind; program: string; conda: string }>>;
+  kubelet: { kind: 'kubelet', program: 'kubelet' },
+} as const satisfies Readonly<Record<string, { kind: DaemonKind; program: string }>>;
 
 export type OfficialComponent = keyof typeof officialComponents;
 const components = Object.keys(officialComponents) as readonly OfficialComponent[];

@@ -4,7 +4,7 @@ import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { ApiClient } from '../api/api-client.ts';
 import { FedStream, json, ScriptedTransport } from '../testing/scripted-transport.ts';
 import type { ApiResponse } from '../transport/transport.ts';
-import type { Informer } from './informer.ts';
+import { type Informer, InformerCache } from './informer.ts';
 import { InformerFactory } from './informer-factory.ts';
 
 const pod = (name: string, resourceVersion: string, nodeName = 'n1', uid = name): Pod => ({
@@ -204,4 +204,14 @@ describe('Informer', () => {
     abort.abort(new Error('enough'));
     await expect(synced).rejects.toThrow('enough');
   });
+});
+
+it('a handler that hears of a listed object finds the whole list in the cache', () => {
+  const cache = new InformerCache<Pod>({}, (object) => object);
+  cache.upsert(pod('gone', '1'));
+  const seen = [];
+  cache.onChange(() => seen.push(cache.list().map(({ metadata }) => metadata.name)));
+  seen.length = 0;
+  cache.replace([pod('a', '2'), pod('b', '3')], '3');
+  expect(seen).toEqual(Array(3).fill(['a', 'b']));
 });

@@ -50,6 +50,8 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   readonly #changeHandlers = new Set<(change: Change<T>) => void>();
   readonly #progressHandlers = new Set<() => void>();
   readonly #synced = Promise.withResolvers<void>();
+  /** While a list is applied, the changes of which the handlers have yet to hear. */
+  #heldChanges: Change<T>[] | undefined;
   #hasSynced = false;
   #resourceVersion = 0n;
 
@@ -130,9 +132,14 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
 
   /** As `replace`, for results of `project`. A long list is projected as it arrives, and never held whole. */
   replaceProjected(items: readonly T[], resourceVersion: string): void {
+    // As with upstream's AtomicFIFO, the cache has the whole list before any handler is called.
+    const changes: Change<T>[] = [];
+    this.#heldChanges = changes;
     const listed = new Set<string>();
     for (const item of items) listed.add(this.upsertProjected(item));
     for (const key of [...this.#objects.keys()]) if (!listed.has(key)) this.remove(key);
+    this.#heldChanges = undefined;
+    for (const change of changes) this.#notify(change);
     // After a restore of the store, the list is older than the cache was, and the next watch starts from the list.
     if (resourceVersion !== '' && BigInt(resourceVersion) < this.#resourceVersion) this.#resourceVersion = 0n;
     this.progress(resourceVersion);
@@ -184,6 +191,10 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   }
 
   #notify(change: Change<T>): void {
+    if (this.#heldChanges !== undefined) {
+      this.#heldChanges.push(change);
+      return;
+    }
     for (const handler of this.#changeHandlers) handler(change);
   }
 }

@@ -74,3 +74,15 @@ describe('OwnWrites', () => {
     expect(writes.settled('owner')).toBe(true);
   });
 });
+
+it('without a limit, only the wait for a deletion runs out', async () => {
+  const { clock, cache } = setUp();
+  const writes = new OwnWrites(clock, silentLogger, () => {}, true);
+  cache.upsert(pod('u1'));
+  writes.wrote('creator', cache, '10');
+  writes.deleted('deleter', cache, 'd/p', 'u1');
+  await clock.advance(3_600_000);
+  expect([writes.settled('creator'), writes.settled('deleter')]).toEqual([false, true]);
+  cache.progress('10');
+  expect(writes.settled('creator')).toBe(true);
+});

@@ -27,10 +27,14 @@ const EXPECTATIONS_TIMEOUT = declareWait({
   kind: 'delay',
   reason: 'a controller waited to see its own writes',
   ms: 300_000,
-  upstream: { source: 'pkg/controller/controller_utils.go, ExpectationsTimeout', length: '5 min' },
+  upstream: {
+    source: 'pkg/controller/controller_utils.go, ExpectationsTimeout',
+    length:
+      '5 min. ReplicaSets, DaemonSets, StatefulSets, Jobs and autoscalers wait without a limit for what they have created or updated (the gates StaleControllerConsistency…)',
+  },
   standing: {
     kind: 'differs',
-    why: 'Wherry plans again after five minutes by itself, and writes no status meanwhile. Upstream goes on writing the status, and plans again at the first event after five minutes.',
+    why: 'Wherry plans again after five minutes by itself, and writes no status meanwhile. Upstream goes on writing the status, and plans again at the first event after five minutes. A controller without the limit logs its stale cache once in five minutes, and upstream at each retry.',
   },
 });
 
@@ -43,10 +47,13 @@ export class OwnWrites {
   readonly #clock: Clock;
   readonly #logger: Logger;
   readonly #requeue: (ownerKey: string) => void;
+  readonly #hasNoLimit: boolean;
   readonly #owners = new Map<string, Owner>();
   readonly #followed = new Set<Informer<ApiObject>>();
 
-  constructor(clock: Clock, logger: Logger, requeue: (ownerKey: string) => void) {
+  /** @param hasNoLimit as with upstream's ConsistencyStore, only the wait for a deletion runs out */
+  constructor(clock: Clock, logger: Logger, requeue: (ownerKey: string) => void, hasNoLimit = false) {
+    this.#hasNoLimit = hasNoLimit;
     this.#clock = clock;
     this.#logger = logger;
     this.#requeue = requeue;
@@ -84,7 +91,13 @@ export class OwnWrites {
       this.#owners.delete(ownerKey);
       return true;
     }
-    if (this.#clock.monotonicMs() >= owner.deadlineMs) {
+    const isLate = this.#clock.monotonicMs() >= owner.deadlineMs;
+    const unseen = this.#hasNoLimit ? owner.pending.findLast((each) => each.kind === 'version') : undefined;
+    if (isLate && unseen !== undefined) {
+      const err = `read version: ${unseen.informer.resourceVersion} is not as new as written version: ${unseen.resourceVersion}`;
+      this.#logger.warn({ key: ownerKey, err }, 'Unhandled Error');
+      owner.deadlineMs = this.#clock.monotonicMs() + EXPECTATIONS_TIMEOUT.ms;
+    } else if (isLate) {
       this.#logger.warn(
         { key: ownerKey, lagMs: EXPECTATIONS_TIMEOUT.ms },
         'cache has not shown our own writes, planning anyway',

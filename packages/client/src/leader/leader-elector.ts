@@ -301,14 +301,15 @@ export class LeaderElector {
     const startedMs = clock.monotonicMs();
     try {
       await withTimeout(clock, timeoutMs, async (signal) => {
-        try {
-          await this.#vacate(signal);
-        } catch (error) {
-          // The shutdown has aborted a renewal, and that was written after the read.
-          if (!isConflict(error)) {
-            throw error;
+        for (;;) {
+          try {
+            return await this.#vacate(signal);
+          } catch (error) {
+            // The shutdown has aborted a renewal, and that was written after the read.
+            if (!isConflict(error)) {
+              throw error;
+            }
           }
-          await this.#vacate(signal);
         }
       });
     } catch (error) {

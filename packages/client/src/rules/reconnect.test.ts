@@ -41,10 +41,10 @@ describe('what a reflector does next', () => {
     expect(next(new QuickReconnect(noJitter), ended)).toBe(quick);
   });
 
-  it('backs off to 30 s, and starts again only after two minutes without a failure', () => {
+  it('backs off to 30 s, and starts again every two minutes', () => {
     const reconnect = new BackedOffReconnect(noJitter);
     const waitAt = (endedMs) => reconnect.after(ending('open', broken('ECONNREFUSED'), { endedMs })).waitMs;
-    const waits = [1, 2, 3, 4, 5, 6, 7, 120_007, 240_008].map(waitAt);
-    expect(waits).toEqual([800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000, 800]);
+    const waits = [1, 2, 3, 4, 5, 6, 7, 119_000, 121_000, 151_000, 242_000].map(waitAt);
+    expect(waits).toEqual([800, 1_600, 3_200, 6_400, 12_800, 25_600, 30_000, 30_000, 800, 1_600, 800]);
   });
 });

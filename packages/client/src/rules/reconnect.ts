@@ -45,20 +45,21 @@ export const REFLECTOR_BACKOFF = declareWait({
   ms: 800,
   upstream: {
     source: 'staging/src/k8s.io/client-go/tools/cache/reflector.go, NewReflectorWithOptions',
-    length: '0.8 to 1.6 s, doubling up to 30 to 60 s',
+    length: '0.8 to 1.6 s, doubling up to 30 to 60 s, and from the beginning every 2 min',
   },
   standing: { kind: 'checked', experiment: 'informer-back-off' },
 });
 const BACKOFF_MS_MAX = 30_000;
-/** The back-off starts from the beginning only if it has not been needed for this long. */
+/** The back-off starts from the beginning this long after it last did, also in the middle of an outage. */
 const BACKOFF_RESET_MS = 120_000;
 
-/** client-go's rules. The jitter doubles a wait at most, so after a long outage it is 30 to 60 s. */
+/** client-go's rules. The jitter doubles a wait at most, so it grows to between 30 and 60 s. */
 export class BackedOffReconnect implements Reconnect {
   readonly pageLimits = { first: 500, later: undefined };
   readonly #random: Random;
   #backoffs = 0;
-  #lastBackoffMs = -Infinity;
+  /** When the back-off last started from the beginning; at first, when the reflector did. */
+  #resetMs: number | undefined;
 
   constructor(random: Random) {
     this.#random = random;
@@ -70,6 +71,7 @@ export class BackedOffReconnect implements Reconnect {
 
   after(ending: Ending): NextAttempt {
     const { during, error, endedMs } = ending;
+    this.#resetMs ??= ending.startedMs;
     if (during === 'list') return { lists: true, waitMs: this.#backOff(endedMs) };
     if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) {
       return { lists: false, waitMs: this.#backOff(endedMs) };
@@ -86,10 +88,12 @@ export class BackedOffReconnect implements Reconnect {
    * @returns how long to wait, in milliseconds
    */
   #backOff(nowMs: number): number {
-    if (nowMs - this.#lastBackoffMs > BACKOFF_RESET_MS) this.#backoffs = 0;
+    if (nowMs - (this.#resetMs ?? nowMs) > BACKOFF_RESET_MS) {
+      this.#backoffs = 0;
+      this.#resetMs = nowMs;
+    }
     const baseMs = exponentialBackoffMs(REFLECTOR_BACKOFF.ms, BACKOFF_MS_MAX, this.#backoffs);
     this.#backoffs++;
-    this.#lastBackoffMs = nowMs;
     return jitter(this.#random, baseMs, 1);
   }
 }

@@ -78,7 +78,7 @@ function withDefaults(revision: ControllerRevision): PodTemplateSpec | undefined
   const set = { spec: { template: structuredClone(templateOf(revision)) } };
   const decoded = node && decodeObject(node, set, { fieldValidation: 'Ignore' });
   if (decoded === undefined || decoded.error !== undefined) return undefined;
-  return applyDefaults('apps', 'v1', 'StatefulSet', decoded.object as StatefulSet).spec?.template;
+  return applyDefaults('apps', 'v1', 'StatefulSet', decoded.object as Partial<StatefulSet>).spec?.template;
 }
 
 /** Keys are in upstream's order, because kubectl compares the bytes to find the current revision. */

@@ -1,27 +1,17 @@
-import { type ApiObject, groupVersion, type Lease, type Resource, type Stored } from '@wherry/api';
+import { type ApiObject, groupVersion, type Resource } from '@wherry/api';
 import { EventRecorder, type Regarding } from '@wherry/client';
+import type { Gated } from '@wherry/formats';
 import type { PlannedEvent } from '../status/events.ts';
 import type { Controller, RuntimeContext } from './controller.ts';
 import type { ServedResources } from './served-resources.ts';
 
 /** The dependencies of a controller. Its client, its loop and its recorders are its own, and the rest is shared. */
-export interface ControllerContext extends RuntimeContext {
+export interface ControllerContext extends RuntimeContext, Gated {
   /** The work queue and the workers that the controller's descriptor asks for. */
   readonly controller: Controller;
   readonly served: ServedResources;
-  /** The time since the last check of the nodes that does not count against their grace periods. */
-  outageMs(context: ControllerContext, monitored: Monitored, signal: AbortSignal): Promise<number>;
   /** The event recorder for one of upstream's component names, for example `deployment-controller`. */
   recorder(component: string): EventRecorder;
-}
-
-/** What the monitor of the nodes knows before a check. */
-export interface Monitored {
-  /** When the monitor last ran. */
-  readonly monitoredMs: number;
-  /** When each node that is not yet marked as unreachable was last heard. */
-  probedMs(): ReadonlyMap<string, number>;
-  cachedLease(name: string): Stored<Lease> | undefined;
 }
 
 /** Starts one controller; it runs until the context's scope closes. */

@@ -12,8 +12,8 @@
 //   controller.run([sets, pods], async (key, sync) => { … });
 //
 // The invariant. A key is reconciled only when the caches are complete and show this controller's own writes for it,
-// unless they lag by five minutes. Otherwise it would not see the pods that it has just created, and create them again:
-// `wherry lab run cache-lags --simulate --bug ignore-own-writes`.
+// unless they lag by five minutes and it has no `consistencyGate`. Otherwise it would not see the pods that it has just
+// created, and create them again: `wherry lab run cache-lags --simulate --bug ignore-own-writes`.
 //
 // Upstream: controller-runtime's pkg/reconcile/reconcile.go and pkg/internal/controller/controller.go.
 
@@ -45,7 +45,7 @@ import { FIRST_LISTS, SLOW_REQUESTS, START_INTERVAL } from './waits.ts';
  * - Calls for one key never overlap. A key that is queued during its call is reconciled again afterwards.
  * - The first call comes after the informers passed to `run` have synced.
  * - The caches include the writes recorded for this key in `ownWrites`; until then the call is deferred, for at most
- *   five minutes. This replaces upstream's expectations. Other writers' changes may still be missing.
+ *   five minutes unless `awaitsOwnWrites`. This replaces upstream's expectations. Other writers' changes may still be missing.
  *
  * A reconciler must:
  * - be idempotent, and safe to interrupt after any write, because a new leader starts from the API objects alone;
@@ -83,6 +83,8 @@ export interface ControllerSettings {
   readonly words?: Words;
   /** The controller's share of `--controller-start-interval`. */
   readonly startDelayMs?: number;
+  /** The wait for the caches to show what the controller has created or updated has no limit. */
+  readonly awaitsOwnWrites?: boolean;
   /** How the log names a key that means nothing to its reader. */
   readonly describe?: (key: string) => string;
 }
@@ -132,8 +134,11 @@ export class Controller {
     this.#mayStartMs = context.clock.monotonicMs() + (settings.startDelayMs ?? 0);
     this.#retries = context.retriesOf(settings.retries);
     this.queue = new WorkQueue(context.clock, this.#retries);
-    this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(context.clock, this.logger, (key) =>
-      this.queue.add(key),
+    this.ownWrites = new (context.parts?.OwnWrites ?? OwnWrites)(
+      context.clock,
+      this.logger,
+      (key) => this.queue.add(key),
+      settings.awaitsOwnWrites,
     );
   }
 

@@ -24,6 +24,8 @@ export interface ControllerDescriptor<Name extends string = string, Flag extends
   /** The controller runs only when `--controllers` names it. */
   readonly isDisabledByDefault?: boolean;
   readonly requiredGate?: GateName;
+  /** While this gate is on, the controller never plans from a cache that lacks what it has created or updated. */
+  readonly consistencyGate?: GateName;
   /**
    * How many clients upstream makes for the controller. It reads the account for each before any controller starts.
    * @default 1

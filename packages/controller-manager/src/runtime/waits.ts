@@ -11,7 +11,7 @@ export const START_INTERVAL = declareWait({
   },
   standing: {
     kind: 'unchecked',
-    why: 'Wherry follows Kubernetes 1.35, whose controllers wait side by side. The recorded programs are 1.34, which starts one after the other.',
+    why: 'No recorded experiment sets this flag.',
   },
 });
 

@@ -13,7 +13,7 @@ import {
   VirtualClock,
   type Wait,
 } from '@wherry/daemon';
-import { rfc3339 } from '@wherry/formats';
+import { type Gates, rfc3339 } from '@wherry/formats';
 import { chosenControllers } from '../controllers.ts';
 import { flags, parseOptions } from '../flags.ts';
 import { startControllers } from '../manager.ts';
@@ -48,6 +48,7 @@ export interface WorldSettings {
   readonly controllers: readonly string[];
   /** The mitigations that are on; none by default. */
   readonly mitigations?: readonly Mitigation[];
+  readonly gates?: Gates;
   readonly options?: Partial<Options>;
   /** As `--kube-api-qps` and `--kube-api-burst` set it; no limit by default. */
   readonly limit?: RequestLimit;
@@ -127,10 +128,11 @@ export class World {
     };
     const client = new ApiClient(this.#crashingTransport());
     const throttle = new ClientThrottle({ clock: this.clock, logger });
-    const { controllers, mitigations, options, limit } = this.#settings;
+    const { controllers, mitigations, gates, options, limit } = this.#settings;
     startControllers({
       ...controllerRules({ mitigations: new Set(mitigations) }),
       clients: new ControllerClients({ client, clock: this.clock, logger, scope, throttle, limit }),
+      gates,
       clock: this.clock,
       random: this.#random,
       logger,

@@ -25,7 +25,6 @@ export const mitigationNames = [
   'restart-in-place',
   'release-lease',
   'step-down-at-once',
-  'discount-outage',
   'prompt-controllers',
   // Nodes, Services and DNS.
   'drain-before-stop',

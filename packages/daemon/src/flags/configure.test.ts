@@ -119,7 +119,7 @@ describe('configuration files', () => {
     [{ mode: 1 }, 'json: cannot unmarshal number into Go struct field Example.mode of type string'],
     [{ mode: 'webhook' }, /mode "webhook" must be one of .* \(in .*config.json\)/],
     [{ mode: 'Deny' }, /mode "Deny" is not implemented.* \(in .*config.json\)/],
-    [{ featureGates: { MemoryQoS: true } }, /MemoryQoS=true is not implemented.*"featureGates" of .*config.json/],
+    [{ featureGates: { QOSReserved: true } }, /QOSReserved=true is not implemented.*"featureGates" of .*config.json/],
     [{ featureGates: { Nope: true } }, 'unrecognized feature gate: Nope'],
   ])('refuses %j', (fields, problem) => {
     expect(() => run(file(fields))).toThrow(problem);

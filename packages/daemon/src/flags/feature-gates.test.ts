@@ -11,7 +11,7 @@ it.each([
   ['WatchList=true,AllBeta=false', 'WatchList', true],
   ['WatchList=true,AllBeta=false', 'GracefulNodeShutdown', false],
   ['AllBeta=true', 'NodeLogQuery', true],
-  ['AllBeta=true', 'ComponentFlagz', false],
+  ['AllBeta=true', 'QOSReserved', false],
   ['WatchList=true', 'ContainerStopSignals', false],
   ['AllBeta=false', 'WatchList', false],
 ])('after "%s", %s is %s', (text, gate, isOn) => {
@@ -36,8 +36,8 @@ it.each([
   ],
   ['kubelet', 'PodIndexLabel=false', 'cannot set feature gate PodIndexLabel to false, feature is locked to true'],
   ['kubelet', 'ImageVolume=false', 'feature gate ImageVolume=false is not implemented'],
-  ['kubelet', 'AllBeta=false', 'feature gate ImageVolume=false, which AllBeta=false sets, is not implemented'],
-  ['kubelet', 'AllAlpha=true', 'feature gate MemoryQoS=true, which AllAlpha=true sets, is not implemented'],
+  ['kubelet', 'AllBeta=false', 'feature gate EnvFiles=false, which AllBeta=false sets, is not implemented'],
+  ['kubelet', 'AllAlpha=true', 'feature gate QOSReserved=true, which AllAlpha=true sets, is not implemented'],
 ])('%s refuses %s', (daemon, text, problem) => {
   expect(read(daemon, text).problems).toContainEqual(expect.stringContaining(problem));
 });
@@ -56,11 +56,16 @@ it.each([
 it.each([
   ['kube-apiserver', 'WatchList=false', undefined],
   ['kubelet', 'WatchList=false', 'WatchList=false has no effect: this daemon behaves the same with either value'],
-  ['kubelet', 'KubeletPSI=true', 'KubeletPSI=true has no effect: Wherry lacks this feature'],
-  ['kube-apiserver', 'DRADeviceTaints=true', "only lets the API server store the feature's data: Wherry lacks"],
-  ['kube-apiserver', 'DRADeviceTaints=false', undefined],
-  ['kube-proxy', 'AllAlpha=true', 'AllAlpha=true has an effect only on ComponentFlagz, ComponentStatusz'],
-  ['kubelet', 'SidecarContainers=true', 'Setting GA feature gate SidecarContainers=true. It will be removed'],
+  ['kubelet', 'PodsAPI=true', 'PodsAPI=true has no effect: Wherry lacks this feature'],
+  [
+    'kube-apiserver',
+    'CoordinatedLeaderElection=true',
+    "only lets the API server store the feature's data: Wherry lacks",
+  ],
+  ['kube-apiserver', 'CoordinatedLeaderElection=false', undefined],
+  ['kube-proxy', 'AllBeta=true', 'AllBeta=true has an effect only on ComponentFlagz, ComponentStatusz'],
+  ['kubelet', 'PodIndexLabel=true', 'has no effect: Kubernetes has removed this gate, and refuses its name'],
+  ['kubelet', 'RecoverVolumeExpansionFailure=true', 'Setting GA feature gate RecoverVolumeExpansionFailure=true. It'],
 ])('%s with %s warns: %s', (daemon, text, warning) => {
   expect(read(daemon, text).warnings).toEqual(warning === undefined ? [] : [expect.stringContaining(warning)]);
 });
@@ -69,11 +74,11 @@ it.each([
   ['kubelet', 'KubeletPSI', undefined, false],
   ['kubelet', 'UserNamespacesSupport', undefined, false],
   ['kube-apiserver', 'UserNamespacesSupport', undefined, true],
-  ['kube-apiserver', 'MutatingAdmissionPolicy', undefined, false],
-  ['kube-apiserver', 'MutatingAdmissionPolicy', true, true],
-  ['kube-apiserver', 'DRADeviceTaints', undefined, false],
-  ['kube-apiserver', 'DRADeviceTaints', true, true],
-  ['kube-scheduler', 'DRADeviceTaints', true, false],
+  ['kube-apiserver', 'MutatingAdmissionPolicy', false, false],
+  ['kube-apiserver', 'MutatingAdmissionPolicy', undefined, true],
+  ['kube-apiserver', 'CoordinatedLeaderElection', undefined, false],
+  ['kube-apiserver', 'CoordinatedLeaderElection', true, true],
+  ['kube-scheduler', 'CoordinatedLeaderElection', true, false],
   ['kube-apiserver', 'GenericWorkload', true, false],
   ['kube-controller-manager', 'PodDeletionCost', false, true],
   ['kube-proxy', 'WinDSR', undefined, true],

@@ -117,6 +117,9 @@ function warningsOf(name: string, value: boolean, effect: string | undefined): r
 
 /** @returns undefined if the setting does what it does upstream */
 function limitedEffect(daemon: string, name: string, value: boolean): string | undefined {
+  if (Object.hasOwn(removedGates, name)) {
+    return 'has no effect: Kubernetes has removed this gate, and refuses its name';
+  }
   if (!isGateName(name)) {
     const members = gateNames().filter((each) => groupOf(each) === name && obeysGate(daemon, each));
     if (members.length > 0) {

@@ -38,7 +38,7 @@ runDaemon({ name: 'kubelet', standIn: { program: 'kubelet' }, flags: {}, start: 
 it("--version has upstream's text on standard output, and says on standard error whose program it is", async () => {
   const args = ['--input-type=module', '--eval', failing, '--', 'kubelet', '--stand-in', '--version'];
   expect(await promisify(execFile)(process.execPath, args)).toEqual({
-    stdout: 'Kubernetes v1.35.0\n',
+    stdout: 'Kubernetes v1.37.0\n',
     stderr: "This is Wherry's kubelet.\n",
   });
 });
@@ -67,11 +67,11 @@ it('the metrics of a component have the stage and the value of each feature gate
   const { stdout } = await promisify(execFile)(process.execPath, args);
   expect(stdout.split('\n')).toEqual(
     expect.arrayContaining([
-      'kubernetes_feature_enabled{name="ComponentFlagz",stage="ALPHA"} 1',
-      'kubernetes_feature_enabled{name="MemoryQoS",stage="ALPHA"} 0',
+      'kubernetes_feature_enabled{name="ComponentFlagz",stage="BETA"} 1',
+      'kubernetes_feature_enabled{name="QOSReserved",stage="ALPHA"} 0',
       'kubernetes_feature_enabled{name="WatchList",stage="BETA"} 1',
       'kubernetes_feature_enabled{name="GracefulNodeShutdown",stage="BETA"} 0',
-      'kubernetes_feature_enabled{name="SidecarContainers",stage=""} 1',
+      'kubernetes_feature_enabled{name="RecoverVolumeExpansionFailure",stage=""} 1',
       'kubernetes_feature_enabled{name="KMSv1",stage="DEPRECATED"} 0',
     ]),
   );

@@ -8,22 +8,22 @@ function pages(gates = { ComponentFlagz: true, ComponentStatusz: true }) {
   const options = { name: 'kubelet', flags: { v: '2', address: '::' }, version: versionInfo('linux/amd64', 'v24') };
   return { clock, zPages: new ZPages({ ...options, clock, gates: new Map(Object.entries(gates)) }) };
 }
-const structured = (kind) => `application/json;v=v1alpha1;g=config.k8s.io;as=${kind}`;
+const structured = (kind) => `application/json;v=v1beta1;g=config.k8s.io;as=${kind}`;
 const linesOf = ({ body }) => body.split('\n').filter((line) => !line.startsWith('Warning: '));
 
 it('each page needs its own gate', () => {
-  expect(pages({}).zPages.paths).toEqual([]);
-  const { zPages } = pages({ ComponentStatusz: true });
+  expect(pages({ ComponentFlagz: false, ComponentStatusz: false }).zPages.paths).toEqual([]);
+  const { zPages } = pages({ ComponentFlagz: false });
   expect(zPages.answer('/flagz', undefined, [])).toBeUndefined();
   expect(zPages.answer('/statusz', undefined, []).status).toBe(200);
 });
 
 it('/flagz lists the flags by name', () => {
   const { zPages } = pages();
-  expect(linesOf(zPages.answer('/flagz', undefined, []))).toEqual(['', 'kubelet flagz', '', 'address=::', 'v=2', '']);
+  expect(linesOf(zPages.answer('/flagz', undefined, []))).toEqual(['', 'kubelet flagz', 'address=::', 'v=2', '']);
   expect(JSON.parse(zPages.answer('/flagz', structured('Flagz'), []).body)).toEqual({
     kind: 'Flagz',
-    apiVersion: 'config.k8s.io/v1alpha1',
+    apiVersion: 'config.k8s.io/v1beta1',
     metadata: { name: 'kubelet' },
     flags: { address: '::', v: '2' },
   });
@@ -36,8 +36,8 @@ it('/statusz tells the start, the versions and the paths', async () => {
     'Started: Wed Mar  4 05:06:07 UTC 2026',
     'Up: 1 hr 02 min 05 sec',
     'Go version: node v24',
-    'Binary version: 1.35.0',
-    'Emulation version: 1.35',
+    'Binary version: 1.37.0',
+    'Emulation version: 1.37',
     'Paths: /flagz /healthz',
   ]);
   expect(JSON.parse(zPages.answer('/statusz', structured('Statusz'), []).body)).toMatchObject({
@@ -51,7 +51,7 @@ it.each([
   ['application/json, */*', 200, 'text/plain'],
   ['application/json', 406, 'application/json'],
   [structured('Statusz'), 406, 'application/json'],
-  [`${structured('Flagz').replace('v1alpha1', 'v2')}, text/plain`, 200, 'text/plain'],
+  [`${structured('Flagz').replace('v1beta1', 'v2')}, text/plain`, 200, 'text/plain'],
   [`text/plain;q=0.5, ${structured('Flagz')}`, 200, 'application/json'],
   ['text/html', 406, 'application/json'],
 ])('Accept: %s gets %i and %s', (accept, status, type) => {

@@ -27,7 +27,7 @@ interface Content {
 }
 
 const GROUP = 'config.k8s.io';
-const VERSION = 'v1alpha1';
+const VERSIONS = ['v1beta1', 'v1alpha1'] as const;
 const WARNING =
   'Warning: This endpoint is not meant to be machine parseable, has no formatting compatibility guarantees and is for debugging purposes only.';
 
@@ -38,7 +38,8 @@ export class ZPages {
   readonly #startedMs: number;
 
   constructor(options: ZPagesOptions) {
-    this.#options = options;
+    // Upstream's API server has a shorter name on these pages.
+    this.#options = { ...options, name: options.name === 'kube-apiserver' ? 'apiserver' : options.name };
     this.#startedMs = options.clock.now();
     this.paths = [
       ...(isGateOn(options, 'ComponentFlagz') ? ['/flagz'] : []),
@@ -83,21 +84,22 @@ export class ZPages {
       `Emulation version: ${fields.emulationVersion}`,
       `Paths: ${fields.paths.join(' ')}`,
     ];
-    // Upstream's API server has a shorter name on this page.
-    return { kind: 'Statusz', component: name === 'kube-apiserver' ? 'apiserver' : name, lines, fields };
+    return { kind: 'Statusz', component: name, lines, fields };
   }
 }
 
 function render({ kind, component, lines, fields }: Content, accept: string | undefined): ZPage {
-  switch (chosenForm(accept, kind)) {
+  const form = chosenForm(accept, kind);
+  switch (form) {
     case 'text': {
-      const body = `\n${component} ${kind.toLowerCase()}\n${WARNING}\n\n${lines.join('\n')}\n`;
+      const body = `\n${component} ${kind.toLowerCase()}\n${WARNING}\n${kind === 'Statusz' ? '\n' : ''}${lines.join('\n')}\n`;
       return { status: 200, contentType: 'text/plain; charset=utf-8', body };
     }
-    case 'json':
-      return json(200, { kind, apiVersion: `${GROUP}/${VERSION}`, metadata: { name: component }, ...fields });
+    case 'v1beta1':
+    case 'v1alpha1':
+      return json(200, { kind, apiVersion: `${GROUP}/${form}`, metadata: { name: component }, ...fields });
     case undefined: {
-      const message = `only the following media types are accepted: text/plain, application/json;g=${GROUP};v=${VERSION};as=${kind}`;
+      const message = `only the following media types are accepted: text/plain, application/json;g=${GROUP};v=${VERSIONS[0]};as=${kind}`;
       const failure = { status: 'Failure', message, reason: 'NotAcceptable', code: 406 };
       return json(406, { kind: 'Status', apiVersion: 'v1', metadata: {}, ...failure });
     }
@@ -109,7 +111,7 @@ function json(status: number, value: object): ZPage {
 }
 
 /** As upstream, only a client that names the group, the version and the kind gets JSON. */
-function chosenForm(accept: string | undefined, kind: string): 'text' | 'json' | undefined {
+function chosenForm(accept: string | undefined, kind: string): 'text' | (typeof VERSIONS)[number] | undefined {
   const ranges = (accept?.trim() || '*/*').split(',').map((range) => {
     const [type = '', ...pairs] = range.split(';').map((part) => part.trim());
     const parameters = new Map(pairs.map((pair) => pair.split('=') as [string, string]));
@@ -120,8 +122,9 @@ function chosenForm(accept: string | undefined, kind: string): 'text' | 'json' |
     if (named === '' && ['text/plain', 'text/*', '*/*'].includes(type)) {
       return 'text';
     }
-    if (named === [GROUP, VERSION, kind].join() && ['application/json', 'application/*', '*/*'].includes(type)) {
-      return 'json';
+    const version = VERSIONS.find((each) => named === [GROUP, each, kind].join());
+    if (version !== undefined && ['application/json', 'application/*', '*/*'].includes(type)) {
+      return version;
     }
   }
   return undefined;

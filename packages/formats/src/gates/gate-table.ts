@@ -25,14 +25,10 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'client/src/access/request-user.test.ts: a certificate names a user, who may have one UID',
     refusedIn: [API_SERVER],
   },
-  AllowUnsafeMalformedObjectDeletion: { state: 'absent' },
-  AnonymousAuthConfigurableEndpoints: {
-    state: 'works',
-    test: 'apiserver/src/boot/authentication.test.ts: limits anonymous paths',
-  },
-  AnyVolumeDataSource: {
-    state: 'works',
-    test: 'kinds/src/core/volume/volumes.test.ts: is not one beside a dataSourceRef',
+  AllowServiceExternalIPs: { state: 'works', test: 'proxy/src/plan/ipvs-table.test.ts: has one for each frontend' },
+  AllowUnsafeMalformedObjectDeletion: {
+    state: 'absent',
+    notice: 'An object that cannot be decoded or decrypted can be deleted only in the store',
   },
   APIResponseCompression: {
     state: 'works',
@@ -46,11 +42,22 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     switchedIn: [API_SERVER],
     otherwise: '`kube-system` has no Lease `apiserver-…`',
   },
-  APIServerTracing: { state: 'absent', notice: '`--tracing-config-file` gets a warning' },
+  APIServerWebhookAuthenticationToken: { state: 'absent' },
   APIServingWithRoutine: { state: 'inapplicable' },
-  AuthorizeNodeWithSelectors: {
-    state: 'works',
-    test: 'apiserver/src/auth/node-authorizer.test.ts: can only list/watch pods with spec.nodeName',
+  AtomicFIFO: { state: 'works', test: 'client/src/informer/informer.test.ts: finds the whole list in the cache' },
+  AtomicWriteVolumeUserFields: {
+    state: 'absent',
+    fields: [
+      'ClusterTrustBundleProjection.user',
+      'ConfigMapVolumeSource.defaultUser',
+      'DownwardAPIVolumeFile.user',
+      'DownwardAPIVolumeSource.defaultUser',
+      'KeyToPath.user',
+      'PodCertificateProjection.user',
+      'ProjectedVolumeSource.defaultUser',
+      'SecretVolumeSource.defaultUser',
+      'ServiceAccountTokenProjection.user',
+    ],
   },
   AuthorizePodWebsocketUpgradeCreatePermission: {
     state: 'works',
@@ -58,18 +65,15 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     switchedIn: [API_SERVER],
     otherwise: '`exec`, `attach` and `port-forward` over a WebSocket need only the verb `get`',
   },
-  AuthorizeWithSelectors: {
-    state: 'works',
-    test: 'apiserver/src/boot/authorization.test.ts: with the selectors of a list',
-  },
-  BtreeWatchCache: { state: 'inapplicable' },
   CBORServingAndStorage: { state: 'absent' },
   ChangeContainerStatusOnKubeletRestart: { state: 'absent' },
   ClearingNominatedNodeNameAfterBinding: {
     state: 'works',
     test: 'apiserver/src/handler/default-features.test.ts: a binding clears the nominated node',
   },
+  ClientsAllowCARotation: { state: 'absent', notice: 'A daemon reads the CA of its kubeconfig once, at its start' },
   ClientsAllowCBOR: { state: 'absent' },
+  ClientsAllowTLSCacheGC: { state: 'inapplicable' },
   ClientsPreferCBOR: { state: 'absent' },
   CloudControllerManagerWatchBasedRoutesReconciliation: { state: 'absent' },
   CloudControllerManagerWebhook: { state: 'absent' },
@@ -77,29 +81,36 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'apiserver/src/handler/feature-gates.test.ts: ClusterTrustBundles are served',
     switchedIn: [API_SERVER],
-    otherwise: 'ClusterTrustBundles are served in the versions that `--runtime-config` names',
+    otherwise: 'ClusterTrustBundles are not served',
     lacks: "No controller publishes the API server's CA as a bundle",
     resources: ['certificates.k8s.io/clustertrustbundles'],
   },
-  ClusterTrustBundleProjection: { state: 'absent', isStored: true, fields: ['VolumeProjection.clusterTrustBundle'] },
+  ClusterTrustBundleProjection: {
+    state: 'absent',
+    isStored: true,
+    fields: ['VolumeProjection.clusterTrustBundle'],
+    notice: 'The kubelet refuses to mount such a volume, and the pod does not start',
+  },
   ComponentFlagz: {
     state: 'works',
     test: 'daemon/src/ops/z-pages.test.ts: /flagz lists',
     switchedIn: [API_SERVER, MANAGER, SCHEDULER, KUBELET, PROXY],
-    otherwise: '`/flagz` lists the flags',
+    otherwise: 'There is no `/flagz`',
   },
   ComponentStatusz: {
     state: 'works',
     test: 'daemon/src/ops/z-pages.test.ts: /statusz tells',
     switchedIn: [API_SERVER, MANAGER, SCHEDULER, KUBELET, PROXY],
-    otherwise: '`/statusz` tells the version and the time of the start',
+    otherwise: 'There is no `/statusz`',
+  },
+  CompositePodGroup: {
+    state: 'absent',
+    fields: ['PodGroupSpec.parentCompositePodGroupName', 'WorkloadSpec.compositePodGroupTemplates'],
+    resources: ['scheduling.k8s.io/compositepodgroups'],
   },
   ConcurrentWatchObjectDecode: { state: 'inapplicable' },
-  ConsistentListFromCache: {
-    state: 'works',
-    test: 'apiserver/src/handler/default-features.test.ts: a consistent list has the write of another server',
-  },
-  ConstrainedImpersonation: { state: 'absent' },
+  ConsistentListFromCacheSkipTimeoutFallback: { state: 'absent' },
+  ConstrainedImpersonation: { state: 'absent', notice: 'Only the verb `impersonate` permits impersonation' },
   ContainerCheckpoint: { state: 'absent', notice: 'The kubelet answers `/checkpoint` with an error' },
   ContainerRestartRules: {
     state: 'works',
@@ -117,6 +128,7 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     otherFields: ['ContainerStatus.stopSignal'],
   },
   ContextualLogging: { state: 'inapplicable' },
+  ControllerManagerReleaseLeaderElectionLockOnExit: { state: 'absent' },
   CoordinatedLeaderElection: {
     state: 'absent',
     isStored: true,
@@ -127,7 +139,8 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   CPUManagerPolicyBetaOptions: { state: 'absent', notice: '`cpuManagerPolicy: static` is refused' },
   CPUManagerPolicyOptions: { state: 'absent', notice: '`cpuManagerPolicy: static` is refused' },
   CRDObservedGenerationTracking: {
-    state: 'absent',
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: keeps its observedGeneration',
     fields: [
       'CustomResourceDefinitionCondition.observedGeneration',
       'CustomResourceDefinitionStatus.observedGeneration',
@@ -138,24 +151,30 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'kinds/src/crd/custom-resource/cel-validation.test.ts: ratchet on unchanged values',
     fields: ['ValidationRule.optionalOldSelf'],
   },
+  CRIListStreaming: { state: 'inapplicable' },
   // The strategy of claims drops the whole `dataSourceRef`.
   CrossNamespaceVolumeDataSource: { state: 'absent', otherFields: ['TypedObjectReference.namespace'] },
-  CSIMigrationPortworx: { state: 'absent', notice: 'A pod with such a volume gets the event `FailedMount`' },
   CSIServiceAccountTokenSecrets: {
     state: 'works',
     test: 'kubelet/src/volumes/csi/csi-volumes.test.ts: published again with fresh tokens',
     refusedIn: [API_SERVER],
     fields: ['CSIDriverSpec.serviceAccountTokenInSecrets'],
   },
-  CSIVolumeHealth: { state: 'absent' },
-  CustomCPUCFSQuotaPeriod: { state: 'absent' },
+  CSIVolumeHealth: {
+    state: 'absent',
+    otherFields: ['CSINode.status'],
+    fields: ['CSINodeStatus.storageHealth', 'PersistentVolumeClaimStatus.healthStatus', 'PodStatus.volumeHealth'],
+  },
+  CustomCPUCFSQuotaPeriod: { state: 'absent', notice: 'The period is 100 ms' },
   CustomResourceFieldSelectors: {
     state: 'works',
     test: 'apiserver/src/registry/custom/custom-resources.test.ts: fieldSelector',
     fields: ['CustomResourceDefinitionVersion.selectableFields'],
   },
   DeclarativeValidation: { state: 'inapplicable' },
+  DeclarativeValidationBeta: { state: 'inapplicable' },
   DeclarativeValidationTakeover: { state: 'inapplicable' },
+  DefaultPodSysctls: { state: 'absent' },
   DeploymentReplicaSetTerminatingReplicas: {
     state: 'works',
     test: 'controller-manager/src/controllers/replica-set/plan.test.ts: counts availability by minReadySeconds',
@@ -187,6 +206,12 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
       'DeviceSubRequest.capacity',
       'ExactDeviceRequest.capacity',
     ],
+    notice:
+      'A device goes to one claim, whatever its capacity, and a claim that asks for capacity or distinct attributes stays pending',
+  },
+  DRADerivedAttributes: {
+    state: 'absent',
+    fields: ['DeviceSubRequest.derivedAttributes', 'ExactDeviceRequest.derivedAttributes'],
   },
   DRADeviceBindingConditions: {
     state: 'absent',
@@ -199,18 +224,40 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
       'DeviceRequestAllocationResult.bindingConditions',
       'DeviceRequestAllocationResult.bindingFailureConditions',
     ],
+    notice: 'A device with binding conditions is never allocated',
   },
-  DRADeviceTaintRules: { state: 'absent', isStored: true, resources: ['resource.k8s.io/devicetaintrules'] },
+  DRADeviceCompatibilityGroups: { state: 'absent', fields: ['DeviceCounterConsumption.compatibilityGroups'] },
+  DRADeviceTaintRules: {
+    state: 'absent',
+    isStored: true,
+    resources: ['resource.k8s.io/devicetaintrules'],
+    notice: 'A rule is stored with a warning, and taints no device',
+  },
   DRADeviceTaints: {
     state: 'absent',
     isStored: true,
     fields: ['Device.taints', 'DeviceSubRequest.tolerations', 'ExactDeviceRequest.tolerations'],
     otherFields: ['DeviceRequestAllocationResult.tolerations'],
+    notice: 'The scheduler obeys the taints in a ResourceSlice, but `NoExecute` evicts no pod',
   },
   DRAExtendedResource: {
     state: 'absent',
     isStored: true,
     fields: ['DeviceClassSpec.extendedResourceName', 'PodStatus.extendedResourceClaimStatus'],
+    notice: 'No device is allocated for an extended resource, so the pod stays pending',
+  },
+  DRAFractionalCapacityRange: { state: 'absent', notice: 'As with DRAConsumableCapacity' },
+  DRAListTypeAttributes: {
+    state: 'absent',
+    fields: ['DeviceAttribute.bools', 'DeviceAttribute.ints', 'DeviceAttribute.strings', 'DeviceAttribute.versions'],
+  },
+  DRANodeAllocatableResources: {
+    state: 'absent',
+    fields: ['Device.nodeAllocatableResources', 'PodStatus.nodeAllocatableResourceClaimStatuses'],
+  },
+  DRAOptionalNodeOperations: {
+    state: 'absent',
+    fields: ['DeviceRequestAllocationResult.skipNodeOperations', 'ResourceSliceSpec.skipNodeOperations'],
   },
   DRAPartitionableDevices: {
     state: 'absent',
@@ -223,6 +270,11 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
       'ResourceSliceSpec.perDeviceNodeSelection',
       'ResourceSliceSpec.sharedCounters',
     ],
+    notice: 'A device that consumes counters is never allocated',
+  },
+  DRAPartitionableDevicesType: {
+    state: 'absent',
+    fields: ['ResourcePoolStatusRequestSpec.defaultPartitionTypeAttribute', 'ResourceSliceSpec.partitionTypeAttribute'],
   },
   DRAPrioritizedList: {
     state: 'works',
@@ -236,9 +288,18 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     refusedIn: [API_SERVER],
     fields: ['ResourceClaimStatus.devices'],
   },
+  DRAResourceClaimGranularStatusAuthorization: {
+    state: 'works',
+    test: 'apiserver/src/admission/plugins/claim-status-access.test.ts: may allocate a claim',
+  },
+  DRAResourcePoolStatus: { state: 'absent', resources: ['resource.k8s.io/resourcepoolstatusrequests'] },
   DRASchedulerFilterTimeout: {
     state: 'works',
     test: 'scheduler/src/plugins/dynamic-resources.test.ts: stops sooner with a shorter filterTimeout',
+  },
+  DRAWorkloadResourceClaims: {
+    state: 'absent',
+    fields: ['PodGroupSpec.resourceClaims', 'PodGroupStatus.resourceClaimStatuses', 'PodGroupTemplate.resourceClaims'],
   },
   DynamicResourceAllocation: {
     state: 'works',
@@ -247,21 +308,37 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     otherwise: "Claims are not allocated, and not made from templates. A kubelet still waits for a pod's claims",
     fields: ['PodSpec.resourceClaims', 'PodStatus.resourceClaimStatuses', 'ResourceRequirements.claims'],
   },
+  EmptyDirVolumeMode: { state: 'absent', fields: ['EmptyDirVolumeSource.mode'] },
   EnvFiles: {
     state: 'works',
     test: 'kubelet/src/podspec/environment.test.ts: reads values from fields',
     refusedIn: [API_SERVER, KUBELET],
     fields: ['EnvVarSource.fileKeyRef'],
   },
+  EtcdRangeStream: { state: 'inapplicable' },
   // The mitigation `runtime-events` decides whether the kubelet follows the runtime's events.
   EventedPLEG: { state: 'inapplicable' },
+  EvictionRequestAPI: {
+    state: 'absent',
+    fields: ['PodSpec.evictionResponders'],
+    resources: ['lifecycle.k8s.io/evictionrequests', 'lifecycle.k8s.io/evictions'],
+  },
+  ExcludeAdmissionWebhookVirtualResources: {
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: is not called for a review',
+  },
   ExecProbeTimeout: {
     state: 'works',
     test: 'kubelet/src/kubelet.docker.test.ts: kills the command of an exec that takes too long',
   },
+  ExtendWebSocketsToKubelet: { state: 'absent', notice: 'A node does not declare the feature' },
   ExternalServiceAccountTokenSigner: { state: 'absent', notice: '`--service-account-signing-endpoint` is refused' },
-  GangScheduling: { state: 'absent', refusedIn: [SCHEDULER] },
-  GenericWorkload: { state: 'absent', fields: ['PodSpec.workloadRef'], resources: ['scheduling.k8s.io/workloads'] },
+  GenericWorkload: {
+    state: 'absent',
+    refusedIn: [SCHEDULER],
+    fields: ['PodSpec.schedulingGroup'],
+    resources: ['scheduling.k8s.io/podgroups', 'scheduling.k8s.io/workloads'],
+  },
   GitRepoVolumeDriver: { state: 'absent' },
   GracefulNodeShutdown: {
     state: 'works',
@@ -273,10 +350,8 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'absent',
     notice: '`shutdownGracePeriodByPodPriority` gets a warning',
   },
-  HonorPVReclaimPolicy: {
-    state: 'works',
-    test: 'local-path/src/plan/plan.test.ts: needs one again when the policy is Delete again',
-  },
+  GRPCContainerProbeTLS: { state: 'absent', fields: ['GRPCAction.mode'] },
+  H2CContainerProbe: { state: 'absent', fields: ['HTTPGetAction.protocol'] },
   HostnameOverride: {
     state: 'works',
     test: 'kubelet/src/network/plan/dns.test.ts: is exactly hostnameOverride',
@@ -289,7 +364,17 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     refusedIn: [API_SERVER],
     fields: ['HPAScalingRules.tolerance'],
   },
-  HPAScaleToZero: { state: 'absent' },
+  HPAGeneration: {
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: the generation of an autoscaler',
+    otherFields: ['HorizontalPodAutoscalerCondition.observedGeneration'],
+  },
+  HPAOptimizedSelectorStore: { state: 'inapplicable' },
+  HPAScaleToZero: {
+    state: 'works',
+    test: 'controller-manager/src/controllers/horizontal-pod-autoscaler/plan.test.ts: scales from zero',
+  },
+  HugepageAwareEviction: { state: 'absent', notice: 'Huge pages count as available memory' },
   ImageMaximumGCAge: {
     state: 'works',
     test: 'kubelet/src/images/image-gc-manager.test.ts: unused for the maximum age',
@@ -300,12 +385,15 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     refusedIn: [API_SERVER, KUBELET],
     fields: ['Volume.image'],
   },
+  ImageVolumeWithDigest: { state: 'absent', fields: ['VolumeMountStatus.volumeStatus', 'VolumeStatus.image'] },
   InformerResourceVersion: { state: 'inapplicable' },
   InOrderInformers: { state: 'inapplicable' },
   InOrderInformersBatchProcess: { state: 'inapplicable' },
   InPlacePodLevelResourcesVerticalScaling: {
     state: 'absent',
     fields: ['PodStatus.allocatedResources', 'PodStatus.resources'],
+    isStored: true,
+    notice: 'The resize of a pod with pod-level resources is refused',
   },
   InPlacePodVerticalScaling: {
     state: 'works',
@@ -319,29 +407,23 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     ],
     otherFields: ['PodStatus.resize'],
   },
-  InPlacePodVerticalScalingAllocatedStatus: { state: 'inapplicable' },
   InPlacePodVerticalScalingExclusiveCPUs: { state: 'absent' },
   InPlacePodVerticalScalingExclusiveMemory: { state: 'absent' },
-  InTreePluginPortworxUnregister: { state: 'inapplicable' },
-  JobBackoffLimitPerIndex: {
-    state: 'works',
-    test: 'controller-manager/src/controllers/job/plan.test.ts: replaces a failed pod per index',
+  InPlacePodVerticalScalingInitContainers: {
+    state: 'absent',
+    notice: 'The resize of an init container that is no sidecar is refused',
   },
+  InPlacePodVerticalScalingMemoryBackedVolumes: { state: 'absent' },
+  InPlacePodVerticalScalingSchedulerPreemption: { state: 'absent', fields: ['NodeSpec.podPreemptionPolicy'] },
+  InterPodAffinityHostnameFastPath: { state: 'inapplicable' },
   JobManagedBy: {
     state: 'works',
     test: 'controller-manager/src/controllers/job/controller.test.ts: ignores a Job with a different managedBy',
     refusedIn: [API_SERVER],
     fields: ['JobSpec.managedBy'],
   },
-  JobPodReplacementPolicy: {
-    state: 'works',
-    test: 'controller-manager/src/controllers/job/plan.test.ts: or only once it has ended',
-  },
-  JobSuccessPolicy: {
-    state: 'works',
-    test: 'controller-manager/src/controllers/job/plan.test.ts: ends early by its success policy',
-  },
   KMSv1: { state: 'absent' },
+  KubeletAllocatedPodsEndpoint: { state: 'absent' },
   KubeletCgroupDriverFromCRI: {
     state: 'works',
     test: 'kubelet/src/runtime/cri/cri-runtime.test.ts: the cgroup driver',
@@ -359,7 +441,12 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'kubelet/src/server/authorize.test.ts: get:pods get:proxy',
     refusedIn: [KUBELET],
   },
-  KubeletInUserNamespace: { state: 'absent' },
+  KubeletInUserNamespace: {
+    state: 'absent',
+    notice: 'The kubelet needs root on its host',
+    isStored: true,
+    fields: ['NodeSystemInfo.runningInUserNamespace'],
+  },
   KubeletPodResourcesDynamicResources: {
     state: 'absent',
     notice: 'A client finds no socket `pod-resources/kubelet.sock`',
@@ -377,17 +464,19 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     notice: '`--image-credential-provider-config` is refused',
   },
   KubeletTracing: { state: 'absent', notice: 'The field `tracing` gets a warning' },
+  KubeProxyIPVS: { state: 'works', test: 'proxy/src/plan/ipvs-table.test.ts: has one for each frontend' },
+  KubeProxyNFTablesLocalhostNodePorts: { state: 'absent' },
   ListFromCacheSnapshot: {
     state: 'works',
     test: 'apiserver/src/registry/reads.test.ts: serves further pages from a snapshot',
   },
   LocalStorageCapacityIsolationFSQuotaMonitoring: { state: 'absent' },
-  LogarithmicScaleDown: {
-    state: 'works',
-    test: 'controller-manager/src/pods/ranking.test.ts: ages within one power of two',
-  },
   LoggingAlphaOptions: { state: 'absent' },
   LoggingBetaOptions: { state: 'works', test: 'daemon/src/host/run-daemon.test.ts: a daemon that restarts in place' },
+  ManifestBasedAdmissionControlConfig: {
+    state: 'absent',
+    notice: 'Webhooks and policies come only from the API, and not from files',
+  },
   MatchLabelKeysInPodAffinity: {
     state: 'works',
     test: 'kinds/src/core/pod/strategy.test.ts: matchLabelKeys become part of the selectors',
@@ -406,11 +495,13 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'apiserver/src/handler/feature-gates.test.ts: the maxUnavailable of a StatefulSet',
     switchedIn: [API_SERVER, MANAGER],
-    otherwise: '`rollingUpdate.maxUnavailable` is stored, and a StatefulSet replaces that many pods at once',
+    otherwise: '`rollingUpdate.maxUnavailable` is dropped, and a StatefulSet replaces one pod at a time',
     fields: ['RollingUpdateStatefulSetStrategy.maxUnavailable'],
   },
-  MemoryManager: { state: 'absent', notice: '`memoryManagerPolicy: Static` is refused' },
-  MemoryQoS: { state: 'absent', refusedIn: [KUBELET] },
+  MemoryQoS: {
+    state: 'absent',
+    notice: 'The kubelet sets no `memory.min`, `memory.low` or `memory.high`',
+  },
   MultiCIDRServiceAllocator: {
     state: 'works',
     test: 'apiserver/src/registry/allocation/service-ranges.test.ts: come from every ServiceCIDR that is ready',
@@ -421,25 +512,46 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     refusedIn: [API_SERVER],
     fields: ['CSIDriverSpec.nodeAllocatableUpdatePeriodSeconds', 'VolumeError.errorCode'],
   },
-  MutablePodResourcesForSuspendedJobs: { state: 'absent' },
+  MutablePodResourcesForSuspendedJobs: {
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: a suspended Job that has started',
+  },
   MutablePVNodeAffinity: { state: 'absent' },
-  MutableSchedulingDirectivesForSuspendedJobs: { state: 'absent' },
+  MutableSchedulingDirectivesForSuspendedJobs: {
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: a suspended Job that has started',
+  },
   MutatingAdmissionPolicy: {
     state: 'works',
     test: 'apiserver/src/handler/feature-gates.test.ts: a MutatingAdmissionPolicy',
     switchedIn: [API_SERVER],
-    otherwise: 'Policies are applied. `--runtime-config` must name their version',
+    otherwise: 'Policies are stored, and not applied',
   },
+  NativeHistograms: { state: 'absent', notice: 'Histograms have fixed buckets only' },
+  NFTablesNetlink: { state: 'inapplicable' },
   NFTablesProxyMode: {
     state: 'works',
     test: 'proxy/src/dataplane/families.netns.test.ts: creates rules for the second IP family',
   },
-  NodeDeclaredFeatures: { state: 'absent', fields: ['NodeStatus.declaredFeatures'] },
+  NodeControllerLeaseCircuitBreaker: {
+    state: 'works',
+    test: 'controller-manager/src/nodes.test.ts: a stale cache of Leases',
+    switchedIn: [MANAGER],
+    otherwise:
+      'The node lifecycle controller believes its cache of Leases, and marks healthy nodes NotReady while that is stale',
+  },
+  NodeDeclaredFeatures: {
+    state: 'absent',
+    fields: ['NodeStatus.declaredFeatures'],
+    isStored: true,
+    notice: 'A node declares no features, and the scheduler does not look at them',
+  },
   NodeInclusionPolicyInPodTopologySpread: {
     state: 'works',
     test: "scheduler/src/cluster/retry-events.test.ts: spreading('Honor')",
   },
-  NodeLogQuery: { state: 'absent' },
+  NodeLifecycleConditions: { state: 'absent' },
+  NodeLogQuery: { state: 'absent', notice: 'The kubelet answers no query for the logs of its host' },
   NodeSwap: { state: 'absent', notice: '`swapBehavior: LimitedSwap` gets a warning' },
   NominatedNodeNameForExpectation: {
     state: 'works',
@@ -447,31 +559,47 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   },
   OpenAPIEnums: { state: 'works', test: "api/src/openapi/openapi.test.ts: enum: ['SCTP', 'TCP', 'UDP']" },
   OpportunisticBatching: { state: 'inapplicable' },
-  OrderedNamespaceDeletion: {
+  PersistentVolumeClaimUnusedSinceTime: {
     state: 'works',
-    test: 'controller-manager/src/cluster.test.ts: deleted with their content, pods first',
+    test: 'controller-manager/src/controllers/pvc-protection/unused.test.ts: a bound claim is Unused',
   },
+  PLEGOnDemandRelist: { state: 'works', test: 'kubelet/src/pods/pleg/pleg.test.ts: does not wait for the next relist' },
   PodAndContainerStatsFromCRI: { state: 'absent' },
   PodCertificateRequest: {
     state: 'absent',
     isStored: true,
     fields: ['VolumeProjection.podCertificate'],
     resources: ['certificates.k8s.io/podcertificaterequests'],
+    notice:
+      'A request is stored with a warning. The kubelet refuses to mount a `podCertificate` volume, and the pod does not start',
   },
   PodDeletionCost: {
     state: 'works',
     test: 'controller-manager/src/controllers/replica-set/plan.test.ts: cheaper first',
   },
+  PodGroupPreemptionPolicy: {
+    state: 'absent',
+    fields: [
+      'CompositePodGroupSpec.preemptionPolicy',
+      'CompositePodGroupTemplate.preemptionPolicy',
+      'PodGroupSpec.preemptionPolicy',
+      'PodGroupTemplate.preemptionPolicy',
+    ],
+  },
+  PodLevelResourceManagers: { state: 'absent' },
   PodLevelResources: {
     state: 'works',
     test: 'kubelet/src/cgroups/plan/resources.test.ts: shares what its pod as a whole requests',
     refusedIn: [API_SERVER, KUBELET],
     fields: ['PodSpec.resources'],
   },
-  PodLifecycleSleepAction: { state: 'works', test: 'kubelet/src/pods/lifecycle-hooks.test.ts: sleep: { seconds' },
-  PodLifecycleSleepActionAllowZero: {
+  PodLevelResourcesFixDefaulting: {
     state: 'works',
-    test: 'apiserver/src/handler/default-features.test.ts: a hook may sleep for 0 seconds',
+    test: 'apiserver/src/handler/gated-rules.test.ts: a pod gets the limit',
+  },
+  PodLevelResourcesFixKubeletQOSClass: {
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: empty pod-level resources',
   },
   PodLogsQuerySplitStreams: { state: 'absent' },
   PodObservedGenerationTracking: {
@@ -483,6 +611,7 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'kubelet/src/pods/plan/pod-status.test.ts: PodReadyToStartContainers',
   },
+  PodsAPI: { state: 'absent', notice: 'The kubelet has no gRPC service that lists its pods' },
   PodSchedulingReadiness: { state: 'works', test: 'scheduler/src/scheduling/scheduler.test.ts: ignores gated pods' },
   PodTopologyLabelsAdmission: {
     state: 'works',
@@ -498,7 +627,6 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'controller-manager/src/controllers/endpoint-slice/plan.test.ts: hints for %s on the node',
     refusedIn: [API_SERVER],
   },
-  PreventStaticPodAPIReferences: { state: 'works', test: 'kubelet/src/pods/plan/static-pod.test.ts: may not have %j' },
   ProcMountType: {
     state: 'absent',
     notice: '`procMount: Unmasked` needs `hostUsers: false`, with which a pod does not start',
@@ -518,15 +646,18 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     fields: ['VolumeMount.recursiveReadOnly'],
   },
   ReduceDefaultCrashLoopBackOffDecay: { state: 'absent' },
-  RelaxedDNSSearchValidation: {
-    state: 'works',
-    test: 'kinds/src/core/pod/rules.test.ts: a search domain as SRV records have it',
-  },
   RelaxedEnvironmentVariableValidation: {
     state: 'works',
     test: 'kinds/src/core/pod/validation.test.ts: must consist only of printable ASCII',
   },
-  RelaxedServiceNameValidation: { state: 'absent' },
+  RelaxedServiceNameValidation: {
+    state: 'works',
+    test: 'apiserver/src/handler/gated-rules.test.ts: may begin with a digit',
+  },
+  ReloadKubeletClientCAFile: {
+    state: 'works',
+    test: 'kubelet/src/certificates/client-authority.test.ts: drops a CA that is removed',
+  },
   ReloadKubeletServerCertificateFile: {
     state: 'works',
     test: 'kubelet/src/certificates/serving-credentials.test.ts: follows its files',
@@ -536,15 +667,21 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'client/src/access/request-user.test.ts: a proxy names the user in its headers',
     refusedIn: [API_SERVER],
   },
-  ResilientWatchCacheInitialization: {
-    state: 'works',
-    test: '../tests/simulation/control-plane/more-scenarios/api-server.test.ts: ends its watches and refuses lists',
+  ResourceHealthStatus: {
+    state: 'absent',
+    isStored: true,
+    fields: ['ContainerStatus.allocatedResourcesStatus'],
+    notice: 'The status of a container says nothing of the health of its devices',
   },
-  ResourceHealthStatus: { state: 'absent', isStored: true, fields: ['ContainerStatus.allocatedResourcesStatus'] },
-  RestartAllContainersOnContainerExits: { state: 'absent' },
-  RetryGenerateName: {
-    state: 'works',
-    test: 'apiserver/src/handler/default-features.test.ts: a generated name that is taken',
+  ResourceHealthStatusMessage: {
+    state: 'absent',
+    notice: 'As with ResourceHealthStatus',
+    isStored: true,
+    fields: ['ResourceHealth.message'],
+  },
+  RestartAllContainersOnContainerExits: {
+    state: 'absent',
+    notice: 'The kubelet rejects a pod with the action `RestartAllContainers`, with the reason `PodFeatureUnsupported`',
   },
   RotateKubeletServerCertificate: {
     state: 'works',
@@ -562,10 +699,7 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'scheduler/src/queue/scheduling-queue.test.ts: retries a requeued pod at once when idle',
   },
-  SchedulerQueueingHints: {
-    state: 'works',
-    test: 'scheduler/src/plugins/dynamic-resources.test.ts: a pod is tried again',
-  },
+  SchedulerPreQueueingHints: { state: 'inapplicable' },
   SELinuxChangePolicy: {
     state: 'works',
     test: 'apiserver/src/handler/default-features.test.ts: seLinuxChangePolicy',
@@ -573,7 +707,7 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     refusedIn: [API_SERVER],
     fields: ['PodSecurityContext.seLinuxChangePolicy'],
   },
-  SELinuxMount: { state: 'absent' },
+  SELinuxMount: { state: 'absent', notice: 'No volume is mounted with an SELinux context' },
   SELinuxMountReadWriteOncePod: {
     state: 'absent',
     notice: 'A volume is relabelled file by file, and the kubelet warns of that if the driver has `seLinuxMount`',
@@ -605,20 +739,51 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'apiserver/src/registry/subresources/token-request.test.ts: of a pod and its node',
   },
-  ServiceTrafficDistribution: {
+  ServiceCIDRStatusFieldWiping: {
     state: 'works',
-    test: 'controller-manager/src/controllers/endpoint-slice/plan.test.ts: when traffic distribution prefers close endpoints',
+    test: 'apiserver/src/handler/gated-rules.test.ts: a ServiceCIDR is created',
   },
-  SidecarContainers: { state: 'works', test: 'kubelet/src/pods/pod-lifecycle.test.ts: a pod with a sidecar completes' },
+  ShardedListAndWatch: { state: 'absent' },
   SizeBasedListCostEstimate: {
     state: 'works',
     test: 'apiserver/src/flowcontrol/fairness/list-seats.test.ts: a list of',
   },
+  StaleControllerConsistencyDaemonSet: {
+    state: 'works',
+    test: 'controller-manager/src/stale-cache.test.ts: whose cache lacks its pod',
+    switchedIn: [MANAGER],
+    otherwise: 'After five minutes the controller plans from a cache that lacks its own writes',
+  },
+  StaleControllerConsistencyHPA: {
+    state: 'works',
+    test: 'client/src/informer/own-writes.test.ts: without a limit',
+    switchedIn: [MANAGER],
+    otherwise: 'After five minutes the controller plans from a cache that lacks its own writes',
+  },
+  StaleControllerConsistencyJob: {
+    state: 'works',
+    test: 'controller-manager/src/stale-cache.test.ts: whose cache lacks its pod',
+    switchedIn: [MANAGER],
+    otherwise: 'After five minutes the controller plans from a cache that lacks its own writes',
+  },
+  StaleControllerConsistencyReplicaSet: {
+    state: 'works',
+    test: 'controller-manager/src/stale-cache.test.ts: whose cache lacks its pod',
+    switchedIn: [MANAGER],
+    otherwise: 'After five minutes the controller plans from a cache that lacks its own writes',
+  },
+  StaleControllerConsistencyStatefulSet: {
+    state: 'works',
+    test: 'controller-manager/src/stale-cache.test.ts: whose cache lacks its pod',
+    switchedIn: [MANAGER],
+    otherwise: 'After five minutes the controller plans from a cache that lacks its own writes',
+  },
+  StatefulSetRecreateStrategy: { state: 'absent' },
   StatefulSetSemanticRevisionComparison: {
     state: 'works',
     test: 'controller-manager/src/revisions/revisions.test.ts: that lacks only defaults',
   },
-  StorageCapacityScoring: { state: 'absent' },
+  StorageCapacityScoring: { state: 'absent', notice: 'Free capacity does not raise the score of a node' },
   StorageNamespaceIndex: { state: 'inapplicable' },
   StorageVersionAPI: { state: 'absent', isStored: true, resources: ['internal.apiserver.k8s.io/storageversions'] },
   StorageVersionHash: {
@@ -629,28 +794,13 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'absent',
     isStored: true,
     resources: ['storagemigration.k8s.io/storageversionmigrations'],
+    notice: 'A migration is stored with a warning, and rewrites nothing',
   },
-  StreamingCollectionEncodingToJSON: {
-    state: 'works',
-    test: 'apiserver/src/handler/default-features.test.ts: a large list is sent in chunks',
-  },
-  StreamingCollectionEncodingToProtobuf: {
-    state: 'works',
-    test: 'apiserver/src/handler/default-features.test.ts: a large list is sent in chunks',
-  },
-  StrictIPCIDRValidation: { state: 'absent', refusedIn: [API_SERVER] },
-  StructuredAuthenticationConfiguration: {
-    state: 'works',
-    test: 'apiserver/src/boot/authentication.test.ts: maps and validates by CEL',
-  },
+  StrictIPCIDRValidation: { state: 'works', test: 'apiserver/src/handler/gated-rules.test.ts: with leading zeros' },
   StructuredAuthenticationConfigurationEgressSelector: { state: 'absent', notice: '`egressSelectorType` is refused' },
   StructuredAuthenticationConfigurationJWKSMetrics: {
     state: 'works',
     test: 'apiserver/src/boot/authentication.test.ts: jwks_fetch_last',
-  },
-  StructuredAuthorizationConfiguration: {
-    state: 'works',
-    test: 'apiserver/src/boot/authorization.test.ts: match conditions, failure policy and timeout apply',
   },
   SupplementalGroupsPolicy: {
     state: 'works',
@@ -663,9 +813,9 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'apiserver/src/registry/subresources/token-request.test.ts: needs the uid of the account',
   },
-  TopologyAwareHints: {
-    state: 'works',
-    test: 'controller-manager/src/controllers/endpoint-slice/plan.test.ts: adds zone hints if the annotation enables them',
+  TopologyAwareWorkloadScheduling: {
+    state: 'absent',
+    fields: ['PodGroupSpec.schedulingConstraints', 'PodGroupTemplate.schedulingConstraints'],
   },
   TopologyManagerPolicyAlphaOptions: { state: 'absent' },
   TopologyManagerPolicyBetaOptions: { state: 'absent', notice: '`topologyManagerPolicyOptions` gets a warning' },
@@ -681,7 +831,11 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     switchedIn: [API_SERVER],
     otherwise: 'An HTTP/2 connection stays open after a request without valid credentials',
   },
-  UnknownVersionInteroperabilityProxy: { state: 'absent' },
+  UnknownVersionInteroperabilityProxy: {
+    state: 'absent',
+    notice: 'An API server answers 404 for a resource that only its peers serve',
+  },
+  UnlockWhileProcessingFIFO: { state: 'inapplicable' },
   UserNamespacesHostNetworkSupport: { state: 'absent' },
   UserNamespacesSupport: {
     state: 'absent',
@@ -703,9 +857,17 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
       'PersistentVolumeSpec.volumeAttributesClassName',
     ],
   },
-  VolumeLimitScaling: { state: 'absent' },
-  WatchCacheInitializationPostStartHook: { state: 'absent' },
-  WatchFromStorageWithoutResourceVersion: { state: 'absent' },
+  VolumeBindMountOptions: { state: 'absent', fields: ['VolumeMount.bindMountOptions'] },
+  VolumeLimitScaling: {
+    state: 'absent',
+    notice: 'The scheduler does not read `preventPodSchedulingIfMissing`',
+    isStored: true,
+    fields: ['CSIDriverSpec.preventPodSchedulingIfMissing'],
+  },
+  WatchCacheInitializationPostStartHook: {
+    state: 'works',
+    test: 'apiserver/src/startup/post-start-hooks.test.ts: poststarthook/storage-readiness',
+  },
   WatchList: {
     state: 'works',
     test: 'apiserver/src/registry/reads.test.ts: streams the initial state with a bookmark at its end',
@@ -713,24 +875,15 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     otherwise: 'A watch with `sendInitialEvents` is refused',
   },
   WatchListClient: { state: 'absent', notice: 'The daemons list and then watch, which the audit log shows' },
+  WatchListCompression: { state: 'absent', notice: 'A watch that begins with a list is not compressed' },
+  WebhookRoundTripLoadBalancing: {
+    state: 'absent',
+    notice: 'Calls of a webhook reach another of its pods only through a new connection',
+  },
   WindowsCPUAndMemoryAffinity: { state: 'inapplicable' },
   WindowsGracefulNodeShutdown: { state: 'inapplicable' },
   WindowsHostNetwork: { state: 'inapplicable' },
   WinDSR: { state: 'inapplicable' },
   WinOverlay: { state: 'inapplicable' },
-};
-
-/** The gates that the previous version had, with the value that each was locked to. Its flags stay valid. */
-export const removedGates: Readonly<Record<string, { readonly lockedTo?: boolean }>> = {
-  AllowServiceLBStatusOnNonLB: { lockedTo: false },
-  ComponentSLIs: { lockedTo: true },
-  CronJobsScheduledAnnotation: { lockedTo: true },
-  LoadBalancerIPMode: { lockedTo: true },
-  PodIndexLabel: { lockedTo: true },
-  ProbeHostPodSecurityStandards: { lockedTo: true },
-  SizeMemoryBackedVolumes: { lockedTo: true },
-  StatefulSetAutoDeletePVC: { lockedTo: true },
-  StrictCostEnforcementForVAP: { lockedTo: true },
-  StrictCostEnforcementForWebhooks: { lockedTo: true },
-  UserNamespacesPodSecurityStandards: {},
+  WorkloadWithJob: { state: 'absent', fields: ['JobSpec.scheduling'] },
 };

@@ -6,8 +6,8 @@ export type GatedComponent = 'kube-apiserver' | 'kube-controller-manager' | 'kub
 export interface UpstreamGate {
   readonly stage: 'ALPHA' | 'BETA' | 'GA' | 'DEPRECATED';
   readonly default: boolean;
-  /** Upstream refuses the other value. Wherry does so only if the previous version did, so that its flags stay valid. */
-  readonly lockedSince?: 'this version' | 'earlier';
+  /** Upstream refuses the other value. Wherry does so only if its latest release did, so that a folder's flags stay valid. */
+  readonly lockedSince?: 'lately' | 'earlier';
 }
 
 interface GatedApi {

@@ -1,8 +1,9 @@
 // The values of the feature gates in one daemon.
 
 import type { UpstreamGate } from './gate.ts';
-import { type GateName, gateTable, removedGates } from './gate-table.ts';
+import { type GateName, gateTable } from './gate-table.ts';
 import { upstreamGates } from './generated/upstream-gates.ts';
+import { removedGates } from './removed-gates.ts';
 
 /** The gates that `--feature-gates` sets, by name or by `AllAlpha` and `AllBeta`. The others have their defaults. */
 export type Gates = ReadonlyMap<GateName, boolean>;

@@ -22,7 +22,7 @@ const WNOHANG = 1;
 const STANDARD_OUTPUT = 1;
 /** The bytes of `-v` and of its terminating zero, as a little-endian number. */
 const VERSION_FLAG = 0x762d;
-const VERSION_LINE = new TextEncoder().encode('pause.c v3.10.1+wherry\n');
+const VERSION_LINE = new TextEncoder().encode('pause.c v3.10.2+wherry\n');
 
 function amd64(): Uint8Array {
   const to8 = (distance: number): readonly number[] => [distance - 1];

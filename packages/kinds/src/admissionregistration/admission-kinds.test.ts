@@ -247,7 +247,7 @@ describe('the binding of a policy', () => {
   it('needs a policy name and validation actions', () => {
     expect(createErrors(validatingAdmissionPolicyBindingStrategy, binding({}))).toEqual([
       'spec.policyName: Required value',
-      'spec.validationActions: Required value: at least one validation action is required',
+      'spec.validationActions: Required value',
     ]);
     const both = binding({ policyName: 'p', validationActions: ['Deny', 'Warn', 'Warn'] });
     expect(createErrors(validatingAdmissionPolicyBindingStrategy, both)).toEqual([

@@ -13,7 +13,7 @@ import type {
   Variable,
 } from '@wherry/api';
 import { isIdentifier, type Type } from '@wherry/cel';
-import { duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
+import { declared, duplicate, type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateLabelSelector,
@@ -104,12 +104,12 @@ export function validatePolicyBinding(errors: ErrorList, spec: ValidatingAdmissi
       'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
     errors.push(invalid(path, chosen, detail));
   }
-  if (chosen.length === 0) errors.push(required(path, 'at least one validation action is required'));
+  if (chosen.length === 0) errors.push(declared(required(path)));
 }
 
 export function validateBinding(
   errors: ErrorList,
-  spec: Pick<ValidatingAdmissionPolicyBindingSpec, 'matchResources' | 'paramRef' | 'policyName'>,
+  spec: Partial<Pick<ValidatingAdmissionPolicyBindingSpec, 'matchResources' | 'paramRef' | 'policyName'>>,
 ): void {
   if (validateRequired(errors, spec.policyName, 'spec.policyName')) {
     validateDnsSubdomain(errors, spec.policyName ?? '', 'spec.policyName');

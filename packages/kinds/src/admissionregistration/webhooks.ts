@@ -1,6 +1,7 @@
 // The strategies of webhook configurations, admission policies and their bindings.
 // Upstream: pkg/apis/admissionregistration/validation/validation.go.
 import type {
+  LabelSelector,
   MutatingAdmissionPolicy,
   MutatingAdmissionPolicyBinding,
   MutatingWebhook,
@@ -13,7 +14,7 @@ import type {
   ValidatingWebhookConfiguration,
 } from '@wherry/api';
 import { JsonPathSyntaxError, parseJsonPath } from '@wherry/api';
-import { ageColumn, count, nameColumn, selectorText, text, UNSET } from '../strategy/columns.ts';
+import { ageColumn, count, nameColumn, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { Column, Strategy } from '../strategy/strategy.ts';
 import { validateConditions } from '../validation/conditions.ts';
@@ -124,7 +125,29 @@ function webhookStrategy<T extends MutatingWebhookConfiguration | ValidatingWebh
     validateCreate: (errors, { webhooks }) => validateWebhooks(errors, webhooks ?? [], allRules),
     validateChange: (errors, next, old) =>
       validateWebhooks(errors, next.webhooks ?? [], rulesSatisfiedBy(old.webhooks ?? [])),
+    warnings: ({ webhooks }) => (webhooks ?? []).flatMap(reviewRuleWarnings),
     columns: [nameColumn, count('Webhooks', ({ webhooks }) => (webhooks ?? []).length), ageColumn],
+  });
+}
+
+const reviews: ReadonlySet<string> = new Set([
+  'selfsubjectreviews.authentication.k8s.io',
+  'tokenreviews.authentication.k8s.io',
+  'localsubjectaccessreviews.authorization.k8s.io',
+  'selfsubjectaccessreviews.authorization.k8s.io',
+  'selfsubjectrulesreviews.authorization.k8s.io',
+  'subjectaccessreviews.authorization.k8s.io',
+]);
+
+/** No webhook is called for a review, since authentication and authorization depend on those. */
+function reviewRuleWarnings({ rules = [] }: Webhook, position: number): readonly string[] {
+  return rules.flatMap(({ apiGroups = [], resources = [] }, index) => {
+    if (apiGroups.includes('*') || resources.includes('*')) return [];
+    const named = new Set(apiGroups.flatMap((group) => resources.map((resource) => `${resource}.${group}`)));
+    const detail = 'is excluded from admission webhooks; this rule will have no effect';
+    return [...named]
+      .filter((name) => reviews.has(name))
+      .map((name) => `webhooks[${position}].rules[${index}]: ${name} ${detail}`);
   });
 }
 
@@ -217,5 +240,17 @@ function paramKindText(kind: ParamKind | undefined): string {
 
 function paramRefText(reference: ParamRef | undefined): string {
   if (reference?.name) return `${reference.namespace || '*'}/${reference.name}`;
-  return reference?.selector === undefined ? UNSET : selectorText(reference.selector, '');
+  return reference?.selector === undefined ? UNSET : goSelectorText(reference.selector);
+}
+
+/** Upstream prints the Go struct in this column. */
+function goSelectorText({ matchLabels = {}, matchExpressions = [] }: LabelSelector): string {
+  const labels = Object.keys(matchLabels)
+    .sort()
+    .map((key) => `${key}: ${matchLabels[key]},`);
+  const requirements = matchExpressions.map(
+    ({ key, operator, values = [] }) =>
+      `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${values.join(' ')}],},`,
+  );
+  return `&LabelSelector{MatchLabels:map[string]string{${labels.join('')}},MatchExpressions:[]LabelSelectorRequirement{${requirements.join('')}},}`;
 }

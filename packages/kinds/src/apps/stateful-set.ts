@@ -7,20 +7,19 @@ import {
   type StatefulSetSpec,
   type StatefulSetUpdateStrategy,
 } from '@wherry/api';
-import { isGateOn } from '@wherry/formats';
 import { templateWarnings } from '../core/pod/warnings.ts';
 import { validateClaimSpec } from '../core/volume/claim-spec.ts';
 import { claimWarnings } from '../core/volume/warnings.ts';
 import { ageColumn, nameColumn, podColumns, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import type { StrategyContext } from '../strategy/strategy.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { type ErrorList, forbidden, invalid, required } from '../validation/errors.ts';
+import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import {
   countOrPercentNumber,
   validateAtMostAllPercent,
   validateCountOrPercent,
   validateDnsLabel,
+  validateImmutable,
   validateNonNegative,
   validateNotDecremented,
   validateSupported,
@@ -31,30 +30,16 @@ import { validateWorkloadSelector, validateWorkloadTemplate } from './workload.t
 
 const specSchema = schemaOf(resources.statefulsets).field('spec');
 
-const mutableFields = [
-  'replicas',
-  'ordinals',
-  'template',
-  'updateStrategy',
-  'revisionHistoryLimit',
-  'persistentVolumeClaimRetentionPolicy',
-  'minReadySeconds',
-] as const;
 const retentionPolicies = ['Retain', 'Delete'];
 
 export const statefulSetStrategy = defineStrategy<StatefulSet>({
   // The name becomes part of the pods' hostnames, so it must be a DNS label.
   validateName: asPrefix(dns1123Label),
   generation: true,
-  prepareForCreate: withMaxUnavailable,
-  prepareForUpdate: (next, _old, context) => withMaxUnavailable(next, context),
   validateCreate: (errors, { spec }) => validateStatefulSetSpec(errors, spec, true),
   validateChange: (errors, next, old) => {
     validateStatefulSetSpec(errors, next.spec, false);
-    if (specSchema.equal(immutableFields(next.spec), immutableFields(old.spec))) return;
-    const names = mutableFields.map((field) => `'${field}'`);
-    const list = `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
-    errors.push(forbidden('spec', `updates to statefulset spec for fields other than ${list} are forbidden`));
+    validateImmutableFields(errors, next.spec, old.spec);
   },
   validateStatus: (errors, next, old) => {
     validateReplicaCounts(errors, next.status ?? {}, 'StatefulSet');
@@ -68,17 +53,6 @@ export const statefulSetStrategy = defineStrategy<StatefulSet>({
     ...podColumns<StatefulSet>((set) => set.spec?.template.spec?.containers),
   ],
 });
-
-/** The field has a default only with MaxUnavailableStatefulSet. */
-function withMaxUnavailable(next: StatefulSet, context: StrategyContext): StatefulSet {
-  const { spec } = next;
-  if (spec?.updateStrategy?.rollingUpdate === undefined || !isGateOn(context, 'MaxUnavailableStatefulSet')) {
-    return next;
-  }
-  const { maxUnavailable = 1, ...others } = spec.updateStrategy.rollingUpdate;
-  const rollingUpdate = { ...others, maxUnavailable };
-  return { ...next, spec: { ...spec, updateStrategy: { ...spec.updateStrategy, rollingUpdate } } };
-}
 
 function statefulSetWarnings(next: StatefulSet, old: StatefulSet | undefined): readonly string[] {
   const forTemplate = templateWarnings(next, old, next.spec?.template, 'spec.template');
@@ -156,8 +130,13 @@ function validateUpdateStrategy(errors: ErrorList, strategy: StatefulSetUpdateSt
   }
 }
 
-function immutableFields(spec: StatefulSetSpec | undefined): object {
-  const entries = Object.entries(spec ?? {}).filter(([field]) => !mutableFields.some((name) => name === field));
-  const claims = spec?.volumeClaimTemplates?.map(({ kind: _kind, apiVersion: _version, ...claim }) => claim);
-  return { ...Object.fromEntries(entries), ...(claims === undefined ? {} : { volumeClaimTemplates: claims }) };
+function validateImmutableFields(errors: ErrorList, next?: StatefulSetSpec, old?: StatefulSetSpec): void {
+  validateImmutable(errors, specSchema.field('selector'), next?.selector, old?.selector, 'spec.selector');
+  const claimsOf = (spec?: StatefulSetSpec) =>
+    spec?.volumeClaimTemplates?.map(({ kind: _kind, apiVersion: _version, ...claim }) => claim);
+  const claimsSchema = specSchema.field('volumeClaimTemplates');
+  validateImmutable(errors, claimsSchema, claimsOf(next), claimsOf(old), 'spec.volumeClaimTemplates');
+  for (const field of ['serviceName', 'podManagementPolicy'] as const) {
+    validateImmutable(errors, specSchema.field(field), next?.[field] ?? '', old?.[field] ?? '', `spec.${field}`);
+  }
 }

@@ -220,7 +220,7 @@ describe('a StatefulSet', () => {
       [],
     );
     expect(updateErrors(statefulSetStrategy, old, set({ serviceName: 'other' }))).toEqual([
-      "spec: Forbidden: updates to statefulset spec for fields other than 'replicas', 'ordinals', 'template', 'updateStrategy', 'revisionHistoryLimit', 'persistentVolumeClaimRetentionPolicy' and 'minReadySeconds' are forbidden",
+      'spec.serviceName: Invalid value: "other": field is immutable',
     ]);
   });
 

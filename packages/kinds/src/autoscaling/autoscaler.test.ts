@@ -35,15 +35,14 @@ describe('an autoscaler', () => {
       'no room',
       { maxReplicas: 0, minReplicas: 1 },
       [
-        'spec.maxReplicas: Invalid value: 0: must be greater than 0',
         'spec.maxReplicas: Invalid value: 0: must be greater than or equal to `minReplicas`',
+        'spec.maxReplicas: Required value',
       ],
     ],
     [
       'a minimum of nothing',
       { minReplicas: 0 },
       [
-        'spec.minReplicas: Invalid value: 0: must be greater than or equal to 1',
         'spec.metrics: Forbidden: must specify at least one Object or External metric to support scaling to zero replicas',
       ],
     ],

@@ -12,14 +12,15 @@ const SHOWN_MAX = 2;
 
 /** Receives autoscaling/v2 objects only; v1 is converted first. */
 export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
-  validateCreate: (errors, autoscaler) => {
-    if (autoscaler.spec === undefined) errors.push(required('spec.maxReplicas'));
-    else validateAutoscaler(errors, autoscaler.spec, 1);
-  },
-  validateChange: (errors, next, old) => {
-    if (next.spec !== undefined) validateAutoscaler(errors, next.spec, old.spec?.minReplicas === 0 ? 0 : 1);
+  generation: true,
+  validateObject: (errors, { spec }) => {
+    if (spec === undefined) errors.push(required('spec.maxReplicas'));
+    else validateAutoscaler(errors, spec);
   },
   validateStatus: (errors, next) => {
+    for (const [index, { observedGeneration }] of (next.status?.conditions ?? []).entries()) {
+      validateNonNegative(errors, observedGeneration, `status.conditions[${index}].observedGeneration`);
+    }
     validateNonNegative(errors, next.status?.currentReplicas, 'status.currentReplicas');
     validateNonNegative(errors, next.status?.desiredReplicas, 'status.desiredReplicas');
   },

@@ -9,7 +9,7 @@ import type {
   MetricTarget,
 } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { declared, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   NOT_NEGATIVE,
   validateDnsLabel,
@@ -35,13 +35,15 @@ const PERIOD_SECONDS_MAX = 1800;
 
 type Source = (typeof sources)[number];
 
-/** `replicasMin` is 1, or 0 on an update of an autoscaler whose `minReplicas` is already 0. */
-export function validateAutoscaler(errors: ErrorList, spec: HorizontalPodAutoscalerSpec, replicasMin: number): void {
+export function validateAutoscaler(errors: ErrorList, spec: HorizontalPodAutoscalerSpec): void {
   const { maxReplicas, minReplicas } = spec;
-  if (minReplicas !== undefined && minReplicas < replicasMin) {
-    errors.push(invalid('spec.minReplicas', minReplicas, `must be greater than or equal to ${replicasMin}`));
+  if (minReplicas !== undefined && minReplicas < 0) {
+    errors.push(declared(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 0')));
   }
-  if (maxReplicas < 1) errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than 0'));
+  if (maxReplicas === 0) errors.push(declared(required('spec.maxReplicas')));
+  if (maxReplicas < 0) {
+    errors.push(declared(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to 1')));
+  }
   if (minReplicas !== undefined && maxReplicas < minReplicas) {
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'));
   }

@@ -217,7 +217,7 @@ describe('the status of a Job', () => {
     });
     expect(subresourceErrors(jobStrategy, 'status', suspended, started('False'))).toEqual([]);
     expect(subresourceErrors(jobStrategy, 'status', suspended, started('True'))).toEqual([
-      'status.startTime: Required value: startTime cannot be removed for unsuspended job',
+      'status.startTime: Invalid value: "2026-01-02T00:00:00Z": field is immutable for unsuspended job once set',
     ]);
   });
 

@@ -3,8 +3,8 @@ import type { CronJob, CronJobSpec } from '@wherry/api';
 import { parseSchedule, ScheduleError, since, zoneOffset } from '@wherry/formats';
 import { ageColumn, count, NONE, nameColumn, podColumns, selectorText, text, trueFalse } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
-import { validateNonNegative, validateOneOf, validateRequired } from '../validation/fields.ts';
+import { declared, type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
+import { validateNonNegative, validateOneOf } from '../validation/fields.ts';
 import { validateJobSpec } from './job-spec.ts';
 import { jobWarnings } from './warnings.ts';
 
@@ -42,7 +42,8 @@ export const cronJobStrategy = defineStrategy<CronJob>({
 
 /** `old` is undefined for a new CronJob. */
 function validateCronJobSpec(errors: ErrorList, spec: CronJobSpec = emptySpec, old: CronJobSpec | undefined): void {
-  if (validateRequired(errors, spec.schedule, 'spec.schedule')) validateSchedule(errors, spec, old?.schedule ?? '');
+  if (spec.schedule) validateSchedule(errors, spec, old?.schedule ?? '');
+  else errors.push(declared(required('spec.schedule')));
   validateNonNegative(errors, spec.startingDeadlineSeconds, 'spec.startingDeadlineSeconds');
   if (spec.timeZone !== undefined && spec.timeZone !== old?.timeZone) validateTimeZone(errors, spec.timeZone);
   validateOneOf(errors, spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace'], 'spec.concurrencyPolicy');

@@ -179,7 +179,7 @@ function validateNoRegression(errors: ErrorList, next: Job, old: Job): void {
     isConditionTrue(oldStatus.conditions, 'Suspended') &&
     status.conditions?.some((condition) => condition.type === 'Suspended' && condition.status === 'False');
   if (oldStatus.startTime !== undefined && startTime !== oldStatus.startTime && suspend !== true && !isResuming) {
-    errors.push(required('status.startTime', 'startTime cannot be removed for unsuspended job'));
+    errors.push(invalid('status.startTime', startTime ?? null, 'field is immutable for unsuspended job once set'));
   }
   if (isDisabled('SuccessCriteriaMet')) {
     addConditionsError(errors, 'cannot disable the SuccessCriteriaMet=True condition');

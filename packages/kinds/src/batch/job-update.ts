@@ -1,12 +1,14 @@
 // Upstream: pkg/apis/batch/validation/validation.go, ValidateJobSpecUpdate.
 
-import { isConditionTrue, type Job, type JobSpec, type PodTemplateSpec, resources } from '@wherry/api';
+import { type Container, isConditionTrue, type Job, type JobSpec, type PodSpec, resources } from '@wherry/api';
 import { pick } from '@wherry/formats';
 import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable } from '../validation/fields.ts';
 
 const specSchema = schemaOf(resources.jobs).field('spec');
+
+const noSpec: PodSpec = { containers: [] };
 
 const immutableFields = [
   'completionMode',
@@ -21,13 +23,13 @@ export function validateJobUpdate(errors: ErrorList, next: Job, old: Job): void 
   if (next.spec === undefined || old.spec === undefined) return;
   validateCompletions(errors, next.spec, old.spec);
   validateImmutable(errors, specSchema.field('selector'), next.spec.selector, old.spec.selector, 'spec.selector');
-  validateImmutable(
-    errors,
-    specSchema.field('template'),
-    templateToCompare(next.spec, old),
-    old.spec.template,
-    'spec.template',
-  );
+  const templateSchema = specSchema.field('template');
+  if (mayChangeTemplate(old)) {
+    const spec = withMutableFieldsOf(old.spec.template.spec ?? noSpec, next.spec.template.spec ?? noSpec);
+    validateImmutable(errors, templateSchema.field('spec'), spec, old.spec.template.spec, 'spec.template.spec');
+  } else {
+    validateImmutable(errors, templateSchema, next.spec.template, old.spec.template, 'spec.template');
+  }
   for (const field of immutableFields)
     validateImmutable(errors, specSchema.field(field), next.spec[field], old.spec[field], `spec.${field}`);
 }
@@ -43,38 +45,29 @@ function validateCompletions(errors: ErrorList, next: JobSpec, old: JobSpec): vo
   }
 }
 
-/**
- * The new template, with its scheduling directives reset to the old values if they may change: while the Job is
- * suspended and has never started.
- */
-function templateToCompare(next: JobSpec, old: Job): PodTemplateSpec {
-  const { template } = next;
-  const before = old.spec?.template;
-  const mayChangeScheduling =
-    old.spec?.suspend === true &&
-    old.status?.startTime === undefined &&
-    !isConditionTrue(old.status?.conditions, 'Complete');
-  if (!mayChangeScheduling || before === undefined || specSchema.field('template').equal(template, before))
-    return template;
-  const {
-    affinity,
-    nodeSelector: _selector,
-    schedulingGates: _gates,
-    tolerations: _tolerations,
-    ...immutable
-  } = template.spec ?? { containers: [] };
-  const oldSpec = before.spec ?? { containers: [] };
+/** The Job is suspended, and has no pods. */
+function mayChangeTemplate({ spec, status }: Job): boolean {
+  const isStopped = status?.startTime === undefined || isConditionTrue(status.conditions, 'Suspended');
+  return spec?.suspend === true && isStopped && !status?.active;
+}
+
+/** The new spec, with the old values of what may change: the scheduling directives and the containers' resources. */
+function withMutableFieldsOf(old: PodSpec, next: PodSpec): PodSpec {
+  const { affinity, nodeSelector: _selector, schedulingGates: _gates, tolerations: _tolerations, ...immutable } = next;
   const { nodeAffinity: _nodeAffinity, ...podAffinity } = affinity ?? {};
-  const oldNodeAffinity = oldSpec.affinity?.nodeAffinity;
-  const merged = oldNodeAffinity === undefined ? podAffinity : { ...podAffinity, nodeAffinity: oldNodeAffinity };
-  const { annotations: _annotations, labels: _labels, ...metadata } = template.metadata ?? {};
+  const merged = { ...podAffinity, ...pick(old.affinity ?? {}, 'nodeAffinity') };
   return {
-    ...template,
-    metadata: { ...metadata, ...pick(before.metadata ?? {}, 'annotations', 'labels') },
-    spec: {
-      ...immutable,
-      ...pick(oldSpec, 'nodeSelector', 'schedulingGates', 'tolerations'),
-      ...(oldSpec.affinity === undefined && Object.keys(merged).length === 0 ? {} : { affinity: merged }),
-    },
+    ...immutable,
+    ...pick(old, 'nodeSelector', 'schedulingGates', 'tolerations'),
+    ...(old.affinity === undefined && Object.keys(merged).length === 0 ? {} : { affinity: merged }),
+    containers: withResourcesOf(old.containers, next.containers),
+    ...(next.initContainers && { initContainers: withResourcesOf(old.initContainers ?? [], next.initContainers) }),
   };
+}
+
+function withResourcesOf(old: readonly Container[], next: readonly Container[]): readonly Container[] {
+  return next.map(({ resources: _resources, ...container }, index) => ({
+    ...container,
+    ...(old[index] && pick(old[index], 'resources')),
+  }));
 }

@@ -20,11 +20,14 @@ export const jobStrategy = defineStrategy<Job>({
   generation: true,
   defaultDeletion: 'orphan',
   prepareForCreate: withGeneratedSelector,
-  validateObject: (errors, job) => {
-    if (job.spec === undefined) errors.push(required('spec.template'));
-    else validateJob(errors, job, job.spec);
+  validateCreate: (errors, job) => {
+    if (job.spec !== undefined) validateGeneratedSelector(errors, job, job.spec);
+    validateJob(errors, job);
   },
-  validateChange: validateJobUpdate,
+  validateChange: (errors, next, old) => {
+    validateJob(errors, next);
+    validateJobUpdate(errors, next, old);
+  },
   prepareForStatus: (next) => withDefaultLabels(next, next.spec?.template.metadata?.labels),
   validateStatus: validateJobStatus,
   warnings: (next, old) => jobWarnings(next, old, next.spec, 'spec'),
@@ -71,8 +74,12 @@ function withGeneratedSelector(job: Job): Job {
   };
 }
 
-function validateJob(errors: ErrorList, job: Job, spec: JobSpec): void {
-  validateGeneratedSelector(errors, job, spec);
+function validateJob(errors: ErrorList, job: Job): void {
+  const { spec } = job;
+  if (spec === undefined) {
+    errors.push(required('spec.template'));
+    return;
+  }
   validateJobSpec(errors, spec, 'spec');
   if (spec.selector === undefined) errors.push(required('spec.selector'));
   else validateLabelSelector(errors, spec.selector, 'spec.selector');

@@ -111,7 +111,7 @@ describe('a signing request', () => {
       'approval',
       request(),
       withConditions(approved, denied),
-      ['status.conditions: Invalid value: "Denied": Approved and Denied conditions are mutually exclusive'],
+      [expect.stringMatching(/^status.conditions: Invalid value: .*: must specify at most one of: .*Approved.*Denied/)],
     ],
     [
       'undecided again',

@@ -17,7 +17,15 @@ import {
 import { age, NONE, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
-import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import {
+  declared,
+  duplicate,
+  type ErrorList,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '../validation/errors.ts';
 import { validateOneOf, validateRequired } from '../validation/fields.ts';
 import { asPrefix, pathSegment } from '../validation/names.ts';
 import { validateSignerName } from '../validation/signer-names.ts';
@@ -171,11 +179,12 @@ function validateConditions(errors: ErrorList, next: CertificateSigningRequest, 
     const at = `status.conditions[${index}]`;
     validateRequired(errors, type, `${at}.type`);
     validateOneOf(errors, status, trueOnly.includes(type) ? ['True'] : ['False', 'True', 'Unknown'], `${at}.status`);
-    if (approvalConditions.includes(type) && approvalConditions.some((other) => other !== type && seen.has(other))) {
-      errors.push(invalid('status.conditions', type, 'Approved and Denied conditions are mutually exclusive'));
-    }
     if (seen.has(type)) errors.push(duplicate(`${at}.type`, type));
     seen.add(type);
+  }
+  if (approvalConditions.every((type) => seen.has(type))) {
+    const members = approvalConditions.map((type) => `\`conditions[{"type": "${type}"}]\``).join(', ');
+    errors.push(declared(invalid('status.conditions', conditions, `must specify at most one of: ${members}`)));
   }
   for (const type of trueOnly) {
     if (countConditions(next, type) < countConditions(old, type)) {

@@ -6,12 +6,14 @@ import {
   groupVersion,
   type HorizontalPodAutoscaler,
   type HorizontalPodAutoscalerV1,
+  type PodCertificateRequestV1beta1,
   type Resource,
 } from '@wherry/api';
+import { omit } from '@wherry/formats';
 import { autoscalerToV1, autoscalerToV2 } from './autoscaler.ts';
 import { devicesToV1, devicesToV1beta1 } from './devices.ts';
 import { eventToCoreV1, eventToEventsV1 } from './event.ts';
-import { migrationToV1alpha1, migrationToV1beta1 } from './migration.ts';
+import { migrationToV1beta1 } from './migration.ts';
 
 type Versioned = Pick<Resource, 'group' | 'version' | 'resource'>;
 type Convert = (object: ApiObject) => ApiObject;
@@ -34,9 +36,19 @@ const conversions: Readonly<Record<string, Convert>> = {
   'v1/events>events.k8s.io/v1': (object) => eventToEventsV1(object as Event),
   'events.k8s.io/v1/events>v1': (object) => eventToCoreV1(object as EventsV1Event),
   'storagemigration.k8s.io/v1alpha1/storageversionmigrations>storagemigration.k8s.io/v1beta1': migrationToV1beta1,
-  'storagemigration.k8s.io/v1beta1/storageversionmigrations>storagemigration.k8s.io/v1alpha1': migrationToV1alpha1,
+  'certificates.k8s.io/v1beta1/podcertificaterequests>certificates.k8s.io/v1': (object) =>
+    podRequestToV1(object as PodCertificateRequestV1beta1),
   ...deviceConversions(['resourceclaims', 'resourceclaimtemplates', 'resourceslices']),
 };
+
+/** v1 has the public key only within a PKCS #10 request. */
+function podRequestToV1(request: PodCertificateRequestV1beta1): ApiObject {
+  return {
+    ...request,
+    apiVersion: 'certificates.k8s.io/v1',
+    spec: omit(request.spec, 'pkixPublicKey', 'proofOfPossession'),
+  } as ApiObject;
+}
 
 function deviceConversions(resources: readonly string[]): Record<string, Convert> {
   return Object.fromEntries(

@@ -1,7 +1,11 @@
-// StorageVersionMigration. v1beta1 has no version of its resource and no continue token, and has standard conditions.
-import type { StorageVersionMigration, StorageVersionMigrationV1beta1 } from '@wherry/api';
+// StorageVersionMigration, which releases up to 0.8 stored in v1alpha1. Later versions have standard conditions.
+import type { StorageVersionMigration, StorageVersionMigrationV1alpha1 } from '@wherry/api';
 
-export function migrationToV1beta1({ spec, status, ...head }: StorageVersionMigration): StorageVersionMigrationV1beta1 {
+export function migrationToV1beta1({
+  spec,
+  status,
+  ...head
+}: StorageVersionMigrationV1alpha1): StorageVersionMigration {
   const { group = '', resource = '' } = spec?.resource ?? {};
   const { conditions: stored, ...rest } = status ?? {};
   const conditions = stored?.map(({ lastUpdateTime, ...condition }) => ({
@@ -15,25 +19,5 @@ export function migrationToV1beta1({ spec, status, ...head }: StorageVersionMigr
     apiVersion: 'storagemigration.k8s.io/v1beta1',
     spec: { resource: { group, resource } },
     status: { ...rest, ...(conditions && { conditions }) },
-  } as StorageVersionMigrationV1beta1;
-}
-
-export function migrationToV1alpha1({
-  spec,
-  status,
-  ...head
-}: StorageVersionMigrationV1beta1): StorageVersionMigration {
-  const { group, resource } = spec?.resource ?? {};
-  const conditions = status?.conditions?.map(({ lastTransitionTime, reason, message, ...condition }) => ({
-    ...condition,
-    ...(lastTransitionTime && { lastUpdateTime: lastTransitionTime }),
-    ...(reason && { reason }),
-    ...(message && { message }),
-  }));
-  return {
-    ...head,
-    apiVersion: 'storagemigration.k8s.io/v1alpha1',
-    spec: { resource: { ...(group && { group }), ...(resource && { resource }) } },
-    status: { ...status, ...(conditions && { conditions }) },
-  };
+  } as StorageVersionMigration;
 }

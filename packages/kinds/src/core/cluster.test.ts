@@ -129,7 +129,7 @@ describe('a Node', () => {
     const next = { ...old, spec: { podCIDR: '10.244.1.0/24', podCIDRs: ['10.244.1.0/24'], providerID: 'a://2' } };
     expect(updateErrors(nodeStrategy, old, next)).toEqual([
       'spec.podCIDRs: Forbidden: node updates may not change podCIDR except from "" to valid',
-      'spec.providerID: Forbidden: node updates may not change providerID except from "" to valid',
+      'spec.providerID: Invalid value: null: field cannot be modified once set',
     ]);
   });
 

@@ -5,7 +5,7 @@ import { isIpv6, parseCidr } from '@wherry/formats';
 import { ageColumn, NONE, nameColumn, text, wide } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { duplicate, type ErrorList, forbidden, internal, invalid } from '../validation/errors.ts';
+import { duplicate, type ErrorList, forbidden, immutable, internal, invalid } from '../validation/errors.ts';
 import { NOT_POSITIVE } from '../validation/fields.ts';
 import { validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
@@ -25,6 +25,7 @@ export const nodeStrategy = defineStrategy<Node>({
   validateCreate: (errors, node) => {
     validateTaints(errors, node.spec?.taints, 'metadata.taints');
     validateNodeResources(errors, node);
+    validateDeclaredFeatures(errors, node.status?.declaredFeatures ?? []);
     const swapBytes = node.status?.nodeInfo?.swap?.capacity;
     if (swapBytes !== undefined && swapBytes <= 0) {
       errors.push(invalid('metadata.nodeSwapStatus.capacity', swapBytes, NOT_POSITIVE));
@@ -69,6 +70,27 @@ function validateNodeResources(errors: ErrorList, node: Node): void {
   }
 }
 
+const FEATURE_NAME_LENGTH_MAX = 253;
+const FEATURE_NAME_RULE =
+  "must start with an UpperCamelCase segment, with subsequent segments separated by '/' (e.g., MyFeature or MyFeature/mySubFeature), and contain only alphanumeric characters and slashes";
+
+function validateDeclaredFeatures(errors: ErrorList, names: readonly string[]): void {
+  for (const [index, name] of names.entries()) {
+    const at = `status.declaredFeatures[${index}]`;
+    const previous = names[index - 1];
+    if (previous === name) errors.push(duplicate(at, name));
+    else if (previous !== undefined && previous > name) {
+      errors.push(invalid(at, name, 'list must be sorted alphabetically'));
+    }
+    const subject = `invalid feature name ${JSON.stringify(name)}`;
+    if (name.length > FEATURE_NAME_LENGTH_MAX) {
+      errors.push(invalid(at, name, `${subject}: must be no more than ${FEATURE_NAME_LENGTH_MAX} characters`));
+    } else if (!/^[A-Z][a-zA-Z0-9]*(\/[a-zA-Z][a-zA-Z0-9]*)*$/.test(name)) {
+      errors.push(invalid(at, name, `${subject}: ${FEATURE_NAME_RULE}`));
+    }
+  }
+}
+
 function validatePodCidrs(errors: ErrorList, cidrs: readonly string[]): void {
   const path = 'spec.podCIDRs';
   for (const [index, cidr] of cidrs.entries()) validateCidr(errors, cidr, `${path}[${index}]`);
@@ -86,6 +108,7 @@ function validatePodCidrs(errors: ErrorList, cidrs: readonly string[]): void {
 
 function validateNodeUpdate(errors: ErrorList, next: Node, old: Node): void {
   validateNodeResources(errors, next);
+  validateDeclaredFeatures(errors, next.status?.declaredFeatures ?? []);
   const addresses = new Set<string>();
   for (const [index, entry] of (next.status?.addresses ?? []).entries()) {
     const key = `${entry.type} ${entry.address}`;
@@ -99,7 +122,8 @@ function validateNodeUpdate(errors: ErrorList, next: Node, old: Node): void {
   }
   const oldProvider = old.spec?.providerID ?? '';
   if (oldProvider !== '' && next.spec?.providerID !== oldProvider) {
-    errors.push(forbidden('spec.providerID', `node updates may not change providerID ${ONLY_ONCE}`));
+    const change = next.spec?.providerID ? 'modified' : 'cleared';
+    errors.push(immutable('spec.providerID', `field cannot be ${change} once set`));
   }
   validateTaints(errors, next.spec?.taints, 'metadata.taints');
   if ((next.spec?.externalID ?? '') !== (old.spec?.externalID ?? '')) {

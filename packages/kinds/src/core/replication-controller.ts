@@ -6,11 +6,13 @@ import { defineStrategy } from '../strategy/define.ts';
 import { withDefaultLabels } from '../strategy/old-metadata.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { validateNonNegative } from '../validation/fields.ts';
+import { declaredName } from '../validation/names.ts';
 import { validateReplicaCounts } from '../validation/replica-status.ts';
 import { validatePodTemplate } from './pod/validation.ts';
 import { templateWarnings, workloadWarnings } from './pod/warnings.ts';
 
 export const replicationControllerStrategy = defineStrategy<ReplicationController>({
+  validateName: declaredName,
   generation: true,
   defaultDeletion: 'orphan',
   validateObject: (errors, controller) => validateController(errors, controller.spec ?? {}),

@@ -24,11 +24,7 @@ describe('an EndpointSlice', () => {
       { addressType: 'IPv5' },
       ['addressType: Unsupported value: "IPv5": supported values: "FQDN", "IPv4", "IPv6"'],
     ],
-    [
-      'no address',
-      { endpoints: [{ addresses: [] }] },
-      ['endpoints[0].addresses: Required value: must contain at least 1 address'],
-    ],
+    ['no address', { endpoints: [{ addresses: [] }] }, ['endpoints[0].addresses: Required value']],
     [
       'no address at all',
       { endpoints: [{ addresses: ['x'] }] },
@@ -64,7 +60,7 @@ describe('an EndpointSlice', () => {
 
   it('has an immutable address type', () => {
     expect(updateErrors(endpointSliceStrategy, slice(), slice({ addressType: 'FQDN', endpoints: [] }))).toEqual([
-      'addressType: Invalid value: "FQDN": field is immutable',
+      'addressType: Invalid value: null: field is immutable',
     ]);
   });
 

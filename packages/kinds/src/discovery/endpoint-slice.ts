@@ -4,11 +4,10 @@ import { isIpv6 } from '@wherry/formats';
 import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { metadataSchema, schemaOf } from '../validation/equality.ts';
-import { duplicate, type ErrorList, invalid, required, tooMany } from '../validation/errors.ts';
+import { declared, duplicate, type ErrorList, immutable, invalid, required, tooMany } from '../validation/errors.ts';
 import {
   validateDnsLabel,
   validateDnsSubdomain,
-  validateImmutable,
   validateOneOf,
   validateQualifiedName,
   validateRequired,
@@ -49,7 +48,7 @@ export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
   },
   validateChange: (errors, next, old) => {
     validateSlice(errors, next, old);
-    validateImmutable(errors, sliceSchema.field('addressType'), next.addressType, old.addressType, 'addressType');
+    if (next.addressType !== old.addressType) errors.push(immutable('addressType'));
   },
   columns: [
     nameColumn,
@@ -97,7 +96,7 @@ function validateSlice(errors: ErrorList, slice: EndpointSlice, old?: EndpointSl
 function validateEndpoint(errors: ErrorList, endpoint: SliceEndpoint, type: string, path: string): void {
   const addresses = endpoint.addresses ?? [];
   const at = `${path}.addresses`;
-  if (addresses.length === 0) errors.push(required(at, 'must contain at least 1 address'));
+  if (addresses.length === 0) errors.push(declared(required(at)));
   else if (addresses.length > ADDRESSES_MAX) errors.push(tooMany(at, addresses.length, ADDRESSES_MAX));
   for (const [index, address] of addresses.entries()) validateAddress(errors, address, type, `${at}[${index}]`);
   if (endpoint.nodeName !== undefined) validateDnsSubdomain(errors, endpoint.nodeName, `${path}.nodeName`);

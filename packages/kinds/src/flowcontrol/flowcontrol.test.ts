@@ -93,11 +93,7 @@ describe('a PriorityLevelConfiguration', () => {
       { type: 'Exempt' },
       ["spec.type: Invalid value: \"Exempt\": must be 'Exempt' if and only if `name` is 'exempt'"],
     ],
-    [
-      'a limit that is missing',
-      { type: 'Limited' },
-      ['spec.limited: Required value: must not be empty when type is Limited'],
-    ],
+    ['a limit that is missing', { type: 'Limited' }, ['spec.limited: Required value']],
     [
       'hands larger than the deck',
       queued({ queues: 4 }),

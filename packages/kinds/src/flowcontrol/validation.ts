@@ -12,7 +12,15 @@ import {
   resources,
 } from '@wherry/api';
 import { schemaOf } from '../validation/equality.ts';
-import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import {
+  declared,
+  duplicate,
+  type ErrorList,
+  forbidden,
+  invalid,
+  notSupported,
+  required,
+} from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateRange,
@@ -71,17 +79,13 @@ export function validatePriorityLevel(
   if ((name === EXEMPT) !== (type === 'Exempt')) {
     errors.push(invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"));
   }
-  if (type === 'Exempt') {
-    if (spec?.limited !== undefined) {
-      errors.push(forbidden('spec.limited', 'must be nil if the type is not Limited'));
-    }
-    validateShares(errors, spec?.exempt ?? {}, 'spec.exempt');
-  } else if (type === 'Limited') {
-    if (spec?.exempt !== undefined) errors.push(forbidden('spec.exempt', 'must be nil if the type is Limited'));
-    if (spec?.limited === undefined) {
-      errors.push(required('spec.limited', 'must not be empty when type is Limited'));
-    } else validateLimited(errors, spec.limited, 'spec.limited');
-  } else errors.push(notSupported('spec.type', type, ['Exempt', 'Limited']));
+  if (type === 'Exempt') validateShares(errors, spec?.exempt ?? {}, 'spec.exempt');
+  else if (spec?.exempt !== undefined) errors.push(declared(forbidden('spec.exempt', '')));
+  if (type !== 'Limited') {
+    if (spec?.limited !== undefined) errors.push(declared(forbidden('spec.limited', '')));
+  } else if (spec?.limited === undefined) errors.push(declared(required('spec.limited')));
+  else validateLimited(errors, spec.limited, 'spec.limited');
+  validateType(errors, type, ['Exempt', 'Limited'], 'spec.type');
   const mandatory = mandatoryLevels.find(({ metadata }) => metadata?.name === name)?.spec;
   if (mandatory === undefined) return;
   // An administrator may change `spec.exempt` of the exempt level, and nothing else.
@@ -246,15 +250,17 @@ function validateLimited(errors: ErrorList, limited: LimitedPriorityLevelConfigu
 }
 
 function validateResponse(errors: ErrorList, { queuing, type }: LimitResponse, path: string): void {
-  if (!validateSupported(errors, type, ['Queue', 'Reject'], `${path}.type`)) return;
   const at = `${path}.queuing`;
-  if (type === 'Reject') {
-    if (queuing !== undefined) {
-      errors.push(forbidden(at, 'must be nil if limited.limitResponse.type is not Limited'));
-    }
-  } else if (queuing === undefined) {
-    errors.push(required(at, 'must not be empty if limited.limitResponse.type is Limited'));
-  } else validateQueuing(errors, queuing, at);
+  if (type !== 'Queue') {
+    if (queuing !== undefined) errors.push(declared(forbidden(at, '')));
+  } else if (queuing === undefined) errors.push(declared(required(at)));
+  else validateQueuing(errors, queuing, at);
+  validateType(errors, type, ['Queue', 'Reject'], `${path}.type`);
+}
+
+function validateType(errors: ErrorList, type: string, types: readonly string[], path: string): void {
+  if (type === '') errors.push(declared(required(path)));
+  else validateSupported(errors, type, types, path);
 }
 
 function validateQueuing(errors: ErrorList, queuing: QueuingConfiguration, path: string): void {

@@ -58,7 +58,6 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
 });
 
 export const serviceCidrStrategy = defineStrategy<ServiceCIDR>({
-  acceptsStatus: 'always',
   validateObject: (errors, { spec }) => validateCidrs(errors, spec?.cidrs ?? []),
   validationOnUpdate: 'change only',
   statusKeepsMetadata: true,

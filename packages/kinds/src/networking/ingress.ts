@@ -22,14 +22,7 @@ import {
   validateSupported,
   validateWith,
 } from '../validation/fields.ts';
-import {
-  dns1035Label,
-  dns1123Label,
-  dns1123Subdomain,
-  pathSegment,
-  portName,
-  wildcardSubdomain,
-} from '../validation/names.ts';
+import { dns1123Label, dns1123Subdomain, pathSegment, portName, wildcardSubdomain } from '../validation/names.ts';
 import { validateDomainPath } from '../validation/signer-names.ts';
 
 const controllerSchema = schemaOf(resources.ingressclasses).field('spec').field('controller');
@@ -164,7 +157,7 @@ function validateBackend(errors: ErrorList, backend: IngressBackend, path: strin
     errors.push(invalid(path, '', 'resource or service backend is required'));
   } else {
     if (validateRequired(errors, service.name, `${path}.service.name`)) {
-      validateWith(errors, dns1035Label, service.name, `${path}.service.name`);
+      validateWith(errors, dns1123Label, service.name, `${path}.service.name`);
     }
     const { name, number } = service.port ?? {};
     if (name && number) errors.push(invalid(path, '', 'cannot set both port name & port number'));

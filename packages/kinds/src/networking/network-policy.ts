@@ -3,7 +3,7 @@ import type { IPBlock, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Netw
 import { parseCidr } from '@wherry/formats';
 import { ageColumn, nameColumn, selectorText, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
+import { declared, type ErrorList, forbidden, invalid, notSupported, required } from '../validation/errors.ts';
 import { validateLabelSelector, validatePortNumber, validateSupported, validateWith } from '../validation/fields.ts';
 import { isStrictSubset, validateCidr } from '../validation/ip.ts';
 import { cidrWarnings } from '../validation/ip-format.ts';
@@ -68,7 +68,7 @@ function validatePort(errors: ErrorList, { endPort, port, protocol }: NetworkPol
     validatePortNumber(errors, port, `${path}.port`);
     if (endPort === undefined) return;
     if (endPort < port) {
-      errors.push(invalid(`${path}.endPort`, port, 'must be greater than or equal to `port`'));
+      errors.push(invalid(`${path}.endPort`, endPort, 'must be greater than or equal to `port`'));
     }
     validatePortNumber(errors, endPort, `${path}.endPort`);
   } else if (typeof port === 'string') {
@@ -95,7 +95,7 @@ function validatePeer(errors: ErrorList, peer: NetworkPolicyPeer, path: string):
 
 function validateBlock(errors: ErrorList, block: IPBlock, path: string): void {
   if (block.cidr === '') {
-    errors.push(required(`${path}.cidr`));
+    errors.push(declared(required(`${path}.cidr`)));
     return;
   }
   validateCidr(errors, block.cidr, `${path}.cidr`);

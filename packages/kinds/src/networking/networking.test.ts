@@ -178,7 +178,7 @@ describe('a NetworkPolicy', () => {
     [
       'ports in the wrong order',
       { ...all, ingress: [{ ports: [{ port: 90, endPort: 80 }] }] },
-      ['spec.ingress[0].ports[0].endPort: Invalid value: 90: must be greater than or equal to `port`'],
+      ['spec.ingress[0].ports[0].endPort: Invalid value: 80: must be greater than or equal to `port`'],
     ],
     [
       'an unknown direction',

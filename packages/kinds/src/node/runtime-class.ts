@@ -1,21 +1,21 @@
 // Upstream: pkg/apis/node/validation/validation.go.
-import { type RuntimeClass, resources } from '@wherry/api';
+import type { RuntimeClass } from '@wherry/api';
 import { validateOverhead } from '../core/pod/resources.ts';
 import { validateTolerations } from '../core/scheduling/constraints.ts';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { schemaOf } from '../validation/equality.ts';
-import { duplicate } from '../validation/errors.ts';
-import { validateImmutable, validateLabels, validateWith } from '../validation/fields.ts';
-import { dns1123Label } from '../validation/names.ts';
+import { declared, duplicate, immutable, required } from '../validation/errors.ts';
+import { validateLabels, validateWith } from '../validation/fields.ts';
+import { shortName } from '../validation/names.ts';
 
 export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
   allowCreateOnUpdate: true,
   allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, runtimeClass) => {
-    validateWith(errors, dns1123Label, runtimeClass.handler, 'handler');
+    if (runtimeClass.handler) validateWith(errors, shortName, runtimeClass.handler, 'handler');
+    else errors.push(declared(required('handler')));
     validateOverhead(errors, runtimeClass.overhead?.podFixed, 'overhead');
     validateLabels(errors, runtimeClass.scheduling?.nodeSelector, 'scheduling.nodeSelector');
     const { tolerations = [] } = runtimeClass.scheduling ?? {};
@@ -29,13 +29,7 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
     }
   },
   validateChange: (errors, next, old) => {
-    validateImmutable(
-      errors,
-      schemaOf(resources.runtimeclasses).field('handler'),
-      next.handler,
-      old.handler,
-      'handler',
-    );
+    if (next.handler !== old.handler) errors.push(immutable('handler'));
   },
   warnings: ({ scheduling }) =>
     Object.keys(scheduling?.nodeSelector ?? {}).flatMap((key) => {

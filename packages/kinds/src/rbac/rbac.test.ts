@@ -33,11 +33,7 @@ describe('a role', () => {
 
   const cases: readonly (readonly [string, PolicyRule, readonly string[]])[] = [
     ['a rule', { verbs: ['get'], apiGroups: [''], resources: ['pods'], resourceNames: ['a'] }, []],
-    [
-      'no verbs',
-      { verbs: [], apiGroups: [''], resources: ['pods'] },
-      ['rules[0].verbs: Required value: verbs must contain at least one value'],
-    ],
+    ['no verbs', { verbs: [], apiGroups: [''], resources: ['pods'] }, ['rules[0].verbs: Required value']],
     [
       'no resources',
       { verbs: ['get'] },
@@ -97,7 +93,7 @@ describe('a binding', () => {
 
   it('has an immutable roleRef', () => {
     expect(updateErrors(roleBindingStrategy, binding({}), binding({ name: 'other' }))).toEqual([
-      'roleRef: Invalid value: {"apiGroup":"rbac.authorization.k8s.io","kind":"Role","name":"other"}: cannot change roleRef',
+      'roleRef: Invalid value: null: field is immutable',
     ]);
   });
 

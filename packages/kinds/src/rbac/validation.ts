@@ -9,7 +9,7 @@ import {
 } from '@wherry/api';
 import { readSelector } from '../apps/workload.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { type ErrorList, invalid, notSupported, required } from '../validation/errors.ts';
+import { declared, type ErrorList, immutable, invalid, notSupported, required } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
   validateLabelSelector,
@@ -66,12 +66,12 @@ export function validateBinding(
  * `roleRef` is immutable, so that permission to edit a binding's subjects is not permission to change what it grants.
  */
 export function validateRoleRefImmutable(errors: ErrorList, next: RoleRef, old: RoleRef): void {
-  if (!roleRefSchema.equal(next, old)) errors.push(invalid('roleRef', next, 'cannot change roleRef'));
+  if (!roleRefSchema.equal(next, old)) errors.push(immutable('roleRef'));
 }
 
 function validateRule(errors: ErrorList, rule: PolicyRule, isNamespaced: boolean, path: string): void {
   const { apiGroups = [], nonResourceURLs = [], resourceNames = [], resources = [] } = rule;
-  if (rule.verbs.length === 0) errors.push(required(`${path}.verbs`, 'verbs must contain at least one value'));
+  if (rule.verbs.length === 0) errors.push(declared(required(`${path}.verbs`)));
   if (nonResourceURLs.length > 0) {
     const at = `${path}.nonResourceURLs`;
     if (isNamespaced) {
@@ -92,7 +92,7 @@ function validateRule(errors: ErrorList, rule: PolicyRule, isNamespaced: boolean
 }
 
 function validateSubject(errors: ErrorList, subject: Subject, isNamespaced: boolean, path: string): void {
-  validateRequired(errors, subject.name, `${path}.name`);
+  if (subject.name === '') errors.push(declared(required(`${path}.name`)));
   switch (subject.kind) {
     case 'ServiceAccount':
       if (subject.name !== '') validateDnsSubdomain(errors, subject.name, `${path}.name`);

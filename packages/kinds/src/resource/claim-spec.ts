@@ -13,17 +13,16 @@ import type {
 } from '@wherry/api';
 import { compileDeviceSelector } from '@wherry/cel';
 import { utf8Length } from '@wherry/formats';
-import { validateCsiDriverName } from '../core/volume/sources.ts';
+import { validateDeclaredDriverName } from '../core/volume/sources.ts';
 import { type ErrorList, forbidden, invalid, notSupported, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsLabel,
-  validateDnsSubdomain,
   validateQualifiedName,
   validateRequired,
   validateSupported,
   validateWith,
 } from '../validation/fields.ts';
-import { labelValue } from '../validation/names.ts';
+import { dns1123Subdomain, labelValue, longName } from '../validation/names.ts';
 import { validateList, validateSet } from './lists.ts';
 import { validateFullAttributeName } from './names.ts';
 
@@ -50,7 +49,15 @@ export function collectRequestNames(claim: DeviceClaim | undefined): RequestName
 
 export function validateDeviceClaim(errors: ErrorList, claim: DeviceClaim | undefined, path: string): void {
   const names = collectRequestNames(claim);
-  validateSet(errors, claim?.requests, REQUESTS_MAX, `${path}.requests`, validateRequest, ({ name }) => name);
+  validateSet(
+    errors,
+    claim?.requests,
+    REQUESTS_MAX,
+    `${path}.requests`,
+    validateRequest,
+    ({ name }) => name,
+    'declared',
+  );
   validateList(errors, claim?.constraints, CONSTRAINTS_MAX, `${path}.constraints`, (_errors, constraint, at) =>
     validateConstraint(errors, constraint, names, at),
   );
@@ -117,7 +124,7 @@ export function validateConfiguration(errors: ErrorList, { opaque }: DeviceClass
     errors.push(required(`${path}.opaque`));
     return;
   }
-  validateCsiDriverName(errors, opaque.driver, `${path}.opaque.driver`);
+  validateDeclaredDriverName(errors, opaque.driver, `${path}.opaque.driver`);
   validateRawObject(errors, opaque.parameters, `${path}.opaque.parameters`, PARAMETERS_LENGTH_MAX);
 }
 
@@ -166,7 +173,7 @@ function validateRequest(errors: ErrorList, request: DeviceRequest, path: string
     errors.push(required(path, rule));
   } else if (exactly === undefined) {
     const at = `${path}.firstAvailable`;
-    validateSet(errors, firstAvailable, SUBREQUESTS_MAX, at, validateSubrequest, ({ name }) => name);
+    validateSet(errors, firstAvailable, SUBREQUESTS_MAX, at, validateSubrequest, ({ name }) => name, 'declared');
   } else if (firstAvailable.length === 0) {
     validateAllocation(errors, exactly, `${path}.exactly`);
   } else {
@@ -176,13 +183,18 @@ function validateRequest(errors: ErrorList, request: DeviceRequest, path: string
 
 function validateSubrequest(errors: ErrorList, subrequest: DeviceSubRequest, path: string): void {
   validateDnsLabel(errors, subrequest.name, `${path}.name`);
-  validateAllocation(errors, subrequest, path);
+  validateAllocation(errors, subrequest, path, longName);
 }
 
-function validateAllocation(errors: ErrorList, request: ExactDeviceRequest, path: string): void {
+function validateAllocation(
+  errors: ErrorList,
+  request: ExactDeviceRequest,
+  path: string,
+  classNameRule = dns1123Subdomain,
+): void {
   const { allocationMode = '', count = 0 } = request;
   if (validateRequired(errors, request.deviceClassName, `${path}.deviceClassName`)) {
-    validateDnsSubdomain(errors, request.deviceClassName, `${path}.deviceClassName`);
+    validateWith(errors, classNameRule, request.deviceClassName, `${path}.deviceClassName`);
   }
   validateSelectors(errors, request.selectors, `${path}.selectors`);
   if (allocationMode === 'All') {
@@ -200,9 +212,9 @@ function validateConstraint(errors: ErrorList, constraint: DeviceConstraint, nam
   validateRequestReferences(errors, constraint.requests, names, `${path}.requests`);
   const { distinctAttribute, matchAttribute } = constraint;
   if (matchAttribute !== undefined) validateFullAttributeName(errors, matchAttribute, `${path}.matchAttribute`);
-  else if (distinctAttribute !== undefined) {
+  if (distinctAttribute !== undefined) {
     validateFullAttributeName(errors, distinctAttribute, `${path}.distinctAttribute`);
-  } else {
+  } else if (matchAttribute === undefined) {
     // This is upstream's message, although no field is set.
     const rule = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
     errors.push(required(path, rule));

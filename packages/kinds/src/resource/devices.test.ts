@@ -40,7 +40,13 @@ describe('a ResourceClaim', () => {
       { requests: [{ name: 'gpu' }] },
       [`${request}: Required value: exactly one of \`exactly\` or \`firstAvailable\` is required`],
     ],
-    ['a name twice', { requests: [gpu, gpu] }, ['spec.devices.requests[1]: Duplicate value: "gpu"']],
+    [
+      'a name twice',
+      { requests: [gpu, gpu] },
+      [
+        'spec.devices.requests[1]: Duplicate value: {"name":"gpu","exactly":{"deviceClassName":"gpu.example.com","allocationMode":"ExactCount","count":1}}',
+      ],
+    ],
     [
       'a bad count',
       { requests: [{ name: 'gpu', exactly: { ...exactly, allocationMode: 'All', count: 2 } }] },
@@ -205,9 +211,9 @@ describe('a ResourceSlice', () => {
       'odd attributes',
       { devices: [{ name: 'gpu-0', attributes: { a: {}, b: { version: '1' }, '/c': { bool: true } } }] },
       [
-        `${at}.attributes[a]: Invalid value: "": exactly one value must be specified`,
         `${at}.attributes[b].version: Invalid value: "1": must be a string compatible with semver.org spec 2.0.0`,
-        `${at}.attributes[/c]: Invalid value: "": the domain must not be empty`,
+        `${at}.attributes: Invalid value: "": the domain must not be empty`,
+        expect.stringContaining(`${at}.attributes[a]: Invalid value: "": must specify one of: `),
       ],
     ],
     [
@@ -261,7 +267,7 @@ it('a DeviceClass needs a valid extended resource name', () => {
   });
   expect(createErrors(deviceClassStrategy, deviceClass('example.com/gpu'))).toEqual([]);
   expect(createErrors(deviceClassStrategy, deviceClass('cpu'))).toEqual([
-    'spec.extendedResourceName: Invalid value: "cpu": must be a valid extended resource name',
+    `spec.extendedResourceName: Invalid value: "cpu": a name must be a domain-prefixed path, such as 'example.com/my-prop'`,
   ]);
 });
 

@@ -1,6 +1,6 @@
 // Lists with a maximum length. The items of a list that is too long are not validated.
 // Upstream: pkg/apis/resource/validation/validation.go, validateSlice, validateSet.
-import { duplicate, type ErrorList, tooMany } from '../validation/errors.ts';
+import { declared, duplicate, type ErrorList, tooMany } from '../validation/errors.ts';
 
 type Validator<T> = (errors: ErrorList, item: T, path: string) => void;
 
@@ -20,7 +20,10 @@ export function validateList<T>(
   return true;
 }
 
-/** As {@link validateList}, with unique keys. */
+/**
+ * As {@link validateList}, with unique keys.
+ * @param uniqueness where upstream declares it in a tag of the field, the error shows the item and not its key
+ */
 export function validateSet<T>(
   errors: ErrorList,
   items: readonly T[] | undefined,
@@ -28,12 +31,16 @@ export function validateSet<T>(
   path: string,
   validate: Validator<T>,
   keyOf: (item: T) => string,
+  uniqueness?: 'declared',
 ): void {
   if (!validateList(errors, items, itemsMax, path, validate)) return;
   const keys = new Set<string>();
   for (const [index, item] of (items ?? []).entries()) {
     const key = keyOf(item);
-    if (keys.has(key)) errors.push(duplicate(`${path}[${index}]`, key));
+    if (keys.has(key)) {
+      const at = `${path}[${index}]`;
+      errors.push(uniqueness === 'declared' ? declared(duplicate(at, item)) : duplicate(at, key));
+    }
     keys.add(key);
   }
 }

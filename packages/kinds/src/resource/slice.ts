@@ -11,12 +11,13 @@ import {
   type ResourcePool,
   type ResourceSliceSpec,
   resources,
+  wasSent,
 } from '@wherry/api';
 import { parseSemver, utf8Length } from '@wherry/formats';
 import { validateNodeSelector } from '../core/scheduling/affinity.ts';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { type ErrorList, invalid, required, tooLong, tooMany } from '../validation/errors.ts';
+import { declared, type ErrorList, invalid, required, tooLong, tooMany } from '../validation/errors.ts';
 import { validateDnsLabel, validateDnsSubdomain, validateImmutable, validateRequired } from '../validation/fields.ts';
 import { validateBindingConditions } from './binding-conditions.ts';
 import { validateCapacity } from './capacity.ts';
@@ -46,7 +47,7 @@ export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: 
   }
   validateNodeSelection(errors, spec);
   const { devices = [], sharedCounters: sets = [] } = spec;
-  if (devices.length > 0 && sets.length > 0) {
+  if (wasSent(spec, 'devices') && wasSent(spec, 'sharedCounters')) {
     errors.push(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'));
   }
   const validate = (_errors: ErrorList, device: Device, at: string): void => {
@@ -150,11 +151,11 @@ function validateDevice(errors: ErrorList, device: Device, path: string): void {
     errors.push(invalid(path, properties, detail));
   }
   for (const [name, attribute] of Object.entries(attributes)) {
-    validateAttributeName(errors, name, `${path}.attributes[${name}]`);
+    validateAttributeName(errors, name, `${path}.attributes`);
     validateAttribute(errors, attribute, `${path}.attributes[${name}]`);
   }
   for (const [name, each] of Object.entries(capacity)) {
-    validateAttributeName(errors, name, `${path}.capacity[${name}]`);
+    validateAttributeName(errors, name, `${path}.capacity`);
     validateCapacity(errors, each, device.allowMultipleAllocations === true, `${path}.capacity[${name}]`);
   }
   validateList(errors, device.taints, TAINTS_MAX, `${path}.taints`, validateTaint);
@@ -188,14 +189,14 @@ function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: 
     if (version.length > ATTRIBUTE_LENGTH_MAX) errors.push(tooLong(`${path}.version`, ATTRIBUTE_LENGTH_MAX));
   }
   const values = [attribute.bool, attribute.int, string, version].filter((value) => value !== undefined);
-  const rule = 'exactly one value must be specified';
-  if (values.length === 0) errors.push(invalid(path, '', rule));
-  if (values.length > 1) errors.push(invalid(path, attribute, rule));
+  const members = '`int`, `bool`, `string`, `version`, `ints`, `bools`, `strings`, `versions`';
+  if (values.length === 0) errors.push(declared(invalid(path, '', `must specify one of: ${members}`)));
+  if (values.length > 1) errors.push(declared(invalid(path, attribute, `must specify exactly one of: ${members}`)));
 }
 
 function validateCounters(errors: ErrorList, counters: Readonly<Record<string, Counter>>, path: string): void {
   const names = Object.keys(counters ?? {});
   if (names.length === 0) errors.push(required(path));
   if (names.length > COUNTERS_MAX) errors.push(tooMany(path, names.length, COUNTERS_MAX));
-  else for (const name of names) validateDnsLabel(errors, name, `${path}[${name}]`);
+  else for (const name of names) validateDnsLabel(errors, name, path);
 }

@@ -4,7 +4,6 @@
 import {
   type DeviceClass,
   type DeviceTaintRule,
-  isExtendedResourceName,
   type ResourceClaim,
   type ResourceClaimTemplate,
   type ResourceSlice,
@@ -17,11 +16,13 @@ import { defineStrategy } from '../strategy/define.ts';
 import type { StrategyContext } from '../strategy/strategy.ts';
 import { validateConditions } from '../validation/conditions.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { invalid, tooMany } from '../validation/errors.ts';
-import { validateImmutable } from '../validation/fields.ts';
+import { immutable, tooMany } from '../validation/errors.ts';
+import { validateImmutable, validateWith } from '../validation/fields.ts';
+import { declaredName } from '../validation/names.ts';
 import { CONFIGS_MAX, validateConfiguration, validateDeviceClaim, validateSelectors } from './claim-spec.ts';
 import { validateClaimStatus, withoutDeallocatedDevices } from './claim-status.ts';
 import { validateList } from './lists.ts';
+import { extendedResourceName } from './names.ts';
 import { validateSlice } from './slice.ts';
 import { validateTaint, validateTaintSelector, withTimeAdded } from './taints.ts';
 
@@ -29,23 +30,22 @@ const claimSpecSchema = schemaOf(resources.resourceclaims).field('spec');
 const templateSpecSchema = schemaOf(resources.resourceclaimtemplates).field('spec');
 
 export const deviceClassStrategy = defineStrategy<DeviceClass>({
+  validateName: declaredName,
   generation: true,
   validateObject: (errors, { spec }) => {
     validateSelectors(errors, spec.selectors, 'spec.selectors');
     validateList(errors, spec.config, CONFIGS_MAX, 'spec.config', validateConfiguration);
     const name = spec.extendedResourceName;
-    if (name !== undefined && !isExtendedResourceName(name)) {
-      errors.push(invalid('spec.extendedResourceName', name, 'must be a valid extended resource name'));
-    }
+    if (name !== undefined) validateWith(errors, extendedResourceName, name, 'spec.extendedResourceName');
   },
   columns: [nameColumn, ageColumn],
 });
 
 export const resourceClaimStrategy = defineStrategy<ResourceClaim>({
   statusKeepsMetadata: true,
-  validateObject: (errors, { spec }) => validateDeviceClaim(errors, spec.devices, 'spec.devices'),
+  validateCreate: (errors, { spec }) => validateDeviceClaim(errors, spec.devices, 'spec.devices'),
   validateChange: (errors, next, old) => {
-    if (!claimSpecSchema.equal(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
+    if (!claimSpecSchema.equal(next.spec, old.spec)) errors.push(immutable('spec'));
   },
   prepareForStatus: withoutDeallocatedDevices,
   validateStatus: validateClaimStatus,
@@ -65,6 +65,7 @@ export const resourceClaimTemplateStrategy = defineStrategy<ResourceClaimTemplat
 
 export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
   generation: true,
+  countsDisabledFields: true,
   prepareForCreate: withTaintTimes,
   prepareForUpdate: (next, _old, context) => withTaintTimes(next, context),
   validateCreate: (errors, { spec }) => validateSlice(errors, spec),
@@ -91,7 +92,12 @@ const RULE_CONDITIONS_MAX = 8;
 export const deviceTaintRuleStrategy = defineStrategy<DeviceTaintRule>({
   generation: true,
   prepareForCreate: withTaintTime,
-  prepareForUpdate: (next, _old, context) => withTaintTime(next, context),
+  prepareForUpdate: (next, old, context) => {
+    // `tolerationSeconds` counts from the moment when the taint got its effect.
+    const { timeAdded, ...taint } = next.spec.taint;
+    const isOutdated = taint.effect !== old.spec.taint.effect && timeAdded === old.spec.taint.timeAdded;
+    return withTaintTime(isOutdated ? { ...next, spec: { ...next.spec, taint } } : next, context);
+  },
   validateObject: (errors, { spec }) => {
     validateTaintSelector(errors, spec.deviceSelector ?? {}, 'spec.deviceSelector');
     validateTaint(errors, spec.taint, 'spec.taint');

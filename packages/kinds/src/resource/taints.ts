@@ -2,15 +2,9 @@
 import type { DeviceTaint, DeviceTaintSelector } from '@wherry/api';
 import { validateCsiDriverName } from '../core/volume/sources.ts';
 import type { ErrorList } from '../validation/errors.ts';
-import {
-  validateDnsLabel,
-  validateDnsSubdomain,
-  validateOneOf,
-  validateQualifiedName,
-  validateWith,
-} from '../validation/fields.ts';
+import { validateDnsLabel, validateOneOf, validateQualifiedName, validateWith } from '../validation/fields.ts';
 import { labelValue } from '../validation/names.ts';
-import { taintEffects, validateSelectors } from './claim-spec.ts';
+import { taintEffects } from './claim-spec.ts';
 import { validatePoolName } from './names.ts';
 
 export function validateTaint(errors: ErrorList, taint: DeviceTaint, path: string): void {
@@ -21,12 +15,10 @@ export function validateTaint(errors: ErrorList, taint: DeviceTaint, path: strin
 
 /** Validates the selector of a DeviceTaintRule. Each of its fields is optional. */
 export function validateTaintSelector(errors: ErrorList, selector: DeviceTaintSelector, path: string): void {
-  const { device, deviceClassName, driver, pool, selectors } = selector;
-  if (deviceClassName !== undefined) validateDnsSubdomain(errors, deviceClassName, `${path}.deviceClassName`);
+  const { device, driver, pool } = selector;
   if (driver !== undefined) validateCsiDriverName(errors, driver, `${path}.driver`);
   if (pool !== undefined) validatePoolName(errors, pool, `${path}.pool`);
   if (device !== undefined) validateDnsLabel(errors, device, `${path}.device`);
-  validateSelectors(errors, selectors, `${path}.selectors`);
 }
 
 /** Defaults `timeAdded`, from which `tolerationSeconds` counts. */

@@ -105,6 +105,7 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
 });
 
 export const csiNodeStrategy = defineStrategy<CSINode>({
+  statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {
     const names = new Set<string>();

@@ -68,13 +68,13 @@ describe('a StorageClass', () => {
   it('has immutable provisioning fields', () => {
     const next = storageClass({ parameters: { a: 'c' }, provisioner: 'b.c/d', reclaimPolicy: 'Retain' });
     expect(updateErrors(storageClassStrategy, received(storageClass()), next)).toEqual([
-      'parameters: Forbidden: updates to parameters are forbidden.',
-      'provisioner: Forbidden: updates to provisioner are forbidden.',
-      'reclaimPolicy: Forbidden: updates to reclaimPolicy are forbidden.',
+      'provisioner: Invalid value: null: field is immutable',
+      'parameters: Invalid value: null: field is immutable',
+      'reclaimPolicy: Invalid value: null: field is immutable',
     ]);
     const later = storageClass({ volumeBindingMode: 'WaitForFirstConsumer' });
     expect(updateErrors(storageClassStrategy, received(storageClass()), later)).toEqual([
-      'volumeBindingMode: Invalid value: "WaitForFirstConsumer": field is immutable',
+      'volumeBindingMode: Invalid value: null: field is immutable',
     ]);
   });
 

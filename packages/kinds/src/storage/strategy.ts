@@ -3,7 +3,6 @@
 import {
   resources,
   type StorageClass,
-  sentEmptyFields,
   type TopologySelectorTerm,
   type VolumeAttachment,
   type VolumeAttachmentSource,
@@ -11,14 +10,13 @@ import {
 } from '@wherry/api';
 import { utf8Length } from '@wherry/formats';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
-import { validateCsiDriverName } from '../core/volume/sources.ts';
+import { validateCsiDriverName, validateDeclaredDriverName } from '../core/volume/sources.ts';
 import { ageColumn, flag, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { duplicate, type ErrorList, forbidden, invalid, required, tooLong } from '../validation/errors.ts';
+import { duplicate, type ErrorList, forbidden, immutable, invalid, required, tooLong } from '../validation/errors.ts';
 import {
   validateDnsSubdomain,
-  validateImmutable,
   validateQualifiedName,
   validateRange,
   validateRequired,
@@ -55,19 +53,9 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
     validateTopologies(errors, storageClass.allowedTopologies);
   },
   validateChange: (errors, next, old) => {
-    for (const field of ['parameters', 'provisioner', 'reclaimPolicy'] as const) {
-      // Upstream tells empty parameters from the stored class's absent ones.
-      if (sentEmptyFields(next).includes(field) || !classSchema.field(field).equal(next[field], old[field])) {
-        errors.push(forbidden(field, `updates to ${field} are forbidden.`));
-      }
+    for (const field of ['provisioner', 'parameters', 'reclaimPolicy', 'volumeBindingMode'] as const) {
+      if (!classSchema.field(field).equal(next[field], old[field])) errors.push(immutable(field));
     }
-    validateImmutable(
-      errors,
-      classSchema.field('volumeBindingMode'),
-      next.volumeBindingMode,
-      old.volumeBindingMode,
-      'volumeBindingMode',
-    );
   },
   warnings: ({ allowedTopologies = [] }) =>
     allowedTopologies.flatMap(({ matchLabelExpressions = [] }, index) =>
@@ -88,6 +76,7 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
 });
 
 export const volumeAttributesClassStrategy = defineStrategy<VolumeAttributesClass>({
+  validationOnUpdate: 'change first',
   validateObject: (errors, attributes) => {
     validateProvisioner(errors, attributes.driverName, 'driverName');
     validateParameters(errors, attributes.parameters, 'parameters');
@@ -109,16 +98,14 @@ export const volumeAttributesClassStrategy = defineStrategy<VolumeAttributesClas
 export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
   statusKeepsMetadata: true,
   allowUnconditionalUpdate: false,
+  validationOnUpdate: 'change first',
   validateObject: (errors, { spec }) => {
-    validateRequired(errors, spec.attacher, 'spec.attacher');
+    const volume = spec.source.persistentVolumeName;
     validateAttachmentSource(errors, spec.source);
     validateDnsSubdomain(errors, spec.nodeName, 'spec.nodeName');
-  },
-  validateCreate: (errors, { spec }) => {
-    const volume = spec.source.persistentVolumeName;
-    validateCsiDriverName(errors, spec.attacher, 'spec.attacher');
     if (volume !== undefined) validateDnsSubdomain(errors, volume, 'spec.source.persistentVolumeName');
   },
+  validateCreate: (errors, { spec }) => validateDeclaredDriverName(errors, spec.attacher, 'spec.attacher'),
   validateStatus: (errors, { status }) => {
     const texts = Object.entries(status?.attachmentMetadata ?? {}).flat();
     if (utf8Length(texts.join('')) > PARAMETERS_SIZE_BYTES_MAX) {
@@ -133,7 +120,8 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
     }
   },
   validateChange: (errors, next, old) => {
-    if (!attachmentSchema.equal(next.spec, old.spec)) errors.push(invalid('spec', next.spec, 'field is immutable'));
+    validateCsiDriverName(errors, next.spec.attacher, 'spec.attacher');
+    if (!attachmentSchema.equal(next.spec, old.spec)) errors.push(immutable('spec'));
   },
   columns: [
     nameColumn,

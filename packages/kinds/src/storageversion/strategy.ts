@@ -30,7 +30,6 @@ export const storageVersionStrategy = defineStrategy<StorageVersion>({
 });
 
 export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigration>({
-  prepareForUpdate: withAlphaFields,
   validateObject: (errors, { spec }) => {
     validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required to be set');
   },
@@ -42,8 +41,8 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
   columns: [
     nameColumn,
     text('Resource', ({ spec }) => {
-      const { group = '', resource = '', version = '' } = spec?.resource ?? {};
-      return [resource, version, group].filter(Boolean).join('.');
+      const { group = '', resource = '' } = spec?.resource ?? {};
+      return [resource, group].filter(Boolean).join('.');
     }),
     text('Status', ({ status }) => {
       const reached = status?.conditions?.findLast((each) => each.status === 'True' && stages.includes(each.type));
@@ -51,13 +50,6 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
     }),
   ],
 });
-
-/** An update through v1beta1 keeps the fields that only v1alpha1 has. */
-function withAlphaFields(next: StorageVersionMigration, old: StorageVersionMigration): StorageVersionMigration {
-  const version = old.spec?.resource.version;
-  if (version === undefined || next.spec?.resource.version !== undefined) return next;
-  return { ...next, spec: { ...old.spec, resource: { ...next.spec?.resource, version } } };
-}
 
 /** A migration keeps the revision at which it began, and its outcome. */
 function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigration, old: StorageVersionMigration): void {
@@ -74,10 +66,7 @@ function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigratio
   const refuse = (detail: string) => errors.push(invalid('status.conditions', conditions, detail));
   const hasSucceeded = isConditionTrue(conditions, 'Succeeded');
   const hasFailed = isConditionTrue(conditions, 'Failed');
-  const isRunning = isConditionTrue(conditions, 'Running');
   if (hasSucceeded && hasFailed) refuse('Both success and failed conditions cannot be true at the same time');
-  if (hasSucceeded && isRunning) refuse('Running condition cannot be true when success condition is true');
-  if (hasFailed && isRunning) refuse('Running condition cannot be true when failed condition is true');
   if (!hasSucceeded && isConditionTrue(old.status?.conditions, 'Succeeded')) {
     refuse('Success condition cannot be set to false once it is true');
   }

@@ -2,7 +2,7 @@
 // RESTCreateStrategy and RESTUpdateStrategy, and a second strategy for their status, by hand.
 
 import type { ApiObject } from '@wherry/api';
-import type { ErrorList } from '../validation/errors.ts';
+import { type ErrorList, withDeclaredLast } from '../validation/errors.ts';
 import { withOldMetadata } from './old-metadata.ts';
 import type { Strategy, StrategyContext, UpdateStrategy } from './strategy.ts';
 
@@ -75,14 +75,14 @@ export function defineStrategy<T extends ApiObject>({
       const errors: ErrorList = [];
       validateObject?.(errors, object, context);
       validateCreate?.(errors, object, context);
-      return errors;
+      return withDeclaredLast(errors);
     },
     validateUpdate: (next, old, context) => {
       const errors: ErrorList = [];
       if (validationOnUpdate === 'object first') validateObject?.(errors, next, context);
       validateChange?.(errors, next, old, context);
       if (validationOnUpdate === 'change first') validateObject?.(errors, next, context);
-      return errors;
+      return withDeclaredLast(errors);
     },
     subresources: Object.fromEntries(
       Object.entries({ status, ...subresources }).map(([name, options]) => [name, defineSubresource(options)]),
@@ -99,7 +99,7 @@ function defineSubresource<T extends ApiObject>({ validateChange, ...rest }: Sub
     validateUpdate: (next, old, context) => {
       const errors: ErrorList = [];
       validateChange?.(errors, next, old, context);
-      return errors;
+      return withDeclaredLast(errors);
     },
   };
 }

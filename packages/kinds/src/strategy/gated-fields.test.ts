@@ -8,14 +8,14 @@ const byDefault = new GatedFields({});
 const withGates = (gates) => new GatedFields({ gates: new Map(Object.entries(gates)) });
 
 const slice = (...devices) => ({ spec: { driver: 'd', nodeName: 'n', devices } });
-const taints = [{ key: 'worn', effect: 'NoSchedule' }];
+const nodeAllocatableResources = { cpu: {} };
 
 it('drops fields inside lists and maps, and changes nothing of its argument', () => {
-  const capacity = { memory: { value: '1', requestPolicy: { default: '1' } }, cores: { value: '2' } };
-  const sent = slice({ name: 'a' }, { name: 'b', taints, nodeName: 'n', capacity });
+  const attributes = { cores: { int: 2, ints: [1, 2] }, model: { string: 'a' } };
+  const sent = slice({ name: 'a' }, { name: 'b', nodeAllocatableResources, attributes });
   const copy = structuredClone(sent);
   expect(byDefault.drop(slices, sent, undefined)).toStrictEqual(
-    slice({ name: 'a' }, { name: 'b', capacity: { memory: { value: '1' }, cores: { value: '2' } } }),
+    slice({ name: 'a' }, { name: 'b', attributes: { cores: { int: 2 }, model: { string: 'a' } } }),
   );
   expect(sent).toEqual(copy);
 });
@@ -26,15 +26,17 @@ it('returns an object without such fields as it is', () => {
 });
 
 it('keeps all fields of a feature that the stored object uses, and no others', () => {
-  const stored = slice({ name: 'a', allNodes: true });
-  const sent = slice({ name: 'a' }, { name: 'b', nodeName: 'n', taints });
-  expect(byDefault.drop(slices, sent, stored)).toEqual(slice({ name: 'a' }, { name: 'b', nodeName: 'n' }));
+  const stored = slice({ name: 'a', attributes: { on: { bools: [true] } } });
+  const attributes = { cores: { ints: [1] } };
+  const sent = slice({ name: 'a' }, { name: 'b', attributes, nodeAllocatableResources });
+  expect(byDefault.drop(slices, sent, stored)).toEqual(slice({ name: 'a' }, { name: 'b', attributes }));
 });
 
 it('keeps the fields of an absent feature whose gate is on, if the server can store them', () => {
-  const sent = slice({ name: 'a', taints });
-  expect(withGates({ DRADeviceTaints: true }).drop(slices, sent, undefined)).toBe(sent);
-  const job = cronJob({ workloadRef: { name: 'w' } });
+  const leases = facts.ofKind('coordination.k8s.io', 'v1', 'Lease');
+  const sent = { spec: { preferredHolder: 'a' } };
+  expect(withGates({ CoordinatedLeaderElection: true }).drop(leases, sent, undefined)).toBe(sent);
+  const job = cronJob({ schedulingGroup: { podGroupName: 'w' } });
   expect(withGates({ GenericWorkload: true }).drop(cronJobs, job, undefined)).toEqual(cronJob({}));
 });
 

@@ -46,6 +46,8 @@ export interface Strategy<T extends ApiObject = ApiObject> {
    * @default false
    */
   readonly generation?: boolean | 'changes only';
+  /** Upstream counts the generation of this kind before it drops the fields of disabled features. */
+  readonly countsDisabledFields?: boolean;
   /**
    * The field that upstream compares with `reflect.DeepEqual` to count generations. An empty list or map in it is
    * stored as none, so it is a change each time that it is sent.
@@ -55,7 +57,7 @@ export interface Strategy<T extends ApiObject = ApiObject> {
    * When a write to the main resource may set `status` although there is a status subresource.
    * @default 'never'
    */
-  readonly acceptsStatus?: 'never' | 'on create' | 'always';
+  readonly acceptsStatus?: 'never' | 'on create';
   /**
    * A PUT of a missing object creates it.
    * @default false

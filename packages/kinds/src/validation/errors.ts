@@ -55,6 +55,24 @@ export const notSupported = counted(notSupportedField);
 export const required = counted(requiredField);
 export const tooMany = counted(tooManyField);
 
+const declaredErrors = new WeakSet<FieldError>();
+
+/** Marks the error of a rule that upstream declares in a tag of the field. It reports these after all others. */
+export function declared(error: FieldError): FieldError {
+  declaredErrors.add(error);
+  return error;
+}
+
+export function withDeclaredLast(errors: ErrorList): ErrorList {
+  if (errors.length < 2) return errors;
+  return errors.toSorted((one, other) => Number(declaredErrors.has(one)) - Number(declaredErrors.has(other)));
+}
+
+/** The error of a declared rule `immutable`, which shows no value. */
+export function immutable(path: string, detail = 'field is immutable'): FieldError {
+  return declared(invalid(path, null, detail));
+}
+
 /** `detail` is for the few errors in which upstream lists the valid names. */
 export function notFound(path: string, value: unknown, detail = ''): FieldError {
   const error = notFoundValue(path, value);

@@ -1,5 +1,6 @@
 // Warnings and strict validation for IP addresses and CIDRs that parse but are not in canonical form.
 // Upstream: k8s.io/apimachinery/pkg/util/validation/ip.go.
+import type { FieldError } from '@wherry/api';
 import { type Cidr, formatIp, isMapped, networkAddress, parseCidr, parseIp, unmapIp } from '@wherry/formats';
 
 /** No warning for a value that does not parse: validation reports that. */
@@ -35,24 +36,44 @@ export function cidrWarnings(value: string, path: string): readonly string[] {
   return [`${path}: IPv6 CIDR value "${value}" should be in RFC 5952 canonical format ("${canonical}")`];
 }
 
-/** Strict validation, for newer fields: the error message, or undefined if the address is canonical. */
+const LEADING_ZEROS = 'must not have leading 0s';
+const MAPPED = 'must not be an IPv4-mapped IPv6 address';
+const CIDR_LEADING_ZEROS = 'must not have leading 0s in IP or prefix length';
+const CIDR_MAPPED = 'must not have an IPv4-mapped IPv6 address';
+const HOST_BITS = 'must not have bits set beyond the prefix length';
+
+/** Why programs could read an address in different ways (KEP-4858), or undefined. */
+export function ambiguousIpMessage(value: string, bytes: readonly number[]): string | undefined {
+  if (hasLeadingZeros(value)) return LEADING_ZEROS;
+  return isMapped(bytes) ? MAPPED : undefined;
+}
+
+export function ambiguousCidrMessage(value: string, block: Cidr): string | undefined {
+  if (hasLeadingZeros(value)) return CIDR_LEADING_ZEROS;
+  if (isMapped(block.address)) return CIDR_MAPPED;
+  const { network, addressText } = cidrForms(block);
+  return network === addressText ? undefined : HOST_BITS;
+}
+
+export function isAboutAmbiguousAddress({ message }: FieldError): boolean {
+  return [LEADING_ZEROS, MAPPED, CIDR_LEADING_ZEROS, CIDR_MAPPED, HOST_BITS].some((text) => message.endsWith(text));
+}
+
+/** For newer fields, which accept one spelling only: the error message, or undefined if the address is canonical. */
 export function nonCanonicalIpMessage(value: string): string | undefined {
   const bytes = parseIp(value);
   if (bytes === undefined) return undefined;
-  if (hasLeadingZeros(value)) return 'must not have leading 0s';
-  if (isMapped(bytes)) return 'must not be an IPv4-mapped IPv6 address';
-  const canonical = formatIp(bytes);
-  return canonical === value ? undefined : `must be in canonical form ("${canonical}")`;
+  return ambiguousIpMessage(value, bytes) ?? canonicalFormMessage(value, formatIp(bytes));
 }
 
 /** As {@link nonCanonicalIpMessage}, for a CIDR. */
 export function nonCanonicalCidrMessage(value: string): string | undefined {
   const block = parseCidr(value);
   if (block === undefined) return undefined;
-  if (hasLeadingZeros(value)) return 'must not have leading 0s in IP or prefix length';
-  if (isMapped(block.address)) return 'must not have an IPv4-mapped IPv6 address';
-  const { network, canonical, addressText } = cidrForms(block);
-  if (network !== addressText) return 'must not have bits set beyond the prefix length';
+  return ambiguousCidrMessage(value, block) ?? canonicalFormMessage(value, cidrForms(block).canonical);
+}
+
+function canonicalFormMessage(value: string, canonical: string): string | undefined {
   return canonical === value ? undefined : `must be in canonical form ("${canonical}")`;
 }
 

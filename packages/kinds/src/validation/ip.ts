@@ -1,20 +1,23 @@
 // Upstream: k8s.io/apimachinery/pkg/util/validation/ip.go; pkg/apis/core/validation/validation.go, ValidateEndpointIP.
 import { type Cidr, cidrContains, parseCidr, parseIp } from '@wherry/formats';
 import { type ErrorList, invalid } from './errors.ts';
+import { ambiguousCidrMessage, ambiguousIpMessage } from './ip-format.ts';
 
 const IP_MESSAGE = 'must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)';
 const CIDR_MESSAGE = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)';
 
 export function validateIp(errors: ErrorList, value: string, path: string): boolean {
-  if (parseIp(value) !== undefined) return true;
-  errors.push(invalid(path, value, IP_MESSAGE));
-  return false;
+  const bytes = parseIp(value);
+  const problem = bytes === undefined ? IP_MESSAGE : ambiguousIpMessage(value, bytes);
+  if (problem !== undefined) errors.push(invalid(path, value, problem));
+  return problem === undefined;
 }
 
 export function validateCidr(errors: ErrorList, value: string, path: string): boolean {
-  if (parseCidr(value) !== undefined) return true;
-  errors.push(invalid(path, value, CIDR_MESSAGE));
-  return false;
+  const block = parseCidr(value);
+  const problem = block === undefined ? CIDR_MESSAGE : ambiguousCidrMessage(value, block);
+  if (problem !== undefined) errors.push(invalid(path, value, problem));
+  return problem === undefined;
 }
 
 /** Whether `inner` lies in `outer` and is smaller. */

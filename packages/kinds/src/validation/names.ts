@@ -43,11 +43,37 @@ const WILDCARD_PATTERN = '\\*\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0
 const wildcard = new RegExp(`^${WILDCARD_PATTERN}$`);
 
 export function wildcardSubdomain(value: string): readonly string[] {
-  const messages = value.length > 253 ? ['must be no more than 253 bytes'] : [];
+  const messages = value.length > 253 ? ['must be no more than 253 characters'] : [];
   if (wildcard.test(value)) return messages;
   return [
     ...messages,
     `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '${WILDCARD_PATTERN}')`,
+  ];
+}
+
+/** The same rules where upstream declares them in a tag of the field, as the formats `k8s-long-name` and `k8s-short-name`. */
+export const longName = countingBytes(dns1123Subdomain);
+export const shortName = countingBytes(dns1123Label);
+
+/** For the kinds whose `metadata.name` has a declared format. Their `generateName` has none. */
+export function declaredName(value: string, isPrefix: boolean): readonly string[] {
+  return isPrefix ? asPrefix(dns1123Subdomain)(value, true) : longName(value);
+}
+
+function countingBytes(rule: NameRule): NameRule {
+  return (value) =>
+    rule(value).map((message) => message.replace(/^(must be no more than \d+) characters$/, '$1 bytes'));
+}
+
+const caseless = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/i;
+
+/** A DNS subdomain that may have capital letters, as upstream's format `k8s-long-name-caseless` allows. */
+export function caselessSubdomain(value: string): readonly string[] {
+  const messages = value.length > 253 ? ['must be no more than 253 bytes'] : [];
+  if (caseless.test(value)) return messages;
+  return [
+    ...messages,
+    `an RFC 1123 subdomain must consist of alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'Example.com', regex used for validation is '${caseless.source.slice(1, -1)}')`,
   ];
 }
 
@@ -57,7 +83,7 @@ const search = new RegExp(`^${searchPattern}$`);
 
 /** A DNS search domain: a subdomain whose labels may contain and begin with an underscore. */
 export function searchDomain(value: string): readonly string[] {
-  const messages = value.length > 253 ? ['must be no more than 253 bytes'] : [];
+  const messages = value.length > 253 ? ['must be no more than 253 characters'] : [];
   if (search.test(value)) return messages;
   return [
     ...messages,

@@ -13,7 +13,7 @@ export const oneWayFlags = {
   },
 } as const satisfies Record<string, OneWaySetting>;
 
-/** Upstream's kubelet has these by mistake, from the cAdvisor that it embeds. */
+/** The flags of cAdvisor. Upstream's kubelet has had them by mistake, and has kept only `housekeeping-interval`. */
 const cadvisorFlags: FixedFlags['ignored'] = {
   'application-metrics-count-limit': 100,
   'container-hints': '/etc/cadvisor/container_hints.json',

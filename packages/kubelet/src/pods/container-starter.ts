@@ -110,8 +110,7 @@ export async function startContainer(
     const message = `back-off ${formatDuration(entry.backoffMs)} restarting failed container=${name} pod=${podName}`;
     const setting = entry.backoffMs === restartBackoffMsMax ? CRASH_BACKOFF_LIMIT : undefined;
     logPodWait(state, environment, { ...CRASH_BACKOFF, container: name, setting, ms: entry.backoffMs, leftMs });
-    // A limit below the back-off of a failed sync shortens that too.
-    const nextSyncMs = pacing.afterError(Math.min(FAILED_SYNC.ms, entry.backoffMs));
+    const nextSyncMs = pacing.afterError(Math.min(leftMs, environment.resyncMs));
     const retryMs = Math.min(nextSyncMs, leftMs + environment.lengthOf(SYNC_AFTER_CRASH, nextSyncMs));
     return fail(state, name, { reason: 'CrashLoopBackOff', message }, retryMs);
   }

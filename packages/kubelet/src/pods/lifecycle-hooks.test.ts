@@ -40,7 +40,7 @@ it.each<readonly [string, LifecycleHandler, string]>([
 ])('runHook with %s', async (_, handler, expected) => {
   const clock = new VirtualClock();
   const httpGet = async ({ scheme, host, port, target, headers }: HttpRequest, signal: AbortSignal) => {
-    expect([host, port, new Map(headers).get('User-Agent')]).toEqual(['10.0.0.9', 8080, 'kube-lifecycle/1.35']);
+    expect([host, port, new Map(headers).get('User-Agent')]).toEqual(['10.0.0.9', 8080, 'kube-lifecycle/1.37']);
     if (scheme === 'https') throw new Error(HTTP_RESPONSE_TO_HTTPS);
     expect(new Map(headers).has('Authorization')).toBe(false);
     if (target === '/nobody') throw new Error('connect ECONNREFUSED');

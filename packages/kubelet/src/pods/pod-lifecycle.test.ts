@@ -70,7 +70,7 @@ it('a container whose postStart hook fails gets its preStop hook', async () => {
 
 it('a pod with a sidecar completes without a SandboxChanged event', async () => {
   const { api, advanceUntil, reasons } = await run({
-    annotations: { 'hollow.wherry.io/run-time.c': '1s' },
+    annotations: { 'hollow.wherry.io/run-time.c': '1s', 'hollow.wherry.io/run-time.s': '1h' },
     spec: { restartPolicy: 'Never', initContainers: [sidecar('s')] },
   });
   await advanceUntil(() => statusOf(api, 'a').phase === 'Succeeded' && reasons().includes('Killing'));

@@ -75,8 +75,11 @@ export function noteExit(state: PodState, name: string, id: string): void {
  * for a list that has begun since, which shows what this one has done.
  * Upstream: pkg/kubelet/pod_workers.go, podWorkerLoop; pkg/kubelet/container/cache.go, GetNewerThan.
  */
-export function expectNextList(state: PodState, { cache, clock }: PodEnvironment): void {
-  state.nextList = { sinceMs: clock.monotonicMs(), endedAtMs: cache.noticed().then(() => clock.monotonicMs()) };
+export function expectNextList(state: PodState, { cache, clock }: PodEnvironment, isRequested = false): void {
+  state.nextList = {
+    sinceMs: clock.monotonicMs(),
+    endedAtMs: cache.noticed(isRequested ? state.identity : undefined).then(() => clock.monotonicMs()),
+  };
 }
 
 /** @throws the signal's reason */

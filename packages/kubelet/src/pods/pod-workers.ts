@@ -346,11 +346,13 @@ export class PodWorkers {
     stop.throwIfAborted();
     const { signal } = state.cancelSync;
     const record = this.#beginSync(state);
+    let hasActed = false;
     try {
       const allocated = this.#allocations.allocated(state, pod);
       await this.#allocations.checkpoint(state, allocated);
       const outcome = await syncPod(state, allocated, this.#environment, signal);
       await this.#allocations.checkpoint(state, allocated);
+      hasActed = outcome.kind === 'again' && outcome.hasActed;
       return outcome.kind === 'terminated' ? undefined : outcome.afterMs;
     } catch (error) {
       if (state.cancelSync.signal.aborted && !stop.aborted) return undefined;
@@ -359,7 +361,9 @@ export class PodWorkers {
     } finally {
       record();
       // Upstream waits for the volumes within one sync.
-      if (state.volumePaths !== undefined || state.volumeFailures === 0) expectNextList(state, this.#environment);
+      if (state.volumePaths !== undefined || state.volumeFailures === 0) {
+        expectNextList(state, this.#environment, hasActed);
+      }
     }
   }
 

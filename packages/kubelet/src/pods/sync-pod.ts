@@ -40,7 +40,9 @@ import { ACTIVE_DEADLINE, CLAIM_RETRY, FAILED_SYNC, NETWORK_RETRY } from './wait
 
 export type SyncOutcome =
   /** The pod has reached a terminal phase, exceeded its deadline, or has no room for its volumes. */
-  { readonly kind: 'terminated' } | { readonly kind: 'again'; readonly afterMs: number };
+  | { readonly kind: 'terminated' }
+  /** `hasActed`: it has changed something in the runtime, and nothing has failed. */
+  | { readonly kind: 'again'; readonly afterMs: number; readonly hasActed: boolean };
 
 /** Nothing is left for a later sync to do. */
 const NEVER = Number.POSITIVE_INFINITY;
@@ -84,7 +86,7 @@ export async function syncPod(
   const periodMs = needsResync?.(pod) === false ? NEVER : pacing.afterPeriod(resyncMs);
   const leftMs = untilDeadline(pod, environment);
   const afterMs = Math.min(retryMs, periodMs, leftMs === undefined ? NEVER : pacing.atDeadline(leftMs));
-  return { kind: 'again', afterMs };
+  return { kind: 'again', afterMs, hasActed: !isEmpty(actions) && (retryMs === NEVER || retryMs === 0) };
 }
 
 /** Reports a probe's new status without waiting for the pod's next sync. Upstream: SetContainerReadiness. */

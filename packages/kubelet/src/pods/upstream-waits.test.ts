@@ -40,7 +40,7 @@ test.each(bothModes(1, 0))('a pod that exits at SIGTERM is gone after $seconds s
   expect(await secondsUntil(() => podOf(api, 'a') === undefined)).toBe(seconds);
 });
 
-test.each(bothModes(31, 22))(
+test.each(bothModes(30, 20))(
   'liveness probes restart a container after $seconds s',
   async ({ mitigations, seconds }) => {
     const { api, secondsUntil } = await startNode({ mitigations });
@@ -50,9 +50,9 @@ test.each(bothModes(31, 22))(
 );
 
 test.each([
-  ['a sync runs the probe', { readinessProbe: probe() }, '1500ms', 2],
-  ['the last sync starts the period again', { readinessProbe: probe() }, '3s', 12],
-  ['the initial delay ends between two ticks', { readinessProbe: probe({ initialDelaySeconds: 15 }) }, '0s', 22],
+  ['a sync runs the probe', { readinessProbe: probe() }, '0s', 0],
+  ['the last sync starts the period again', { readinessProbe: probe() }, '3s', 11],
+  ['the initial delay ends between two ticks', { readinessProbe: probe({ initialDelaySeconds: 15 }) }, '0s', 21],
   ['the startup probe waits for its tick', { startupProbe: probe(), readinessProbe: probe() }, '0s', 10],
 ])('readiness: %s', async (_, container, readyAfter, seconds) => {
   const { api, secondsUntil } = await startNode();
@@ -75,14 +75,16 @@ test.each([
   expect(new Set(names.map((name) => isReady(api, name)))).toEqual(new Set(readiness));
 });
 
-test('a back-off shows in the status, and ends, only at a sync that follows the last by 10 to 16 s', async () => {
+test('a back-off of 20 s ends up to half as much later, and the status says Error until then', async () => {
   const { api, secondsUntil } = await startNode();
   putPod(api, { name: 'a', annotations: hollow({ 'run-time': '2s', 'exit-code': '1' }) });
   await secondsUntil(() => containerOf(api, 'a')?.restartCount === 2);
   await secondsUntil(() => containerOf(api, 'a').state.terminated !== undefined);
-  const shown = await secondsUntil(() => containerOf(api, 'a').state.waiting?.reason === 'CrashLoopBackOff');
-  const restarted = await secondsUntil(() => containerOf(api, 'a').restartCount === 3);
-  expect([shown >= 10 && shown <= 16, restarted >= 11 && restarted <= 17]).toEqual([true, true]);
+  const seconds = await secondsUntil(() => containerOf(api, 'a').state.terminated === undefined);
+  expect([seconds >= 19 && seconds <= 31, await secondsUntil(() => containerOf(api, 'a').restartCount === 3)]).toEqual([
+    true,
+    0,
+  ]);
 });
 
 test('the periodic sync has jitter', async () => {
@@ -132,12 +134,14 @@ test.each([
   expect(seconds).toBeLessThanOrEqual(most);
 });
 
-test('a pod with a volume starts 300 ms later, and so can miss a list', async () => {
+test('a pod with a volume starts 300 ms later', async () => {
   const { api, pass } = await startNode({ ageMs: 20_800 });
   putPod(api, { name: 'plain' });
   putPod(api, { name: 'mounting', ...withVolume });
-  await pass(500);
+  await pass(200);
   expect([isReady(api, 'plain'), isReady(api, 'mounting')]).toEqual([true, false]);
+  await pass(300);
+  expect(isReady(api, 'mounting')).toBe(true);
 });
 
 test('a kubelet reads its pods a second after its start', async () => {

@@ -1,5 +1,5 @@
 // What the cluster's mitigations change for the lab's steps and checks.
-import { isMitigated, mitigationsOf } from '@wherry/daemon';
+import { isMitigated, mitigationNames } from '@wherry/daemon';
 import type { ClusterFailures } from '../experiments/experiment.ts';
 
 /** As `wherry store snapshot restore` does by default. */
@@ -16,7 +16,9 @@ export interface RunRules {
 }
 
 export function runRulesOf({ failures = 'upstream', mitigations = [] }: ClusterFailures): RunRules {
-  const cluster = { mitigations: mitigationsOf({ failures, mitigation: mitigations }) };
+  const cluster = {
+    mitigations: new Set(mitigationNames.filter((name) => failures === 'mitigated' || mitigations.includes(name))),
+  };
   return {
     revisionBump: isMitigated(cluster, 'bump-revision') ? MITIGATED_BUMP_REVISIONS : 0,
     keepsHistory: historyMitigations.every((name) => isMitigated(cluster, name)),

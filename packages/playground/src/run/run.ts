@@ -1,7 +1,7 @@
 import { ApiClient } from '@wherry/client';
 import { type ConsoleApi, consoleApi, Monitor } from '@wherry/console';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { changeFailures, type FailureSettings } from '@wherry/presets';
+import { changeFailures, type FailureSettings, withoutAdopted } from '@wherry/presets';
 import { InFlight, type NextTurn, SimulatedCluster } from '@wherry/simulation';
 import { experimentCluster } from '@wherry/simulation/lab';
 import { simulatedConsole } from '../console/console-host.ts';
@@ -74,7 +74,8 @@ export class Run {
     this.#actions = [...recording.actions];
     this.#host = host;
     this.scene = scene;
-    const { defaultFailures, ...changes } = recording.mode;
+    const { defaultFailures, ...saved } = recording.mode;
+    const changes = saved.mitigation === undefined ? saved : { ...saved, mitigation: withoutAdopted(saved.mitigation) };
     const { failures, mitigations } = changeFailures({ failures: defaultFailures, ...scene.settings }, changes);
     this.failures = withoutUndefined({ failures: failures === 'upstream' ? undefined : failures, mitigations });
     // A link names its mode, so that it does not depend on the default.

@@ -1,6 +1,12 @@
 // Builds a claim's `status.allocation` from the chosen devices.
 // Upstream: k8s.io/dynamic-resource-allocation/structured/internal/stable/allocator_stable.go, Allocate.
-import type { AllocationResult, DeviceAllocationConfiguration, DeviceClass, NodeSelector } from '@wherry/api';
+import type {
+  AllocationResult,
+  DeviceAllocationConfiguration,
+  DeviceClass,
+  ExactDeviceRequest,
+  NodeSelector,
+} from '@wherry/api';
 import type { Claim } from './device-view.ts';
 import type { Offer } from './pools.ts';
 
@@ -11,6 +17,7 @@ export interface Choice {
   readonly request: string;
   readonly deviceClass: DeviceClass;
   readonly adminAccess: boolean;
+  readonly tolerations: ExactDeviceRequest['tolerations'];
 }
 
 /** Whether a constraint or configuration with this list of requests applies to a request or subrequest. */
@@ -19,12 +26,13 @@ export function appliesTo({ requests = [] }: { readonly requests?: readonly stri
 }
 
 export function allocationOf(claim: Claim, choices: readonly Choice[]): AllocationResult {
-  const results = choices.map(({ offer: { slice, device }, request, adminAccess }) => ({
+  const results = choices.map(({ offer: { slice, device }, request, adminAccess, tolerations }) => ({
     request,
     driver: slice.spec.driver,
     pool: slice.spec.pool.name,
     device: device.name,
     ...(adminAccess && { adminAccess }),
+    ...(tolerations && { tolerations }),
   }));
   const config = configurationOf(claim, choices);
   const nodeSelector = nodeSelectorOf(choices);

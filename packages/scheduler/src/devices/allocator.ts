@@ -1,6 +1,13 @@
 // Finds devices for a pod's unallocated claims on one node, by a depth-first search that takes the first solution.
 // Upstream: k8s.io/dynamic-resource-allocation/structured/internal/stable/allocator_stable.go.
-import { type AllocationResult, type DeviceClass, type ExactDeviceRequest, objectKey } from '@wherry/api';
+import {
+  type AllocationResult,
+  type Device,
+  type DeviceClass,
+  type ExactDeviceRequest,
+  objectKey,
+  untoleratedTaint,
+} from '@wherry/api';
 import { jsonEqual, ownValue } from '@wherry/formats';
 import { allocationOf, appliesTo, type Choice } from './allocation-result.ts';
 import type { Claim, DeviceView } from './device-view.ts';
@@ -163,7 +170,7 @@ export class Allocator {
         const problem = `cannot add device ${offer.id} because a claim constraint would not be satisfied`;
         throw failure(claim, `, request ${name}: ${problem}`);
       }
-      choices.push({ offer, request: name, deviceClass, adminAccess });
+      choices.push({ offer, request: name, deviceClass, adminAccess, tolerations: spec.tolerations });
       this.#holders.set(offer.id, [...holders, claim]);
       if (this.#choose(index, candidates, position + 1, missing - 1)) return true;
       choices.pop();
@@ -188,6 +195,7 @@ export class Allocator {
   }
 
   #matches({ claim, spec, deviceClass }: Candidates, { slice, device }: Offer): boolean {
+    if (!toleratesDevice(spec, device)) return false;
     return [deviceClass.spec, spec].every((owner) =>
       (owner.selectors ?? []).every(({ cel }, index) => {
         const selection = this.#view.select(cel?.expression ?? '', slice.spec.driver, device);
@@ -228,6 +236,11 @@ export class Allocator {
       details: [cause, ...unusable.map(({ id, state }) => `pool ${id} is ${state}`)].join('; '),
     };
   }
+}
+
+/** As in upstream's taintPreventsAllocation, a taint with another effect only informs. */
+function toleratesDevice({ tolerations = [] }: ExactDeviceRequest, { taints = [] }: Device): boolean {
+  return untoleratedTaint(taints, tolerations, ['NoSchedule', 'NoExecute']) === undefined;
 }
 
 /** Each matchAttribute needs the attribute on the device, with the value that the devices chosen before have. */

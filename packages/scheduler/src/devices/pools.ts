@@ -38,7 +38,7 @@ export function devicesOn(node: Stored<Node>, view: DeviceView): NodeDevices {
     else {
       for (const slice of reached) {
         for (const device of slice.spec.devices ?? []) {
-          if (!needsAlphaFeature(device)) offers.push({ id: `${id}/${device.name}`, device, slice });
+          if (!needsAbsentFeature(device)) offers.push({ id: `${id}/${device.name}`, device, slice });
         }
       }
     }
@@ -47,6 +47,6 @@ export function devicesOn(node: Stored<Node>, view: DeviceView): NodeDevices {
 }
 
 /** Upstream skips these while DRAPartitionableDevices and DRADeviceBindingConditions are off. */
-function needsAlphaFeature({ consumesCounters = [], bindingConditions = [] }: Device): boolean {
+function needsAbsentFeature({ consumesCounters = [], bindingConditions = [] }: Device): boolean {
   return consumesCounters.length > 0 || bindingConditions.length > 0;
 }

@@ -13,7 +13,7 @@ import {
 } from '@wherry/api';
 import { type ApiClient, awaitedAfter, logPlan, type PlanRecord, type SeriesRecorder } from '@wherry/client';
 import { type Clock, declareWait, type Logger, logDifference, logWait } from '@wherry/daemon';
-import { counted, messageOf } from '@wherry/formats';
+import { counted, hasCode, messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { Extender } from '../extenders/extender.ts';
 import type { Placed } from '../framework/cycle.ts';
@@ -38,6 +38,9 @@ export interface Reservation {
   release(): void;
 }
 
+/** Between the four attempts of one binding: client-go's retry.DefaultBackoff, which adds up to a tenth at random. */
+const RETRY_PAUSES_MS = [10, 50, 250];
+
 /** Retry delay while the API server does not respond. */
 const LOOK_UP_RETRY = declareWait({
   id: 'binding-without-answer',
@@ -45,11 +48,11 @@ const LOOK_UP_RETRY = declareWait({
   ms: 1_000,
   upstream: {
     source: 'pkg/scheduler/schedule_one.go, handleBindingCycleError',
-    length: "the pod's back-off, after each failed attempt",
+    length: "four attempts in 0.3 s, and then the pod's back-off",
   },
   standing: {
     kind: 'differs',
-    why: "If a binding gets no answer, Wherry's scheduler asks every second whether it took effect, and then backs off once. Upstream's backs off after each attempt, so it can bind up to 10 s later after an outage.",
+    why: "If a binding gets no answer, Wherry's scheduler asks every second whether it took effect, and then backs off once. Upstream's backs off after each series of attempts, so it can bind up to 10 s later after an outage.",
   },
 });
 
@@ -181,13 +184,24 @@ export class Binder {
 
   async #post(queued: QueuedPod, binding: Binding, signal: AbortSignal): Promise<ApiObject> {
     const { namespace, uid, pod } = queued.info;
-    const name = pod.metadata.name;
+    const { client, clock, logger } = this.#options;
     const pods: Resource = resources.pods;
+    const options = { namespace, name: pod.metadata.name, subresource: 'binding', signal };
+    let mayBeBound = false;
     try {
-      return await this.#options.client.create(pods, binding, { namespace, name, subresource: 'binding', signal });
+      for (const pauseMs of RETRY_PAUSES_MS) {
+        try {
+          return await client.create(pods, binding, options);
+        } catch (error) {
+          if (!isRetriable(error)) throw error;
+          mayBeBound = true;
+          await clock.sleep(pauseMs, signal);
+        }
+      }
+      return await client.create(pods, binding, options);
     } catch (error) {
-      if (isRejection(error)) throw error;
-      logDifference(this.#options.logger, LOOK_UP_RETRY, { controller: 'scheduler', key: queued.info.key });
+      if (isRejection(error) && !mayBeBound) throw error;
+      logDifference(logger, LOOK_UP_RETRY, { controller: 'scheduler', key: queued.info.key });
       // The outcome is unknown. If the pod was bound, its resources must not be given to another pod.
       const found = await this.#lookUp(queued, signal);
       if (found?.metadata.uid !== uid || found.spec?.nodeName !== binding.target.name) throw error;
@@ -226,6 +240,11 @@ export class Binder {
       why: `${nodeName} scores ${score}, best of ${counted(feasible, 'feasible node')}, ${evaluated} evaluated`,
     };
   }
+}
+
+/** Upstream: Retriable in pkg/scheduler/util/utils.go. */
+function isRetriable(error: unknown): boolean {
+  return error instanceof StatusError ? error.code === 500 || error.code === 503 : hasCode(error, 'ECONNREFUSED');
 }
 
 /** Whether the API server rejected the request, so that it certainly had no effect. */

@@ -15,6 +15,7 @@ import {
   seededRandom,
   type Timer,
 } from '@wherry/daemon';
+import type { Gates } from '@wherry/formats';
 import { messageOf } from '@wherry/formats';
 import {
   type DaemonExit,
@@ -30,6 +31,7 @@ import { Budget, type Limits } from '../capacity/budget.ts';
 import { costsOf } from '../capacity/costs.ts';
 import type { NetworkHost } from '../network/network.ts';
 import { Life } from '../time/life.ts';
+import { takeGates } from './gates.ts';
 import { jsonLogger, Log } from './log.ts';
 import { portableMetrics } from './metrics.ts';
 import type { World } from './world.ts';
@@ -77,6 +79,7 @@ export interface SimulatedHost extends Host, NetworkHost {
   onReflect(cache: ReflectedCache): void;
   /** Set from the command line before `DaemonSpec.run`. */
   mitigations?: Mitigated['mitigations'];
+  gates?: Gates | undefined;
   /** Whether `DaemonSpec.run` has completed. */
   hasStarted?: true;
   /** Set by the daemon when it has health checks. */
@@ -167,7 +170,10 @@ export class SimulatedProcess {
         logWaitFromNow(host.logger, { ...DAEMON_START, ms: budget.costs.startMs });
         await host.life.sleep(budget.costs.startMs);
       }
-      const ownArgs = args.filter((arg) => !isFailureFlag(arg));
+      const { rest, gates, warnings = [] } = takeGates(this.spec.kind, args);
+      host.gates = gates;
+      for (const warning of warnings) host.logger.warn({}, warning);
+      const ownArgs = rest.filter((arg) => !isFailureFlag(arg));
       await run(ownArgs, host);
       host.hasStarted = true;
     };

@@ -12,7 +12,7 @@ const REQUEST_MS_MAX = 15_000;
  */
 export class Allocations {
   readonly granted: { name: string; clusterIP: string; nodePort: number }[] = [];
-  /** Each pair of versions of which the second has refused what the first had granted, as `v1.34.3 v1.35.0`. */
+  /** Each pair of versions of which the second has refused what the first had granted, as `v1.36.4 v1.37.0`. */
   readonly refusals = new Set<string>();
   #isRunning = true;
   readonly #done: Promise<void>;

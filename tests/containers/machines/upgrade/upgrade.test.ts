@@ -44,7 +44,7 @@ async function rolledOut() {
     await cluster.wherry(`rollout status ${workload} --timeout 5m`);
 }
 
-/** Such as `kubelet: wherry 1.35.0`. */
+/** Such as `kubelet: wherry 1.37.0`. */
 async function programsOn(node: string) {
   const { daemons } = await cluster.status();
   return daemons
@@ -65,7 +65,7 @@ beforeAll(async () => {
   clients = controlPlanes.map((node) => createClient({ ...connection, server: `https://${addressOf(node)}:6443` }));
   before = await workloads();
   expect(before.agents).toHaveLength(nodes.length);
-  expect(await programsOn('node-1')).toEqual(['kubelet: official 1.34.3', 'kube-proxy: official 1.34.3']);
+  expect(await programsOn('node-1')).toEqual(['kubelet: official 1.36.4', 'kube-proxy: official 1.36.4']);
 
   const scope = { namespace: 'default', labelSelector: '', eventsPerWatch: 50 };
   watches = clients.map(
@@ -89,7 +89,7 @@ afterAll(async () => {
 
 /** Only the machine's own repository is asked, since tests use no outside one. */
 const USE_NEXT_REPOSITORY = `
-sed -i s/v1.34/v1.35/ /etc/apt/sources.list.d/kubernetes.list
+sed -i s/v1.36/v1.37/ /etc/apt/sources.list.d/kubernetes.list
 apt-get update -o Dir::Etc::SourceList=sources.list.d/kubernetes.list -o Dir::Etc::SourceParts=-`;
 
 const install = (name: string) => `apt-mark unhold ${name}; apt-get install -y ${name}; apt-mark hold ${name}`;
@@ -117,13 +117,13 @@ test('the first control plane is upgraded, and each kind of server refuses what 
   expect(await upgrade(`apply ${target} --yes ${target.includes('-rc') ? '--force' : ''}`)).toContain('SUCCESS!');
   await expectServed();
   expect(await programsOn(FIRST)).toEqual([
-    'kubelet: official 1.34.3',
-    'kube-proxy: official 1.34.3',
-    'kube-apiserver: wherry 1.35.0',
-    'kube-scheduler: wherry 1.35.0',
-    'kube-controller-manager: wherry 1.35.0',
+    'kubelet: official 1.36.4',
+    'kube-proxy: official 1.36.4',
+    'kube-apiserver: wherry 1.37.0',
+    'kube-scheduler: wherry 1.37.0',
+    'kube-controller-manager: wherry 1.37.0',
   ]);
-  const mixed = expect.arrayContaining(['v1.34.3 v1.35.0', 'v1.35.0 v1.34.3']);
+  const mixed = expect.arrayContaining(['v1.36.4 v1.37.0', 'v1.37.0 v1.36.4']);
   await eventually('both have refused', async () => expect([...allocations.refusals]).toEqual(mixed), SLOW);
 });
 
@@ -135,7 +135,7 @@ test.each(nodes.slice(1))('kubeadm upgrade node on %s', async (node) => {
 test.each(nodes)('%s is drained, gets the new kubelet, and keeps the pods that stayed', async (node) => {
   await cluster.wherry(`drain ${node} --ignore-daemonsets --timeout 5m`);
   await cluster.on(node, `${install('kubelet')}; systemctl daemon-reload; systemctl restart kubelet`);
-  await cluster.wherry(`wait node/${node} --for jsonpath={.status.nodeInfo.kubeletVersion}=v1.35.0 --timeout 5m`);
+  await cluster.wherry(`wait node/${node} --for jsonpath={.status.nodeInfo.kubeletVersion}=v1.37.0 --timeout 5m`);
   await eventually(`${node} is uncordoned`, () => cluster.wherry(`uncordon ${node}`), SLOW);
   await expectServed();
 });

@@ -25,7 +25,7 @@
         - /apis/oracle.example.com/v1/namespaces/oracle/boxes scale
       differences:
         - at: body.message
-          official: no kind is registered for the type v1.Scale in scheme "pkg/apiserver/customresource_handler.go:730"
+          official: no kind is registered for the type v1.Scale in scheme "pkg/apiserver/customresource_handler.go:781"
           wherry: 'Box in version "v1" cannot be handled as a Scale: no kind "Box" is registered for version "oracle.example.com/v1" in scheme "pkg/api/legacyscheme/scheme.go:30"'
 
 - reason: In Wherry an integer may be a multiple of a fraction. Upstream cuts the factor to 0.
@@ -86,25 +86,6 @@
           official: 'FieldValueInvalid status.storedVersions: Invalid value: <structure>: must have the storage version v1'
           wherry: <absent>
 
-- reason: In Wherry the bound of an integer may be a fraction. Upstream cuts it.
-  entries:
-    - suite: invalid-objects
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.0.schema.openAPIV3Schema.properties.spec.properties.size.minimum = 1.5'
-      steps: [1]
-      differences:
-        - at: status
-          official: 201
-          wherry: 422
-    - suite: invalid-updates
-      cases:
-        - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.0.schema.openAPIV3Schema.properties.spec.properties.size.minimum = 1.5'
-      steps: [2]
-      differences:
-        - at: status
-          official: 200
-          wherry: 422
-
 - reason: For a schema with many errors, the two report different ones.
   entries:
     - suite: invalid-objects
@@ -119,7 +100,7 @@
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
     - suite: invalid-updates
       cases:
@@ -133,63 +114,63 @@
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.properties = {"x":{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{}…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.properties[x].additionalProperties: Forbidden: must not be … <sha256 7f6a181963e7>'
     - suite: invalid-objects
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 9c2c77c7e2d1>'
     - suite: invalid-objects
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 93735e9c4dda>'
     - suite: invalid-objects
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.definitions[x].$ref: Forbidden: $ref is not supported",… <sha256 a4c0b88cd78c>'
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 1de52682887d>'
     - suite: invalid-objects
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 00570029c0be>'
     - suite: invalid-updates
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.allOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.allOf[0].additionalProperties: Forbidden: must be undefined… <sha256 93735e9c4dda>'
     - suite: invalid-updates
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.anyOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.anyOf[0].additionalProperties: Forbidden: must be undefined… <sha256 9c2c77c7e2d1>'
     - suite: invalid-updates
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.not = {"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"all…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.allOf[0].dependencies: Forbidden: dependencies is not s… <sha256 bd8835d81a7d>'
+          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.definitions[x].$ref: Forbidden: $ref is not supported",… <sha256 a4c0b88cd78c>'
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.not.additionalProperties: Forbidden: must be undefined to b… <sha256 1de52682887d>'
     - suite: invalid-updates
       cases:
         - 'CustomResourceDefinition crates.oracle.example.com: spec.versions.1.schema.openAPIV3Schema.oneOf = [{"$ref":"x","$schema":"x","additionalItems":{},"additionalProperties":{},"al…'
       differences:
         - at: body.details.causes (items that the other lacks)
-          official: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].not.dependencies: Forbidden: dependencies is not supported"'
+          official: ''
           wherry: '"FieldValueForbidden spec.versions[1].schema.openAPIV3Schema.oneOf[0].additionalProperties: Forbidden: must be undefined… <sha256 00570029c0be>'
 
 - reason: In Wherry, managedFields can be reset for custom resources too.
@@ -206,5 +187,5 @@
         - 'Box least-standing: metadata.managedFields = []'
       differences:
         - at: body.metadata.managedFields
-          official: [{apiVersion: oracle.example.com/v1, fieldsType: FieldsV1, fieldsV1: {f:spec: {.: {}, f:sealed: {}, f:size: {}}}, manager: unknown, operation: Update, time: <time>}]
+          official: [{apiVersion: oracle.example.com/v1, fieldsType: FieldsV1, fieldsV1: {f:spec: {'.': {}, f:sealed: {}, f:size: {}}}, manager: unknown, operation: Update, time: <time>}]
           wherry: <absent>

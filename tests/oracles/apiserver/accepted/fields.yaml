@@ -6,7 +6,7 @@
         - GET /index.html
       differences:
         - at: body.paths (items that the other lacks)
-          official: '"/apis/", "/healthz/autoregister-completion", "/healthz/etcd", "/healthz/log", "/healthz/ping", "/healthz/poststarthook/… <sha256 0c4dfbb1c6c4>'
+          official: '"/apis/", "/healthz/autoregister-completion", "/healthz/etcd", "/healthz/log", "/healthz/loopback-serving-certificate", … <sha256 34e9d0f3ae29>'
           wherry: ''
 
 - reason: A TokenRequest is not stored, so Wherry gives it no managedFields.
@@ -53,23 +53,6 @@
         - at: body[].object.metadata.annotations.deprecated.daemonset.template.generation
           official: '0'
           wherry: <absent>
-
-- reason: Upstream shows the selector of one kind of binding as Go prints it.
-  entries:
-    - suite: lifecycle
-      cases:
-        - MutatingAdmissionPolicyBinding oracle-full
-      differences:
-        - at: body.rows[].cells[]
-          official: '&LabelSelector{MatchLabels:map[string]string{a: b,},MatchExpressions:[]LabelSelectorRequirement{},}'
-          wherry: a=b
-    - suite: versions
-      cases:
-        - MutatingAdmissionPolicyBinding oracle-full in admissionregistration.k8s.io/v1alpha1
-      differences:
-        - at: body.rows[].cells[]
-          official: '&LabelSelector{MatchLabels:map[string]string{a: b,},MatchExpressions:[]LabelSelectorRequirement{},}'
-          wherry: a=b
 
 - reason: Upstream has a cell for the age of an address, but no column.
   entries:
@@ -133,10 +116,10 @@
       differences:
         - at: body.metadata.managedFields[]
           official: <absent>
-          wherry: {manager: first, operation: Update, apiVersion: events.k8s.io/v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:action: {}, f:eventTime: {}, f:note: {}, f:reason: {}, f:regarding: {}, f:related: {}, f:reportingController: {}, f:reportingInstance: {}, f:series: {.: {}, f:count: {}, f:lastObservedTime: {}}, f:type: {}}}
+          wherry: {manager: first, operation: Update, apiVersion: events.k8s.io/v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:action: {}, f:eventTime: {}, f:note: {}, f:reason: {}, f:regarding: {}, f:related: {}, f:reportingController: {}, f:reportingInstance: {}, f:series: {'.': {}, f:count: {}, f:lastObservedTime: {}}, f:type: {}}}
         - at: events[0].metadata.managedFields[]
           official: <absent>
-          wherry: {manager: first, operation: Update, apiVersion: events.k8s.io/v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:action: {}, f:eventTime: {}, f:note: {}, f:reason: {}, f:regarding: {}, f:related: {}, f:reportingController: {}, f:reportingInstance: {}, f:series: {.: {}, f:count: {}, f:lastObservedTime: {}}, f:type: {}}}
+          wherry: {manager: first, operation: Update, apiVersion: events.k8s.io/v1, time: <time>, fieldsType: FieldsV1, fieldsV1: {f:action: {}, f:eventTime: {}, f:note: {}, f:reason: {}, f:regarding: {}, f:related: {}, f:reportingController: {}, f:reportingInstance: {}, f:series: {'.': {}, f:count: {}, f:lastObservedTime: {}}, f:type: {}}}
 
 - reason: In a dry run, upstream returns an invalid resourceVersion as it was sent.
   entries:
@@ -228,26 +211,15 @@
         - 'HorizontalPodAutoscaler old: status = {"currentCPUUtilizationPercentage":1,"currentReplicas":1,"desiredReplicas":1,…'
       differences:
         - at: body.metadata.managedFields[].fieldsV1.f:metadata
-          official: {f:annotations: {.: {}, f:autoscaling.alpha.kubernetes.io/current-metrics: {}}}
+          official: {f:annotations: {'.': {}, f:autoscaling.alpha.kubernetes.io/current-metrics: {}}}
           wherry: <absent>
     - suite: invalid-updates
       cases:
         - 'HorizontalPodAutoscaler old-standing: status = {"currentCPUUtilizationPercentage":1,"currentReplicas":1,"desiredReplicas":1,…'
       differences:
         - at: body.metadata.managedFields[].fieldsV1.f:metadata
-          official: {f:annotations: {.: {}, f:autoscaling.alpha.kubernetes.io/current-metrics: {}}}
+          official: {f:annotations: {'.': {}, f:autoscaling.alpha.kubernetes.io/current-metrics: {}}}
           wherry: <absent>
-
-- reason: Upstream keeps the QoS class that a client sends for a new pod.
-  entries:
-    - suite: invalid-objects
-      cases:
-        - 'Pod full: status = {"conditions":[{"lastProbeTime":"2026-01-01T00:00:00Z","lastTransitionTime":"…'
-        - 'Pod resources: status = {"conditions":[{"lastProbeTime":"2026-01-01T00:00:00Z","lastTransitionTime":"…'
-      differences:
-        - at: body.status.qosClass
-          official: BestEffort
-          wherry: Burstable
 
 - reason: Wherry drops the status that a client sends with a review.
   entries:

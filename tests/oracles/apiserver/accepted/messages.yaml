@@ -32,16 +32,6 @@
           official: … 'Ç' …
           wherry: … 'ï' …
 
-- reason: Wherry sends the deprecation warning with a refusal too.
-  entries:
-    - suite: lifecycle
-      cases:
-        - Endpoints no-service
-      differences:
-        - at: header.warning
-          official: <absent>
-          wherry: 299 - "v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice"
-
 - reason: The two event APIs share their objects, and errors name the core group.
   entries:
     - suite: lifecycle
@@ -216,7 +206,7 @@
              | ^
     - suite: invalid-objects
       cases:
-        - 'ResourceClaim full: spec.devices.requests.1.exactly = {"adminAccess":true,"allocationMode":"x","capacity":{"requests":{"x":"1"}},"c…'
+        - 'ResourceClaim full: spec.devices.requests.1.exactly = {"adminAccess":true,"allocationMode":"All","capacity":{"requests":{"x":"1"}},…'
       differences:
         - at: body.details.causes[]
           official: 'FieldValueForbidden spec.devices.requests[1].adminAccess: Forbidden: admin access to devices requires the `resource.kubernetes.io/admin-access: true` label on the containing namespace'
@@ -226,9 +216,6 @@
         - 'DeviceClass oracle-full-standing: spec.selectors.0.cel.expression = ""'
         - 'DeviceClass oracle-full-standing: spec.selectors.0.cel.expression = absent'
         - 'DeviceClass oracle-full-standing: spec.selectors.0.cel.expression = null'
-        - 'ResourceClaim full-standing: spec.devices.requests.0.exactly.selectors.0.cel.expression = ""'
-        - 'ResourceClaim full-standing: spec.devices.requests.0.exactly.selectors.0.cel.expression = absent'
-        - 'ResourceClaim full-standing: spec.devices.requests.0.exactly.selectors.0.cel.expression = null'
       differences:
         - at: body.details.causes[]
           official: '… <input>:1:0: Syntax error: mismatched input ''<EOF>'' expecting {''['', ''{'', ''('', ''.'', ''-'', ''!'', ''true'', ''false'', ''null'', NUM_FLOAT, NUM_INT, NUM_UINT, STRING, BYTES, IDENTIFIER}'

@@ -104,11 +104,10 @@ function updates(path: string, resource: Resource): readonly Step[] {
     ...(resource.subresources.some(({ name }) => name === 'status')
       ? [
           { method: 'GET', path: status },
-          // Who owns the labels that are sent with a claim's status has changed in v1.35.
           put(
             withMetadata({
               resourceVersion: undefined,
-              ...(resource.kind !== 'ResourceClaim' && { labels: { status: 'yes' } }),
+              labels: { status: 'yes' },
             }),
             status,
           ),

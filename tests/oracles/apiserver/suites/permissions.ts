@@ -151,7 +151,7 @@ const escalator = withRules(
   ].map((request) => as('escalator', request)),
 );
 
-const podRequests = `/apis/certificates.k8s.io/v1alpha1/namespaces/${namespace}/podcertificaterequests`;
+const podRequests = `/apis/certificates.k8s.io/v1/namespaces/${namespace}/podcertificaterequests`;
 const podRequest = (name: string) => ({
   metadata: { name },
   spec: {
@@ -162,9 +162,9 @@ const podRequest = (name: string) => ({
     serviceAccountUID: 'account-uid',
     nodeName: 'n',
     nodeUID: 'node-uid',
-    // An Ed25519 key, and its signature of the pod's uid.
-    pkixPublicKey: 'MCowBQYDK2VwAyEAtGDLDEfqQxDmlEBAnFN0OlVqwDcbuE9jg8WEdT/pX/Q=',
-    proofOfPossession: 'ggDnM+aLzQF1/4EPxcOEM5VP2eIC7GST31NLHckoWI7l5IxJJdHVQ6er5xiNsogrmuyDPS1XVK3Q0J2J0aFvDw==',
+    // A request with an Ed25519 key and no subject.
+    stubPKCS10Request:
+      'MH8wMwIBADAAMCowBQYDK2VwAyEAFcvkw91s0/OahXzA8cMWhPCH+K/bpkxETt8h/YmqvXWgADAFBgMrZXADQQDatfGgXtXGX5OHD1+cQKWYbAtlQboSsitkeSMHNzbPwDKZQ93sA2Hzk038hE/qwyaO1ieh+PdNN3uEvkhQO9cJ',
   },
 });
 const denial = { type: 'Denied', status: 'True', reason: 'No', lastTransitionTime: '2020-01-02T00:00:00Z' };
@@ -182,10 +182,38 @@ const signer = withRules(
   ]),
 );
 
+const claims = `/apis/resource.k8s.io/v1/namespaces/${namespace}/resourceclaims`;
+const gpu = { driver: 'gpu.example.com', pool: 'p', device: 'd' };
+const allocated = { status: { allocation: { devices: { results: [{ request: 'r', ...gpu }] } } } };
+
+/** Each user may write the status, and has one further rule. */
+function claimWriter(user: string, further: ReturnType<typeof rule>): Case {
+  const spec = { devices: { requests: [{ name: 'r', exactly: { deviceClassName: 'c' } }] } };
+  const status = `${claims}/${user}/status`;
+  return withRules(
+    user,
+    'cluster',
+    [rule(['patch'], 'resource.k8s.io', ['resourceclaims/status']), further],
+    [
+      { ...send('POST', claims, { metadata: { name: user }, spec }), expects: 201 },
+      as(user, merge(status, allocated)),
+      merge(status, allocated),
+      as(user, merge(status, { status: { devices: [gpu] } })),
+      remove(`${claims}/${user}`),
+    ],
+  );
+}
+
+const claimWriters = [
+  claimWriter('binder', rule(['patch'], 'resource.k8s.io', ['resourceclaims/binding'])),
+  claimWriter('driver', rule(['arbitrary-node:patch'], 'resource.k8s.io', ['resourceclaims/driver'], [gpu.driver])),
+  claimWriter('node-driver', rule(['associated-node:patch'], 'resource.k8s.io', ['resourceclaims/driver'])),
+];
+
 /** The author may get all ConfigMaps, and one Secret. */
 function policyAuthor(type: 'validating' | 'mutating'): Case {
   const user = `${type}-author`;
-  const base = `/apis/${ADMISSION}/${type === 'validating' ? 'v1' : 'v1beta1'}`;
+  const base = `/apis/${ADMISSION}/v1`;
   const policies = `${base}/${type}admissionpolicies`;
   const bindings = `${base}/${type}admissionpolicybindings`;
   const mutations = [{ patchType: 'ApplyConfiguration', applyConfiguration: { expression: 'Object{}' } }];
@@ -329,6 +357,7 @@ const cases: readonly Case[] = [
   updater,
   escalator,
   signer,
+  ...claimWriters,
   ownerWriter,
   policyAuthor('validating'),
   policyAuthor('mutating'),

@@ -13,10 +13,7 @@ import { removal } from './removal.ts';
 const SEQUENCES_PER_SAMPLE = 30;
 const WRITES_PER_SEQUENCE = 6;
 
-/**
- * Their names have a meaning, two of them cannot exist side by side, an API server or its clock writes them too, or v1.35
- * has changed them.
- */
+/** Their names have a meaning, two of them cannot exist side by side, or an API server or its clock writes them too. */
 const UNSUITED_KINDS = new Set([
   'APIService',
   'ClusterTrustBundle',
@@ -28,7 +25,6 @@ const UNSUITED_KINDS = new Set([
   'Namespace',
   'PriorityLevelConfiguration',
   'ResourceQuota',
-  'ResourceSlice',
   'ServiceCIDR',
 ]);
 

@@ -122,8 +122,6 @@ const plain: readonly PatientRequest[] = [
     '/swagger.json',
     '/ui',
     '/debug/nope',
-    '/flagz',
-    '/statusz',
     '/configz',
     `${maps}/nope`,
     `${maps}/nope/status`,
@@ -209,6 +207,13 @@ const identities: readonly ApiRequest[] = [
   { method: 'POST', path: `/api/v1/namespaces/${namespace}/serviceaccounts/nope/token`, body: {} },
 ];
 
+/** Any patch release may be the official server. */
+function withoutBuild(body) {
+  if (body.gitVersion === undefined) return body;
+  const { gitCommit: _commit, gitTreeState: _state, gitVersion, ...rest } = body;
+  return { ...rest, gitVersion: /^v\d+\.\d+\./.exec(gitVersion)?.[0] };
+}
+
 /** Malformed requests and discovery requests. */
 export const requests: Suite = {
   *cases({ resources }: Material): Iterable<Case> {
@@ -235,7 +240,15 @@ export const requests: Suite = {
         ' ',
       );
       const body = typeof step.body === 'string' ? step.body : '';
-      yield { name: `${step.method} ${step.path} ${about} ${body}`.trimEnd(), steps: [step] };
+      yield {
+        name: `${step.method} ${step.path} ${about} ${body}`.trimEnd(),
+        steps: [step],
+        ...(step.path.startsWith('/version') && { view: withoutBuild }),
+      };
+    }
+    // Below the heading stand each program's own flags and times. `gates.test.ts` compares how values are written.
+    for (const path of ['/flagz', '/statusz']) {
+      yield { name: `GET ${path}`, steps: [get(path)], view: (body) => String(body).split('\n').slice(0, 3) };
     }
   },
 };

@@ -52,8 +52,7 @@ const subjects = readdirSync(folder).flatMap((file) => loadAll(readFileSync(join
 export function* targetsOf({ ownResources, resources }: Material, variant: string): Iterable<Target> {
   for (const [key, resource] of ownResources) {
     const writable = resource.subresources.filter(isWritable);
-    // The status of a DeviceTaintRule is new in v1.35.
-    if (writable.length === 0 || resource.kind === 'DeviceTaintRule') continue;
+    if (writable.length === 0) continue;
     const { apiVersion, kind, verbs } = resource;
     const found = subjects.find(
       (subject) => subject.kind === kind && (subject.apiVersion ?? apiVersion) === apiVersion,
@@ -103,7 +102,7 @@ export function comparisonOf(target: Target): Pick<Case, 'literals' | 'view'> {
   return { literals: `${SENT_TIME} ${SENT_UID}`, view: (body) => comparedPart(target, structuredClone(body)) };
 }
 
-function comparedPart({ resource, subject, subresource }: Target, object): unknown {
+function comparedPart({ resource, subject }: Target, object): unknown {
   // It is not stored. The case reads the ServiceAccount afterwards.
   if (object.kind === 'TokenRequest') return object.kind;
   if (object.kind === 'Status') {
@@ -112,11 +111,6 @@ function comparedPart({ resource, subject, subresource }: Target, object): unkno
   }
   if (object.kind !== resource.kind) return object;
   if (subject.hasController) return withoutControllerWrites(object);
-  if (resource.kind === 'ResourceClaim' && subresource.name === 'status') {
-    // Since v1.35 this writer owns no metadata, so its next apply does not remove the generateName that it has set.
-    delete object.metadata.generateName;
-    return withoutOwnersOf(object, ['f:metadata']);
-  }
   if (resource.apiVersion !== 'autoscaling/v1') return object;
   // Upstream gives an owner to this annotation, which the conversion adds and no client has sent.
   return withoutOwnersOf(object, ['f:metadata', 'f:annotations', 'f:autoscaling.alpha.kubernetes.io/current-metrics']);

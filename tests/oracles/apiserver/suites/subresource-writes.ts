@@ -120,7 +120,8 @@ function wholeWrite(material: Material, target: Target, way: Way): Step {
 
 function write(material: Material, target: Target, way: Way, metadata: object, replaced: object = {}) {
   return (answers: readonly ApiAnswer[]): PatientRequest => {
-    const created = JSON.parse(String(answers[0]?.body));
+    // Only the official server writes null for what is not set, and both must get the same request.
+    const created = JSON.parse(String(answers[0]?.body), (_key, value) => value ?? undefined);
     const identity = { name: target.name, namespace: target.resource.namespaced ? namespace : undefined };
     const content = contentOf(material, target, created.spec);
     const body = { ...content, ...replaced, metadata: { ...identity, ...metadata } };

@@ -52,9 +52,8 @@ spec:
   serviceAccountUID: account-uid
   nodeName: n
   nodeUID: node-uid
-  # An Ed25519 key, and its signature of the pod's uid.
-  pkixPublicKey: MCowBQYDK2VwAyEAtGDLDEfqQxDmlEBAnFN0OlVqwDcbuE9jg8WEdT/pX/Q=
-  proofOfPossession: ggDnM+aLzQF1/4EPxcOEM5VP2eIC7GST31NLHckoWI7l5IxJJdHVQ6er5xiNsogrmuyDPS1XVK3Q0J2J0aFvDw==
+  # A request with an Ed25519 key and no subject.
+  stubPKCS10Request: MH8wMwIBADAAMCowBQYDK2VwAyEAFcvkw91s0/OahXzA8cMWhPCH+K/bpkxETt8h/YmqvXWgADAFBgMrZXADQQDatfGgXtXGX5OHD1+cQKWYbAtlQboSsitkeSMHNzbPwDKZQ93sA2Hzk038hE/qwyaO1ieh+PdNN3uEvkhQO9cJ
 status:
   conditions: [{ type: Denied, status: "True", reason: Sent, message: m, observedGeneration: 1, lastTransitionTime: "2020-01-02T00:00:00Z" }]
 ---
@@ -67,6 +66,17 @@ status:
 ---
 kind: ServiceCIDR
 spec: { cidrs: [10.111.0.0/24] }
+status:
+  conditions: [{ type: Sent, status: "True", reason: Sent, message: m, observedGeneration: 1, lastTransitionTime: "2020-01-02T00:00:00Z" }]
+---
+kind: CSINode
+spec: { drivers: [{ name: csi.example.com, nodeID: n, topologyKeys: [example.com/zone] }] }
+status: {}
+---
+kind: DeviceTaintRule
+spec: { deviceSelector: { driver: gpu.example.com }, taint: { key: example.com/k, effect: NoSchedule, timeAdded: "2020-01-02T00:00:00Z" } }
+changes:
+  "": { deviceSelector: { driver: other.example.com } }
 status:
   conditions: [{ type: Sent, status: "True", reason: Sent, message: m, observedGeneration: 1, lastTransitionTime: "2020-01-02T00:00:00Z" }]
 ---
@@ -144,7 +154,7 @@ status:
   conditions: [{ type: Sent, status: "True", reason: Sent, message: m, observedGeneration: 1, lastTransitionTime: "2020-01-02T00:00:00Z" }]
 ---
 kind: StorageVersionMigration
-spec: { resource: { group: example.com, version: v1, resource: things } }
+spec: { resource: { group: example.com, resource: things } }
 status:
   resourceVersion: "7"
-  conditions: [{ type: Running, status: "True", reason: Sent, message: m, lastUpdateTime: "2020-01-02T00:00:00Z" }]
+  conditions: [{ type: Running, status: "True", reason: Sent, message: m, lastTransitionTime: "2020-01-02T00:00:00Z" }]

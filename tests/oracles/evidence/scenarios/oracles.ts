@@ -1,8 +1,8 @@
 // The cases of the other oracles. They share their daemons, so each oracle is one scenario here.
 import { readFileSync } from 'node:fs';
-import { officialApiServerProgram } from '../../../harness/official-apiserver.ts';
+import { fetchOfficial, officialApiServerProgram } from '../../../harness/official-programs.ts';
 import type { ApiClient } from '../../apiserver/api-client.ts';
-import { officialPrograms, PATIENCE, runScenarios } from '../../controllers/run.ts';
+import { PATIENCE, runScenarios } from '../../controllers/run.ts';
 import { scenarios } from '../../controllers/scenarios/index.ts';
 import type { Captures, SideName } from '../capture.ts';
 
@@ -12,7 +12,7 @@ const get = async (api: ApiClient, path: string) => String((await api.send({ met
 export async function controllerCases(): Promise<Captures> {
   let captures: Captures;
   await runScenarios({
-    programs: await officialPrograms(),
+    programs: await fetchOfficial(),
     // The others vary these at random, or need the cluster to themselves, which takes 20 minutes.
     scenarios: Object.entries(scenarios).filter(([name, { alone }]) => !alone && !name.startsWith('changes-')),
     seed: 1,
@@ -49,7 +49,7 @@ export async function apiCases(): Promise<Captures> {
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(stopServers);
   const servers = await startServers(await officialApiServerProgram());
-  for (const server of Object.values(servers)) cleanUp.defer(() => server.close());
+  for (const server of clientsOf(servers)) cleanUp.defer(() => server.close());
   const material = await prepareServers(servers);
   const earlier = { official: [], wherry: scrapeBeforeDeletions(servers.wherry) };
   for (const suite of apiSuites) await compareServers(servers, material, suite, {});

@@ -1,9 +1,8 @@
 // Both sides run as processes with the same flags, so that their exit codes and logs can be compared.
 import { join } from 'node:path';
 import type { ProgramKind } from '../../../../packages/cli/src/state/daemon-spec.ts';
-import { officialComponents } from '../../../../packages/cli/src/state/official.ts';
-import { fetchFromConda } from '../../../harness/conda-programs.ts';
 import { daemonFile } from '../../../harness/daemon-file.ts';
+import { fetchOfficial } from '../../../harness/official-programs.ts';
 import { unpackedPackage } from '../../../harness/unpacked-package.ts';
 import type { Side } from '../subject.ts';
 
@@ -25,6 +24,12 @@ export async function commandOf(daemon: ProgramKind, side: Side): Promise<readon
 
 async function official(daemon: ProgramKind): Promise<string> {
   if (daemon === 'store') return join(await unpackedPackage('etcd-server', 'trixie'), 'usr/bin/etcd');
-  const folder = await fetchFromConda([officialComponents.apiserver.conda]);
+  const folder = await fetchOfficial([
+    'kube-apiserver',
+    'kube-controller-manager',
+    'kube-scheduler',
+    'kubelet',
+    'kube-proxy',
+  ]);
   return join(folder, daemon === 'kubelet' ? daemon : `kube-${daemon}`);
 }

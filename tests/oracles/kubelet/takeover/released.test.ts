@@ -21,7 +21,7 @@ let resolver: string;
 /** Kubelets write its lines in different orders. */
 const resolverOf = async (pod: string) => (await life.run(pod, 'sort /etc/resolv.conf')).trim();
 
-describe.skipIf(!canRun)('after the kubelet of the latest release (cgroup v1 only)', () => {
+describe.skipIf(!(await canRun()))('after the kubelet of the latest release (cgroup v1 only)', () => {
   beforeAll(async () => {
     mkdirSync(prefix, { recursive: true });
     await succeed('npm', ['install', '--prefix', prefix, await tarballOf(LATEST_RELEASE)], SLOW);

@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import { resources } from '@wherry/api';
 import { createClient, loadKubeconfig } from '@wherry/client';
 import { Cluster } from '../../../harness/cluster.ts';
-import { fetchFromConda } from '../../../harness/conda-programs.ts';
 import { longTimers } from '../../../harness/long-timers.ts';
+import { fetchOfficial } from '../../../harness/official-programs.ts';
 import { repository } from '../../../harness/repository.ts';
 import { run, succeed } from '../../../harness/run.ts';
-import { officialVersion } from '../official-node.ts';
 import { Life } from './life.ts';
 import { TakeoverNode } from './node.ts';
 import { csiDriver, IMAGE } from './pods.ts';
@@ -18,7 +17,7 @@ export const kubeletOf = (program: string) => [program, 'daemon', 'exec', 'kubel
 export const wherry = kubeletOf(join(repository, 'wherry'));
 
 export async function officialKubelet(): Promise<readonly string[]> {
-  return [join(await fetchFromConda([`kubernetes-node=${officialVersion}`]), 'kubelet')];
+  return [join(await fetchOfficial(['kubelet']), 'kubelet')];
 }
 
 export class Stage {

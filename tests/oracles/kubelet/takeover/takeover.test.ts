@@ -42,7 +42,7 @@ async function everywhere(step: (life: Life) => Promise<unknown>, check: (seen: 
   await eventually('the nodes look alike', compare, { ...SLOW, everyMs: 3000 });
 }
 
-describe.skipIf(!canRun)('a node changes its kubelet (cgroup v1 only)', () => {
+describe.skipIf(!(await canRun()))('a node changes its kubelet (cgroup v1 only)', () => {
   beforeAll(async () => {
     official = await officialKubelet();
     lives = await stage.open();

@@ -1,8 +1,8 @@
 title: The kubelet probes at the ticks of each probe's own timer
 description: |
   A probe's timer starts with the pod, before its container runs, and goes on across restarts. A sync of the pod runs
-  a readiness probe that has not passed, and starts its timer again. The last such sync of a start comes one or two lists
-  after the pod is Running, by a race, so the delays here end between two ticks in either case.
+  a readiness probe that has not passed, and starts its timer again. On the official kubelet a race decides whether the
+  syncs of a start do that, so no time here depends on them.
 
   wherry lab run kubelet-probes.yaml --official all,kubelet --set period=10,4
 parameters: { period: 10 }
@@ -46,20 +46,6 @@ steps:
           name: slow-ready
         - until: { pods: app=slow, ready: 0 }
           name: slow-unready
-      - - wait: 4s
-        - apply:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: delayed, labels: { app: delayed } }
-              spec:
-                containers:
-                  - name: main
-                    image: wherry/echo:1
-                    readinessProbe: { tcpSocket: { port: 8080 }, initialDelaySeconds: 17, periodSeconds: '{{period}}' }
-        - until: { object: pods/default/delayed, contains: { status: { phase: Running } } }
-          name: delayed-running
-        - until: { pods: app=delayed, ready: 1 }
-          name: delayed-ready
       - - wait: 6s
         - apply:
             - apiVersion: v1
@@ -74,20 +60,6 @@ steps:
           name: starting-created
         - until: { pods: app=starting, ready: 1 }
           name: starting-ready
-      - - wait: 8s
-        - apply:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: quick, labels: { app: quick } }
-              spec:
-                containers:
-                  - name: main
-                    image: wherry/echo:1
-                    command: [sleep, '1000']
-                    readinessProbe: { exec: { command: [sleep, '0'] }, periodSeconds: '{{period}}' }
-          name: quick-created
-        - until: { pods: app=quick, ready: 1 }
-          name: quick-ready
       - - wait: 12s
         - apply:
             - apiVersion: v1
@@ -103,28 +75,10 @@ steps:
           name: late-created
         - until: { object: pods/default/late, contains: { status: { containerStatuses: [{ restartCount: 1 }] } } }
           name: late-restarted
-      - - wait: 20s
-        - apply:
-            - apiVersion: v1
-              kind: Pod
-              metadata: { name: prepared, labels: { app: prepared } }
-              spec:
-                initContainers: [{ name: init, image: 'wherry/echo:1', command: [sleep, '2'] }]
-                containers:
-                  - name: main
-                    image: wherry/echo:1
-                    command: [sleep, '1000']
-                    readinessProbe: { exec: { command: [sleep, '0'] }, periodSeconds: '{{period}}' }
-          name: prepared-created
-        - until: { pods: app=prepared, ready: 1 }
-          name: prepared-ready
 expect:
   - { name: until two failed liveness probes restart a container, from: dead-created, to: dead-restarted }
   - { name: until they restart it again, from: dead-restarted, to: dead-restarted-again }
   - { name: from Running until a container that needs 4 s is ready, from: slow-running, to: slow-ready }
   - { name: until three failed readiness probes end that, from: slow-ready, to: slow-unready }
-  - { name: from Running until a container with an initial delay of 17 s is ready, from: delayed-running, to: delayed-ready }
   - { name: until a container with a startup probe is ready, from: starting-created, to: starting-ready }
-  - { name: until a container that passes at once is ready, from: quick-created, to: quick-ready }
-  - { name: until such a container is ready after an init container, from: prepared-created, to: prepared-ready }
   - { name: until a liveness probe with an initial delay of 13 s restarts a container, from: late-created, to: late-restarted }

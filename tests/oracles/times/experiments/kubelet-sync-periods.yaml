@@ -1,7 +1,8 @@
 title: The kubelet repeats a pod's sync after a period with jitter
 description: |
   A sync that has failed is repeated after 10 to 15 s, and any other after the sync frequency and up to half as much again.
-  A crash back-off, a missing ConfigMap and a changed one are looked at only in a sync.
+  A missing ConfigMap and a changed one are looked at only in a sync. After a crash, the next comes when the back-off has
+  passed, and up to half as much later.
 
   wherry lab run kubelet-sync-periods.yaml --official all,kubelet --set frequency=1m,20s --seeds 3
 parameters: { frequency: 1m }
@@ -45,8 +46,6 @@ steps:
         - until: { object: pods/default/crashing, contains: { status: { containerStatuses: [{ restartCount: 2 }] } } }
           name: second
           within: 90s
-        - until: { object: pods/default/crashing, contains: { status: { containerStatuses: [{ state: { waiting: { reason: CrashLoopBackOff } } }] } } }
-          name: shown
         - until: { object: pods/default/crashing, contains: { status: { containerStatuses: [{ restartCount: 3 }] } } }
           name: third
           within: 90s
@@ -67,6 +66,5 @@ expect:
   - { name: until a pod has read a changed ConfigMap, from: changed, to: reader-ended }
   - { name: until the first restart, from: crashing-created, to: first }
   - { name: from the first restart to the second, from: first, to: second }
-  - { name: from the second restart until the status says CrashLoopBackOff, from: second, to: shown }
   - { name: from the second restart to the third, from: second, to: third }
   - { name: until a pod runs whose variables came 5 s later, from: needy-created, to: needy-ready }

@@ -1,6 +1,5 @@
-import { getCondition, type Lease, type Node, type Pod, resources } from '@wherry/api';
+import { getCondition, type Lease, type Node, type Pod } from '@wherry/api';
 import { parseApiTime } from '@wherry/formats';
-import { hasMitigation } from '@wherry/presets';
 import type { Check, CheckContext } from './invariants.ts';
 import { LOOK_MS, MEMORY_MS } from './recent.ts';
 
@@ -14,15 +13,14 @@ const isEvicted = (pod: Pod | undefined) =>
   getCondition(pod?.status?.conditions, 'DisruptionTarget')?.reason === 'DeletionByTaintManager';
 
 /**
- * A live node is not marked, tainted or emptied while its heartbeats reach the controller-manager's cache. With the mitigation
- * `discount-outage` it never is, whatever happens to the control plane. A pod is not evicted before its toleration ends. When all
- * nodes fall silent, the last one gets no NoExecute taint.
+ * A live node is not marked, tainted or emptied while its heartbeats reach the store, however stale the controller-manager's
+ * cache is. A pod is not evicted before its toleration ends. When all nodes fall silent, the last one gets no NoExecute taint.
  */
 export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: CheckContext): Check {
   const { network, timeline } = cluster.world;
   /** Until when each node may count as dead: its controller may not have seen its first heartbeat after a failure. */
   const suspectMs = new Map<string, number>();
-  /** The same for a live node, whose heartbeats have not reached a controller's cache. */
+  /** The same for a live node, whose heartbeats have not reached the store. */
   const unheardMs = new Map<string, number>();
   /** The earliest time at which a controller may have seen each node's current NoExecute taint, and the latest. */
   const tainted = new Map<string, { readonly sinceMs: number; untilMs: number }>();
@@ -37,11 +35,11 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
     const namespace = stored.get('Namespace', 'kube-node-lease');
     return namespace !== undefined && namespace.metadata?.deletionTimestamp === undefined;
   };
-  const trustsCache = !hasMitigation(cluster.settings, 'discount-outage');
   onLook(() => {
     for (const { metadata: { name = '' } = {} } of stored.list('Node')) {
       if (!isAlive(name) || !canRenewLeases()) suspectMs.set(name, Number.POSITIVE_INFINITY);
-      if (trustsCache && hasExpiredInCache(cluster, name)) unheardMs.set(name, steadyMs() + MEMORY_MS);
+      const lease = stored.get<Lease>('Lease', `kube-node-lease/${name}`);
+      if (hasExpired(lease, cluster.world.clock.now())) unheardMs.set(name, steadyMs() + MEMORY_MS);
     }
   });
 
@@ -82,17 +80,10 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
   };
 }
 
-/** Whether the node's Lease has expired in a manager's cache, or will have by the next look. */
-function hasExpiredInCache({ processes, world }: CheckContext['cluster'], node: string): boolean {
-  const managers = [...processes.values()].filter(({ spec }) => spec.kind === 'controller-manager');
-  const caches = managers.flatMap(({ host }) => [...(host?.caches ?? [])]);
-  return caches.some(({ resource, cache }) => {
-    const lease =
-      resource === resources.leases ? (cache.get(`kube-node-lease/${node}`) as Lease | undefined) : undefined;
-    const renewedMs = parseApiTime(lease?.spec?.renewTime);
-    const durationMs = (lease?.spec?.leaseDurationSeconds ?? 0) * 1000;
-    return renewedMs !== undefined && renewedMs + durationMs <= world.clock.now() + LOOK_MS;
-  });
+/** Also if it will have by the next look. */
+function hasExpired(lease: Lease | undefined, nowMs: number): boolean {
+  const renewedMs = parseApiTime(lease?.spec?.renewTime);
+  return renewedMs !== undefined && renewedMs + (lease?.spec?.leaseDurationSeconds ?? 0) * 1000 <= nowMs + LOOK_MS;
 }
 
 /** Earlier nodes were rightly tainted while this one still counted as ready. */

@@ -2,7 +2,7 @@
 import { resources } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
 import { deployment, template } from '../load/objects.ts';
-import { inDefault, readiness, scenario } from '../scenarios/scenario.ts';
+import { inDefault, scenario } from '../scenarios/scenario.ts';
 
 const holder = (stored, kind) => stored.get('Lease', `kube-system/kube-${kind}`)?.spec.holderIdentity?.split('_')[0];
 const logOf = (cluster, name) => cluster.process(name).log.lines().join('\n');
@@ -64,22 +64,6 @@ describe.each([false, true])('mitigated: %s', (isMitigated) => {
     resume(first);
     const seconds = await until(() => logOf(cluster, first).includes('leaderelection lost'));
     expect(Math.round(seconds)).toBe(isMitigated ? 0 : 10);
-  });
-
-  it('discount-outage: a healthy node is NotReady while the watch of Leases backs off', async () => {
-    // With another seed, the watch may happen to come back before the monitor looks.
-    const running = await withOr('discount-outage', { seed: 1 });
-    const { cluster, stored, advance, kill, start } = running;
-    addFlags(running, 'controller-manager-1', '--leader-elect=false');
-    await advance(5);
-    kill('apiserver-1');
-    await advance(70);
-    start('apiserver-1');
-    const seen = new Set();
-    stored.onWrite(({ kind, now }) => kind === 'Node' && seen.add(readiness(now)));
-    await advance(20);
-    expect(seen.has('Unknown')).toBe(!isMitigated);
-    expect(logOf(cluster, 'controller-manager-1')).toMatch(/"backoffMs":[3-5]\d{4}/);
   });
 });
 

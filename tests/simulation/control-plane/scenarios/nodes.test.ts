@@ -56,29 +56,6 @@ it.each([
   expect(ready('web').map(identityOf)).toEqual(before);
 });
 
-it.each([
-  ['apiserver-1', 'kill', 'start'],
-  ['store-1', 'pause', 'resume'],
-])(
-  'with discount-outage, no node is marked when the controller-manager outlasts %s, in a %s of 70 s',
-  async (name, begin, end) => {
-    const args = { 'controller-manager': ['--leader-elect=false'] };
-    const { stored, advance, deploy, ready, ...daemons } = await scenario({
-      nodes: 2,
-      args,
-      mitigations: ['discount-outage'],
-    });
-    await deploy('web', 2);
-    const before = ready('web');
-    daemons[begin](name);
-    await advance(70);
-    daemons[end](name);
-    await advance(30);
-    expect(stored.list('Event').filter(({ message }) => message === 'Node is not ready')).toEqual([]);
-    expect(ready('web')).toEqual(before);
-  },
-);
-
 it('the pods of a lost zone are replaced in the other', async () => {
   const { cluster, client, until, deploy, ready } = await scenario({ nodes: 3 });
   for (const [name, zone] of Object.entries({ 'node-1': 'a', 'node-2': 'a', 'node-3': 'b' }))

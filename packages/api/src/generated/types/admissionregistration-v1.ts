@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface ApplyConfiguration {
@@ -163,7 +163,7 @@ export interface ValidatingAdmissionPolicyBinding {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: ValidatingAdmissionPolicyBindingSpec;
+  readonly spec: ValidatingAdmissionPolicyBindingSpec;
 }
 
 export interface ValidatingAdmissionPolicyBindingList {
@@ -176,8 +176,8 @@ export interface ValidatingAdmissionPolicyBindingList {
 export interface ValidatingAdmissionPolicyBindingSpec {
   readonly matchResources?: MatchResources;
   readonly paramRef?: ParamRef;
-  readonly policyName?: string;
-  readonly validationActions?: readonly string[];
+  readonly policyName: string;
+  readonly validationActions: readonly string[];
 }
 
 export interface ValidatingAdmissionPolicyList {

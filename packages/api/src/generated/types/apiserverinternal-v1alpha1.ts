@@ -1,19 +1,19 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface ServerStorageVersion {
-  readonly apiServerID?: string;
-  readonly decodableVersions?: readonly string[];
-  readonly encodingVersion?: string;
+  readonly apiServerID: string;
+  readonly decodableVersions: readonly string[];
+  readonly encodingVersion: string;
   readonly servedVersions?: readonly string[];
 }
 
 export interface StorageVersion {
   readonly apiVersion?: string;
   readonly kind?: string;
-  readonly metadata?: metaV1.ObjectMeta;
-  readonly spec: StorageVersionSpec;
-  readonly status: StorageVersionStatus;
+  readonly metadata: metaV1.ObjectMeta;
+  readonly spec?: StorageVersionSpec;
+  readonly status?: StorageVersionStatus;
 }
 
 export interface StorageVersionCondition {

@@ -1,10 +1,10 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as coreV1 from './core-v1.ts';
 import type * as metaV1 from './meta-v1.ts';
 
 export interface ControllerRevision {
   readonly apiVersion?: string;
-  readonly data?: Readonly<Record<string, unknown>>;
+  readonly data: Readonly<Record<string, unknown>>;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
   readonly revision: number | bigint;
@@ -21,7 +21,7 @@ export interface DaemonSet {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: DaemonSetSpec;
+  readonly spec: DaemonSetSpec;
   readonly status?: DaemonSetStatus;
 }
 
@@ -70,7 +70,7 @@ export interface Deployment {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: DeploymentSpec;
+  readonly spec: DeploymentSpec;
   readonly status?: DeploymentStatus;
 }
 
@@ -122,7 +122,7 @@ export interface ReplicaSet {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: ReplicaSetSpec;
+  readonly spec: ReplicaSetSpec;
   readonly status?: ReplicaSetStatus;
 }
 
@@ -177,7 +177,7 @@ export interface StatefulSet {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: StatefulSetSpec;
+  readonly spec: StatefulSetSpec;
   readonly status?: StatefulSetStatus;
 }
 

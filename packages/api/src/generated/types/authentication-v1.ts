@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface BoundObjectReference {
@@ -28,6 +28,7 @@ export interface TokenRequest {
 }
 
 export interface TokenRequestSpec {
+  readonly attestations?: Readonly<Record<string, readonly string[]>>;
   readonly audiences: readonly string[];
   readonly boundObjectRef?: BoundObjectReference;
   readonly expirationSeconds?: number;
@@ -48,7 +49,7 @@ export interface TokenReview {
 
 export interface TokenReviewSpec {
   readonly audiences?: readonly string[];
-  readonly token?: string;
+  readonly token: string;
 }
 
 export interface TokenReviewStatus {

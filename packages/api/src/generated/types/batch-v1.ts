@@ -1,12 +1,13 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as coreV1 from './core-v1.ts';
 import type * as metaV1 from './meta-v1.ts';
+import type * as schedulingV1alpha3 from './scheduling-v1alpha3.ts';
 
 export interface CronJob {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: CronJobSpec;
+  readonly spec: CronJobSpec;
   readonly status?: CronJobStatus;
 }
 
@@ -58,6 +59,13 @@ export interface JobList {
   readonly metadata?: metaV1.ListMeta;
 }
 
+export interface JobSchedulingConfiguration {
+  readonly disruptionMode?: schedulingV1alpha3.WorkloadPodGroupDisruptionMode;
+  readonly resourceClaims?: readonly schedulingV1alpha3.WorkloadPodGroupResourceClaim[];
+  readonly schedulingConstraints?: schedulingV1alpha3.WorkloadPodGroupSchedulingConstraints;
+  readonly schedulingPolicy?: schedulingV1alpha3.WorkloadPodGroupSchedulingPolicy;
+}
+
 export interface JobSpec {
   readonly activeDeadlineSeconds?: number | bigint;
   readonly backoffLimit?: number;
@@ -70,6 +78,7 @@ export interface JobSpec {
   readonly parallelism?: number;
   readonly podFailurePolicy?: PodFailurePolicy;
   readonly podReplacementPolicy?: string;
+  readonly scheduling?: JobSchedulingConfiguration;
   readonly selector?: metaV1.LabelSelector;
   readonly successPolicy?: SuccessPolicy;
   readonly suspend?: boolean;

@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface ClusterTrustBundle {
@@ -39,13 +39,14 @@ export interface PodCertificateRequestSpec {
   readonly maxExpirationSeconds?: number;
   readonly nodeName: string;
   readonly nodeUID: string;
-  readonly pkixPublicKey: string;
+  readonly pkixPublicKey?: string;
   readonly podName: string;
   readonly podUID: string;
-  readonly proofOfPossession: string;
+  readonly proofOfPossession?: string;
   readonly serviceAccountName: string;
   readonly serviceAccountUID: string;
   readonly signerName: string;
+  readonly stubPKCS10Request: string;
   readonly unverifiedUserAnnotations?: Readonly<Record<string, string>>;
 }
 

@@ -1,11 +1,11 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface LeaseCandidate {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: LeaseCandidateSpec;
+  readonly spec: LeaseCandidateSpec;
 }
 
 export interface LeaseCandidateList {

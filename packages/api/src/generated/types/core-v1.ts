@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface AWSElasticBlockStoreVolumeSource {
@@ -121,6 +121,7 @@ export interface ClusterTrustBundleProjection {
   readonly optional?: boolean;
   readonly path: string;
   readonly signerName?: string;
+  readonly user?: number | bigint;
 }
 
 export interface ComponentCondition {
@@ -187,6 +188,7 @@ export interface ConfigMapProjection {
 
 export interface ConfigMapVolumeSource {
   readonly defaultMode?: number;
+  readonly defaultUser?: number | bigint;
   readonly items?: readonly KeyToPath[];
   readonly name?: string;
   readonly optional?: boolean;
@@ -314,15 +316,18 @@ export interface DownwardAPIVolumeFile {
   readonly mode?: number;
   readonly path: string;
   readonly resourceFieldRef?: ResourceFieldSelector;
+  readonly user?: number | bigint;
 }
 
 export interface DownwardAPIVolumeSource {
   readonly defaultMode?: number;
+  readonly defaultUser?: number | bigint;
   readonly items?: readonly DownwardAPIVolumeFile[];
 }
 
 export interface EmptyDirVolumeSource {
   readonly medium?: string;
+  readonly mode?: number;
   readonly sizeLimit?: string;
 }
 
@@ -450,6 +455,11 @@ export interface EventSource {
   readonly host?: string;
 }
 
+export interface EvictionResponder {
+  readonly name: string;
+  readonly priority: number;
+}
+
 export interface ExecAction {
   readonly command?: readonly string[];
 }
@@ -498,6 +508,7 @@ export interface GCEPersistentDiskVolumeSource {
 }
 
 export interface GRPCAction {
+  readonly mode?: string;
   readonly port: number;
   readonly service?: string;
 }
@@ -526,6 +537,7 @@ export interface HTTPGetAction {
   readonly httpHeaders?: readonly HTTPHeader[];
   readonly path?: string;
   readonly port: number | string;
+  readonly protocol?: string;
   readonly scheme?: string;
 }
 
@@ -581,10 +593,15 @@ export interface ImageVolumeSource {
   readonly reference?: string;
 }
 
+export interface ImageVolumeStatus {
+  readonly imageRef: string;
+}
+
 export interface KeyToPath {
   readonly key: string;
   readonly mode?: number;
   readonly path: string;
+  readonly user?: number | bigint;
 }
 
 export interface Lifecycle {
@@ -714,6 +731,24 @@ export interface NodeAffinity {
   readonly requiredDuringSchedulingIgnoredDuringExecution?: NodeSelector;
 }
 
+export interface NodeAllocatableMappedResources {
+  readonly name: string;
+  readonly quantity: string;
+}
+
+export interface NodeAllocatableOverheadResources {
+  readonly name: string;
+  readonly perContainer?: string;
+  readonly perPod?: string;
+}
+
+export interface NodeAllocatableResourceClaimStatus {
+  readonly containers?: readonly string[];
+  readonly mapping?: readonly NodeAllocatableMappedResources[];
+  readonly overhead?: readonly NodeAllocatableOverheadResources[];
+  readonly resourceClaimName: string;
+}
+
 export interface NodeCondition {
   readonly lastHeartbeatTime?: string;
   readonly lastTransitionTime?: string;
@@ -749,6 +784,10 @@ export interface NodeList {
   readonly metadata?: metaV1.ListMeta;
 }
 
+export interface NodePodPreemptionPolicy {
+  readonly disableResizePreemption?: readonly string[];
+}
+
 export interface NodeRuntimeHandler {
   readonly features?: NodeRuntimeHandlerFeatures;
   readonly name?: string;
@@ -779,6 +818,7 @@ export interface NodeSpec {
   readonly externalID?: string;
   readonly podCIDR?: string;
   readonly podCIDRs?: readonly string[];
+  readonly podPreemptionPolicy?: NodePodPreemptionPolicy;
   readonly providerID?: string;
   readonly taints?: readonly Taint[];
   readonly unschedulable?: boolean;
@@ -815,6 +855,7 @@ export interface NodeSystemInfo {
   readonly machineID: string;
   readonly operatingSystem: string;
   readonly osImage: string;
+  readonly runningInUserNamespace?: boolean;
   readonly swap?: NodeSwapStatus;
   readonly systemUUID: string;
 }
@@ -885,6 +926,7 @@ export interface PersistentVolumeClaimStatus {
   readonly capacity?: Readonly<Record<string, string>>;
   readonly conditions?: readonly PersistentVolumeClaimCondition[];
   readonly currentVolumeAttributesClassName?: string;
+  readonly healthStatus?: VolumeHealthStatus;
   readonly modifyVolumeStatus?: ModifyVolumeStatus;
   readonly phase?: string;
 }
@@ -986,6 +1028,7 @@ export interface PodCertificateProjection {
   readonly keyType: string;
   readonly maxExpirationSeconds?: number;
   readonly signerName: string;
+  readonly user?: number | bigint;
   readonly userAnnotations?: Readonly<Record<string, string>>;
 }
 
@@ -1049,6 +1092,10 @@ export interface PodSchedulingGate {
   readonly name: string;
 }
 
+export interface PodSchedulingGroup {
+  readonly podGroupName?: string;
+}
+
 export interface PodSecurityContext {
   readonly appArmorProfile?: AppArmorProfile;
   readonly fsGroup?: number;
@@ -1074,6 +1121,7 @@ export interface PodSpec {
   readonly dnsPolicy?: string;
   readonly enableServiceLinks?: boolean;
   readonly ephemeralContainers?: readonly EphemeralContainer[];
+  readonly evictionResponders?: readonly EvictionResponder[];
   readonly hostAliases?: readonly HostAlias[];
   readonly hostIPC?: boolean;
   readonly hostNetwork?: boolean;
@@ -1097,6 +1145,7 @@ export interface PodSpec {
   readonly runtimeClassName?: string;
   readonly schedulerName?: string;
   readonly schedulingGates?: readonly PodSchedulingGate[];
+  readonly schedulingGroup?: PodSchedulingGroup;
   readonly securityContext?: PodSecurityContext;
   readonly serviceAccount?: string;
   readonly serviceAccountName?: string;
@@ -1107,7 +1156,6 @@ export interface PodSpec {
   readonly tolerations?: readonly Toleration[];
   readonly topologySpreadConstraints?: readonly TopologySpreadConstraint[];
   readonly volumes?: readonly Volume[];
-  readonly workloadRef?: WorkloadReference;
 }
 
 export interface PodStatus {
@@ -1120,6 +1168,7 @@ export interface PodStatus {
   readonly hostIPs?: readonly HostIP[];
   readonly initContainerStatuses?: readonly ContainerStatus[];
   readonly message?: string;
+  readonly nodeAllocatableResourceClaimStatuses?: readonly NodeAllocatableResourceClaimStatus[];
   readonly nominatedNodeName?: string;
   readonly observedGeneration?: number;
   readonly phase?: string;
@@ -1131,6 +1180,7 @@ export interface PodStatus {
   readonly resourceClaimStatuses?: readonly PodResourceClaimStatus[];
   readonly resources?: ResourceRequirements;
   readonly startTime?: string;
+  readonly volumeHealth?: readonly PodVolumeHealth[];
 }
 
 export interface PodTemplate {
@@ -1150,6 +1200,12 @@ export interface PodTemplateList {
 export interface PodTemplateSpec {
   readonly metadata?: metaV1.ObjectMeta;
   readonly spec?: PodSpec;
+}
+
+export interface PodVolumeHealth {
+  readonly healthConditions?: readonly VolumeHealthCondition[];
+  readonly lastTransitionTime?: string;
+  readonly name: string;
 }
 
 export interface PortStatus {
@@ -1184,6 +1240,7 @@ export interface Probe {
 
 export interface ProjectedVolumeSource {
   readonly defaultMode?: number;
+  readonly defaultUser?: number | bigint;
   readonly sources?: readonly VolumeProjection[];
 }
 
@@ -1270,6 +1327,7 @@ export interface ResourceFieldSelector {
 
 export interface ResourceHealth {
   readonly health?: string;
+  readonly message?: string;
   readonly resourceID: string;
 }
 
@@ -1399,6 +1457,7 @@ export interface SecretReference {
 
 export interface SecretVolumeSource {
   readonly defaultMode?: number;
+  readonly defaultUser?: number | bigint;
   readonly items?: readonly KeyToPath[];
   readonly optional?: boolean;
   readonly secretName?: string;
@@ -1447,6 +1506,7 @@ export interface ServiceAccountTokenProjection {
   readonly audience?: string;
   readonly expirationSeconds?: number;
   readonly path: string;
+  readonly user?: number | bigint;
 }
 
 export interface ServiceList {
@@ -1614,7 +1674,19 @@ export interface VolumeDevice {
   readonly name: string;
 }
 
+export interface VolumeHealthCondition {
+  readonly message?: string;
+  readonly reason: string;
+  readonly status: string;
+}
+
+export interface VolumeHealthStatus {
+  readonly healthConditions?: readonly VolumeHealthCondition[];
+  readonly lastTransitionTime?: string;
+}
+
 export interface VolumeMount {
+  readonly bindMountOptions?: readonly string[];
   readonly mountPath: string;
   readonly mountPropagation?: string;
   readonly name: string;
@@ -1629,6 +1701,7 @@ export interface VolumeMountStatus {
   readonly name: string;
   readonly readOnly?: boolean;
   readonly recursiveReadOnly?: string;
+  readonly volumeStatus?: VolumeStatus;
 }
 
 export interface VolumeNodeAffinity {
@@ -1649,6 +1722,10 @@ export interface VolumeResourceRequirements {
   readonly requests?: Readonly<Record<string, string>>;
 }
 
+export interface VolumeStatus {
+  readonly image?: ImageVolumeStatus;
+}
+
 export interface VsphereVirtualDiskVolumeSource {
   readonly fsType?: string;
   readonly storagePolicyID?: string;
@@ -1666,10 +1743,4 @@ export interface WindowsSecurityContextOptions {
   readonly gmsaCredentialSpecName?: string;
   readonly hostProcess?: boolean;
   readonly runAsUserName?: string;
-}
-
-export interface WorkloadReference {
-  readonly name: string;
-  readonly podGroup: string;
-  readonly podGroupReplicaKey?: string;
 }

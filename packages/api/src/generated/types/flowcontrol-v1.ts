@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as metaV1 from './meta-v1.ts';
 
 export interface ExemptPriorityLevelConfiguration {
@@ -14,7 +14,7 @@ export interface FlowSchema {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: FlowSchemaSpec;
+  readonly spec: FlowSchemaSpec;
   readonly status?: FlowSchemaStatus;
 }
 
@@ -23,7 +23,7 @@ export interface FlowSchemaCondition {
   readonly message?: string;
   readonly reason?: string;
   readonly status?: string;
-  readonly type?: string;
+  readonly type: string;
 }
 
 export interface FlowSchemaList {
@@ -56,7 +56,7 @@ export interface LimitResponse {
 export interface LimitedPriorityLevelConfiguration {
   readonly borrowingLimitPercent?: number;
   readonly lendablePercent?: number;
-  readonly limitResponse?: LimitResponse;
+  readonly limitResponse: LimitResponse;
   readonly nominalConcurrencyShares?: number;
 }
 
@@ -75,7 +75,7 @@ export interface PriorityLevelConfiguration {
   readonly apiVersion?: string;
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
-  readonly spec?: PriorityLevelConfigurationSpec;
+  readonly spec: PriorityLevelConfigurationSpec;
   readonly status?: PriorityLevelConfigurationStatus;
 }
 
@@ -84,7 +84,7 @@ export interface PriorityLevelConfigurationCondition {
   readonly message?: string;
   readonly reason?: string;
   readonly status?: string;
-  readonly type?: string;
+  readonly type: string;
 }
 
 export interface PriorityLevelConfigurationList {

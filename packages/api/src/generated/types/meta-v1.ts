@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 
 export interface APIGroup {
   readonly apiVersion?: string;
@@ -89,6 +89,7 @@ export interface ListMeta {
   readonly remainingItemCount?: number;
   readonly resourceVersion?: string;
   readonly selfLink?: string;
+  readonly shardInfo?: ShardInfo;
 }
 
 export interface ManagedFieldsEntry {
@@ -136,6 +137,10 @@ export interface Preconditions {
 export interface ServerAddressByClientCIDR {
   readonly clientCIDR: string;
   readonly serverAddress: string;
+}
+
+export interface ShardInfo {
+  readonly selector: string;
 }
 
 export interface Status {

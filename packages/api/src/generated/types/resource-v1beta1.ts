@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as coreV1 from './core-v1.ts';
 import type * as metaV1 from './meta-v1.ts';
 
@@ -27,6 +27,7 @@ export interface BasicDevice {
   readonly bindsToNode?: boolean;
   readonly capacity?: Readonly<Record<string, DeviceCapacity>>;
   readonly consumesCounters?: readonly DeviceCounterConsumption[];
+  readonly nodeAllocatableResources?: Readonly<Record<string, NodeAllocatableResource>>;
   readonly nodeName?: string;
   readonly nodeSelector?: coreV1.NodeSelector;
   readonly taints?: readonly DeviceTaint[];
@@ -79,9 +80,13 @@ export interface DeviceAllocationResult {
 
 export interface DeviceAttribute {
   readonly bool?: boolean;
+  readonly bools?: readonly boolean[];
   readonly int?: number | bigint;
+  readonly ints?: readonly number[];
   readonly string?: string;
+  readonly strings?: readonly string[];
   readonly version?: string;
+  readonly versions?: readonly string[];
 }
 
 export interface DeviceCapacity {
@@ -131,8 +136,14 @@ export interface DeviceConstraint {
 }
 
 export interface DeviceCounterConsumption {
+  readonly compatibilityGroups?: readonly string[];
   readonly counterSet: string;
   readonly counters: Readonly<Record<string, Counter>>;
+}
+
+export interface DeviceDerivedAttribute {
+  readonly expression: string;
+  readonly name: string;
 }
 
 export interface DeviceRequest {
@@ -140,6 +151,7 @@ export interface DeviceRequest {
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
   readonly count?: number | bigint;
+  readonly derivedAttributes?: readonly DeviceDerivedAttribute[];
   readonly deviceClassName?: string;
   readonly firstAvailable?: readonly DeviceSubRequest[];
   readonly name: string;
@@ -157,6 +169,7 @@ export interface DeviceRequestAllocationResult {
   readonly pool: string;
   readonly request: string;
   readonly shareID?: string;
+  readonly skipNodeOperations?: readonly string[];
   readonly tolerations?: readonly DeviceToleration[];
 }
 
@@ -168,6 +181,7 @@ export interface DeviceSubRequest {
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
   readonly count?: number | bigint;
+  readonly derivedAttributes?: readonly DeviceDerivedAttribute[];
   readonly deviceClassName: string;
   readonly name: string;
   readonly selectors?: readonly DeviceSelector[];
@@ -193,6 +207,22 @@ export interface NetworkDeviceData {
   readonly hardwareAddress?: string;
   readonly interfaceName?: string;
   readonly ips?: readonly string[];
+}
+
+export interface NodeAllocatableMapping {
+  readonly capacityKey?: string;
+  readonly capacityMultiplier?: string;
+  readonly deviceMultiplier?: string;
+}
+
+export interface NodeAllocatableOverhead {
+  readonly perContainer?: string;
+  readonly perPod?: string;
+}
+
+export interface NodeAllocatableResource {
+  readonly mapping?: NodeAllocatableMapping;
+  readonly overhead?: NodeAllocatableOverhead;
 }
 
 export interface OpaqueDeviceConfiguration {
@@ -277,7 +307,9 @@ export interface ResourceSliceSpec {
   readonly driver: string;
   readonly nodeName?: string;
   readonly nodeSelector?: coreV1.NodeSelector;
+  readonly partitionTypeAttribute?: string;
   readonly perDeviceNodeSelection?: boolean;
   readonly pool: ResourcePool;
   readonly sharedCounters?: readonly CounterSet[];
+  readonly skipNodeOperations?: readonly string[];
 }

@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as coreV1 from './core-v1.ts';
 import type * as metaV1 from './meta-v1.ts';
 
@@ -57,6 +57,7 @@ export interface Device {
   readonly capacity?: Readonly<Record<string, DeviceCapacity>>;
   readonly consumesCounters?: readonly DeviceCounterConsumption[];
   readonly name: string;
+  readonly nodeAllocatableResources?: Readonly<Record<string, NodeAllocatableResource>>;
   readonly nodeName?: string;
   readonly nodeSelector?: coreV1.NodeSelector;
   readonly taints?: readonly DeviceTaint[];
@@ -75,9 +76,13 @@ export interface DeviceAllocationResult {
 
 export interface DeviceAttribute {
   readonly bool?: boolean;
+  readonly bools?: readonly boolean[];
   readonly int?: number | bigint;
+  readonly ints?: readonly number[];
   readonly string?: string;
+  readonly strings?: readonly string[];
   readonly version?: string;
+  readonly versions?: readonly string[];
 }
 
 export interface DeviceCapacity {
@@ -127,8 +132,14 @@ export interface DeviceConstraint {
 }
 
 export interface DeviceCounterConsumption {
+  readonly compatibilityGroups?: readonly string[];
   readonly counterSet: string;
   readonly counters: Readonly<Record<string, Counter>>;
+}
+
+export interface DeviceDerivedAttribute {
+  readonly expression: string;
+  readonly name: string;
 }
 
 export interface DeviceRequest {
@@ -147,6 +158,7 @@ export interface DeviceRequestAllocationResult {
   readonly pool: string;
   readonly request: string;
   readonly shareID?: string;
+  readonly skipNodeOperations?: readonly string[];
   readonly tolerations?: readonly DeviceToleration[];
 }
 
@@ -158,6 +170,7 @@ export interface DeviceSubRequest {
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
   readonly count?: number | bigint;
+  readonly derivedAttributes?: readonly DeviceDerivedAttribute[];
   readonly deviceClassName: string;
   readonly name: string;
   readonly selectors?: readonly DeviceSelector[];
@@ -169,6 +182,36 @@ export interface DeviceTaint {
   readonly key: string;
   readonly timeAdded?: string;
   readonly value?: string;
+}
+
+export interface DeviceTaintRule {
+  readonly apiVersion?: string;
+  readonly kind?: string;
+  readonly metadata?: metaV1.ObjectMeta;
+  readonly spec: DeviceTaintRuleSpec;
+  readonly status?: DeviceTaintRuleStatus;
+}
+
+export interface DeviceTaintRuleList {
+  readonly apiVersion?: string;
+  readonly items: readonly DeviceTaintRule[];
+  readonly kind?: string;
+  readonly metadata?: metaV1.ListMeta;
+}
+
+export interface DeviceTaintRuleSpec {
+  readonly deviceSelector?: DeviceTaintSelector;
+  readonly taint: DeviceTaint;
+}
+
+export interface DeviceTaintRuleStatus {
+  readonly conditions?: readonly metaV1.Condition[];
+}
+
+export interface DeviceTaintSelector {
+  readonly device?: string;
+  readonly driver?: string;
+  readonly pool?: string;
 }
 
 export interface DeviceToleration {
@@ -184,6 +227,7 @@ export interface ExactDeviceRequest {
   readonly allocationMode?: string;
   readonly capacity?: CapacityRequirements;
   readonly count?: number | bigint;
+  readonly derivedAttributes?: readonly DeviceDerivedAttribute[];
   readonly deviceClassName: string;
   readonly selectors?: readonly DeviceSelector[];
   readonly tolerations?: readonly DeviceToleration[];
@@ -193,6 +237,22 @@ export interface NetworkDeviceData {
   readonly hardwareAddress?: string;
   readonly interfaceName?: string;
   readonly ips?: readonly string[];
+}
+
+export interface NodeAllocatableMapping {
+  readonly capacityKey?: string;
+  readonly capacityMultiplier?: string;
+  readonly deviceMultiplier?: string;
+}
+
+export interface NodeAllocatableOverhead {
+  readonly perContainer?: string;
+  readonly perPod?: string;
+}
+
+export interface NodeAllocatableResource {
+  readonly mapping?: NodeAllocatableMapping;
+  readonly overhead?: NodeAllocatableOverhead;
 }
 
 export interface OpaqueDeviceConfiguration {
@@ -277,7 +337,9 @@ export interface ResourceSliceSpec {
   readonly driver: string;
   readonly nodeName?: string;
   readonly nodeSelector?: coreV1.NodeSelector;
+  readonly partitionTypeAttribute?: string;
   readonly perDeviceNodeSelection?: boolean;
   readonly pool: ResourcePool;
   readonly sharedCounters?: readonly CounterSet[];
+  readonly skipNodeOperations?: readonly string[];
 }

@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 import type * as coreV1 from './core-v1.ts';
 import type * as metaV1 from './meta-v1.ts';
 
@@ -21,6 +21,7 @@ export interface CSIDriverSpec {
   readonly fsGroupPolicy?: string;
   readonly nodeAllocatableUpdatePeriodSeconds?: number | bigint;
   readonly podInfoOnMount?: boolean;
+  readonly preventPodSchedulingIfMissing?: boolean;
   readonly requiresRepublish?: boolean;
   readonly seLinuxMount?: boolean;
   readonly serviceAccountTokenInSecrets?: boolean;
@@ -34,6 +35,7 @@ export interface CSINode {
   readonly kind?: string;
   readonly metadata?: metaV1.ObjectMeta;
   readonly spec: CSINodeSpec;
+  readonly status?: CSINodeStatus;
 }
 
 export interface CSINodeDriver {
@@ -52,6 +54,10 @@ export interface CSINodeList {
 
 export interface CSINodeSpec {
   readonly drivers: readonly CSINodeDriver[];
+}
+
+export interface CSINodeStatus {
+  readonly storageHealth?: readonly StorageHealth[];
 }
 
 export interface CSIStorageCapacity {
@@ -89,6 +95,20 @@ export interface StorageClassList {
   readonly items: readonly StorageClass[];
   readonly kind?: string;
   readonly metadata?: metaV1.ListMeta;
+}
+
+export interface StorageHealth {
+  readonly healthConditions?: readonly StorageHealthCondition[];
+  readonly name: string;
+}
+
+export interface StorageHealthCondition {
+  readonly accessMode?: string;
+  readonly lastTransitionTime?: string;
+  readonly message?: string;
+  readonly reason: string;
+  readonly status: string;
+  readonly volumeMode?: string;
 }
 
 export interface TokenRequest {

@@ -1,4 +1,4 @@
-// Generated from the source of Kubernetes v1.35.6 by `npm run generate`. Do not edit.
+// Generated from the source of Kubernetes v1.37.3 by `npm run generate`. Do not edit.
 
 export interface Info {
   readonly buildDate: string;

@@ -28,13 +28,17 @@ export interface AdmissionRequest {
 
 export const ADMISSION_GROUP = 'admissionregistration.k8s.io';
 
+/** The groups of the reviews, which are exempt because authentication and authorization depend on them. */
+const REVIEW_GROUPS: ReadonlySet<string> = new Set(['authentication.k8s.io', 'authorization.k8s.io']);
+
 /**
- * Undefined for requests that webhooks and policies do not see: those on their own configuration, and those without a context.
+ * Undefined for requests that webhooks and policies do not see: reviews, those on their own configuration, and those
+ * without a context.
  * @param exempt matches the exempt resources of admissionregistration.k8s.io; all by default
  */
 export function admissionRequestOf(attributes: RequestAttributes, exempt = /^/): AdmissionRequest | undefined {
   const { context } = attributes;
-  if (context === undefined) return undefined;
+  if (context === undefined || REVIEW_GROUPS.has(context.info.group)) return undefined;
   if (context.info.group === ADMISSION_GROUP && exempt.test(context.info.resource)) return undefined;
   const { kind: served, info, view } = context;
   const subresource = view?.subresource ?? info.subresource;

@@ -44,12 +44,14 @@ import {
   clusterTrustBundleAttest,
   podCertificateSigning,
 } from './certificates.ts';
+import { claimStatusAccess } from './claim-status-access.ts';
 import { deviceAdminAccess } from './device-admin-access.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import { ownerReferencesPermissionEnforcement } from './owner-permissions.ts';
 import { parameterAccess } from './parameter-access.ts';
+import { podResizeValidator } from './pod-resize.ts';
 import { podTopologyLabels } from './pod-topology-labels.ts';
 import { priority } from './priority.ts';
 import { escalationCheck } from './rbac-escalation.ts';
@@ -98,7 +100,13 @@ export interface AdmissionDependencies extends Gated {
 }
 
 /** Checks that upstream makes in its registry rather than in a plugin, so they cannot be disabled. */
-const alwaysOn = new Set(['DeviceAdminAccess', 'ParameterAccess', 'PodCertificateSigning', 'RBACEscalation']);
+const alwaysOn = new Set([
+  'ClaimStatusAccess',
+  'DeviceAdminAccess',
+  'ParameterAccess',
+  'PodCertificateSigning',
+  'RBACEscalation',
+]);
 
 /**
  * The enabled plugins, in upstream's order.
@@ -194,6 +202,8 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     { name: 'ExtendedResourceToleration', create: () => extendedResourceToleration },
     defaultStorageClass(reader),
     storageObjectInUseProtection,
+    // It acts only on PodGroups, which Wherry does not serve.
+    { name: 'PodGroupProtection' },
     {
       name: 'OwnerReferencesPermissionEnforcement',
       create: () => ownerReferencesPermissionEnforcement(dependencies.kinds, authorizer),
@@ -208,11 +218,13 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     { name: 'DenyServiceExternalIPs', create: () => denyServiceExternalIps },
     podTopologyLabels(reader),
     deviceAdminAccess(reader),
+    claimStatusAccess(authorizer),
     parameterAccess(dependencies),
     podCertificateSigning(authorizer),
     escalationCheck(rbac, authorizer, reader),
-    // Upstream's acts only with the feature gate NodeDeclaredFeatures, which is off here.
-    { name: 'NodeDeclaredFeatureValidator', create: () => ({}) },
+    // Wherry lacks the feature NodeDeclaredFeatures.
+    { name: 'NodeDeclaredFeatureValidator' },
+    podResizeValidator(reader),
     isGateOn(dependencies, 'MutatingAdmissionPolicy')
       ? mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating'))
       : { name: 'MutatingAdmissionPolicy' },

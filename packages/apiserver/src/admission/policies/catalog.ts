@@ -21,7 +21,9 @@ const REFRESH = declareWait({
 });
 
 /** Mutating bindings have the same fields, except validationActions. */
-type BindingObject = ValidatingAdmissionPolicyBinding;
+type BindingObject = Omit<ValidatingAdmissionPolicyBinding, 'spec'> & {
+  readonly spec?: Partial<ValidatingAdmissionPolicyBinding['spec']>;
+};
 
 export interface Binding extends Selectors {
   readonly name: string;

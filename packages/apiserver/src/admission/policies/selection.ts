@@ -39,9 +39,6 @@ export interface MatchedPolicies<C extends CompiledPolicy> {
 /** Policies and their bindings are exempt, so that a broken policy can always be deleted. */
 const POLICIES = /admissionpolic/;
 
-/** The groups of the reviews, which are exempt because authentication and authorization depend on them. */
-const REVIEW_GROUPS: ReadonlySet<string> = new Set(['authentication.k8s.io', 'authorization.k8s.io']);
-
 /** Finds the policies of one kind that apply to a request. */
 export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
   readonly #catalog: PolicyCatalog<P, C>;
@@ -57,7 +54,7 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
   /** Undefined when no policy's rules match. */
   match(attributes: RequestAttributes): MatchedPolicies<C> | undefined {
     const request = admissionRequestOf(attributes, POLICIES);
-    if (request === undefined || REVIEW_GROUPS.has(request.context.info.group)) return undefined;
+    if (request === undefined) return undefined;
     const matched = this.#catalog.all(attributes).flatMap((bound) => {
       const target = matchResources(bound.policy.constraints, request);
       return target === undefined ? [] : [{ ...bound, target }];

@@ -343,10 +343,3 @@ it('records metrics of calls', async () => {
   const rejection = `{${labels},error_type="no_error",rejection_code="400"} 1`;
   expect(text).toContain(`apiserver_admission_webhook_rejection_count${rejection}`);
 });
-
-it('tells a webhook the name of a review', async () => {
-  await configure('validating', { look: { rules: [{ ...rule, resources: ['tokenreviews'] }] } });
-  const body = { metadata: { name: 'door' }, spec: { token: 'abc' } };
-  await api.request('POST', '/apis/authentication.k8s.io/v1/tokenreviews', { body });
-  expect(hooks.seen).toMatchObject([{ review: { request: { name: 'door' } } }]);
-});

@@ -1,10 +1,12 @@
 // Upstream: pkg/registry/core/pod/storage/storage.go, BindingREST.
 
 import {
+  aggregateText,
   type Binding,
   badRequest,
   conflict,
-  invalid,
+  dns1123SubdomainProblems,
+  invalidValue,
   isBeingDeleted,
   notSupported,
   type Pod,
@@ -18,6 +20,7 @@ import { rfc3339 } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { success, valueResponse } from '../../codecs/respond.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
+import { genericError } from '../../request/generic-error.ts';
 import { builtInKind, readObject } from '../../resources/decode.ts';
 import type { StoredKind } from '../../resources/served-kind.ts';
 import { type Registry, type RequestContext, requestAttributes } from '../context.ts';
@@ -36,7 +39,7 @@ export async function bind(context: RequestContext, pods: StoredKind): Promise<A
     throw badRequest(`name in URL does not match name in Binding object`);
   }
   if (context.info.subresource === '') checkPodName(podName);
-  checkTarget(binding, podName);
+  checkTarget(binding);
   const { registry, info } = context;
   const attributes = {
     ...requestAttributes(context, options.dryRun),
@@ -60,16 +63,14 @@ function checkPodName(name: string): void {
   if (problems.length > 0) throw badRequest(`Name parameter invalid: ${quote(name)}: ${problems.join(';')}`);
 }
 
-function checkTarget(binding: Binding, name: string): void {
-  const { target } = binding;
-  if ((target.kind ?? '') !== '' && target.kind !== 'Node') {
-    throw invalid({ group: '', kind: 'Binding' }, name, [
-      notSupported('target.kind', target.kind, ['Node', '<empty>']),
-    ]);
-  }
-  if ((target.name ?? '') === '') {
-    throw invalid({ group: '', kind: 'Binding' }, name, [required('target.name', '')]);
-  }
+/** @throws StatusError with the code 500, since upstream does not wrap these errors as `Invalid` */
+function checkTarget({ target: { kind = '', name = '' } }: Binding): void {
+  const isNode = kind === '' || kind === 'Node';
+  const errors = isNode ? [] : [notSupported('target.kind', kind, ['Node', '<empty>'])];
+  if (name === '') errors.push(required('target.name', ''));
+  else if (isNode)
+    errors.push(...dns1123SubdomainProblems(name).map((text) => invalidValue('target.name', name, text)));
+  if (errors.length > 0) throw genericError(aggregateText(errors));
 }
 
 /** @throws StatusError Conflict */

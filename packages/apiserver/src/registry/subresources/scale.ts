@@ -9,7 +9,7 @@ import {
   type Scale,
 } from '@wherry/api';
 import { type Json, rfc3339, withoutUndefined } from '@wherry/formats';
-import { defaultStrategy, type Strategy, scaleStrategy } from '@wherry/kinds';
+import { type Strategy, scaleStrategy } from '@wherry/kinds';
 import type { SubresourceView } from '../../admission/chain.ts';
 import type { Entry } from '../../cache/entry.ts';
 import { valueResponse } from '../../codecs/respond.ts';
@@ -27,7 +27,6 @@ import type { ServedKind, StoredKind } from '../../resources/served-kind.ts';
 import { mutableObject, servedObject } from '../../resources/served-object.ts';
 import type { StoredContext } from '../context.ts';
 import { fieldManagerOf } from '../field-tracking.ts';
-import { metadataErrors } from '../metadata.ts';
 import { checkName, inNamespace } from '../name-checks.ts';
 import { parseWriteOptions, type WriteOptions } from '../options.ts';
 import { checkStoredUid } from '../preconditions.ts';
@@ -169,15 +168,14 @@ function check({ info, storedKind, kind }: StoredContext, current: Entry, next: 
   }
 }
 
-/** A Scale's metadata is not stored, but must be valid. Upstream: ValidateScale and scaleUpdatedObjectInfo. */
+/** Upstream: ValidateScale and scaleUpdatedObjectInfo. */
 function checkBuiltIn({ group, resource: parent }: StoredKind, current: Entry, next: Scale): void {
-  const { name, namespace } = current;
-  const errors = [
-    ...metadataErrors({ namespaced: true, strategy: defaultStrategy }, { ...next.metadata, name, namespace }),
-  ];
+  const { name } = current;
   const replicas = next.spec?.replicas ?? 0;
-  if (replicas < 0) errors.push(invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'));
-  if (errors.length > 0) throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, errors);
+  if (replicas < 0) {
+    const error = invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0');
+    throw invalid({ group: 'autoscaling', kind: 'Scale' }, name, [error]);
+  }
   const wanted = next.metadata?.uid;
   const found = current.object().metadata?.uid;
   if (wanted && wanted !== found) {

@@ -222,7 +222,6 @@ describe('the body of a subresource', () => {
     ['PUT', { uid: 'other' }, 409],
     ['PATCH', { uid: 'other' }, 409],
     ['PATCH', { namespace: 'other' }, 400],
-    ['PUT', { labels: { 'bad key!': 'x' } }, 422],
   ])('refuses the %s of a Scale with %j', async (method, metadata, status) => {
     const controllers = `${core}/replicationcontrollers`;
     await api.request('POST', controllers, { body: { metadata: { name: 'kept' }, spec: { template: pod('p') } } });

@@ -26,7 +26,7 @@ export async function readConfig(
   const value = parsed ?? {};
   if (!isObject(value)) {
     const reason = `json: cannot unmarshal ${jsonKind(value)} into Go value of type map[string]interface {}`;
-    throw badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${reason}`);
+    throw badRequest(`error decoding patch: error unmarshaling JSON: while decoding JSON: ${reason}`);
   }
   checkType(value, expected);
   if (isObject(value['metadata']) && (value['metadata']['managedFields'] ?? null) !== null) {
@@ -58,9 +58,7 @@ function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicat
       duplicates: repeatedKeys === undefined ? undefined : `error converting YAML to JSON: ${repeatedKeys}`,
     };
   } catch (cause) {
-    throw cause instanceof StatusError
-      ? cause
-      : badRequest(`error decoding YAML: error converting YAML to JSON: ${yamlProblem(cause)}`, { cause });
+    throw cause instanceof StatusError ? cause : badRequest(`error encoding patch: ${yamlProblem(cause)}`, { cause });
   }
 }
 

@@ -152,6 +152,8 @@ async function createNamed(registry: Registry, creation: Creation, admitted: Api
   const candidate = await prepareAndValidate(registry, creation, admitted, name);
   const allocated = await allocatorOf(registry, storedKind)?.allocate(candidate, undefined, dryRun);
   const object = allocated?.object ?? candidate;
+  creation.warnings.push(...registry.gatedApi.warningsOfCreate(creation.kind));
+  for (const warning of creation.kind.strategy.warnings?.(candidate, undefined) ?? []) creation.warnings.push(warning);
 
   try {
     await registry.admission.validate({ ...admissionAttributes(creation), name, object });
@@ -227,7 +229,7 @@ async function prepareAndValidate(
   admitted: ApiObject,
   name: string,
 ): Promise<ApiObject> {
-  const { kind, storedKind, namespace, user, warnings } = creation;
+  const { kind, storedKind, namespace, user } = creation;
   const { strategy } = kind;
   const metadata = {
     ...clientMetadata(inNamespace(admitted, namespace)),
@@ -249,11 +251,6 @@ async function prepareAndValidate(
   if (errors.length > 0) {
     throw invalid(storedKind, name, errors);
   }
-  warnings.push(...registry.gatedApi.warningsOfCreate(kind));
-  if (strategy.warnings !== undefined) {
-    for (const warning of strategy.warnings(candidate, undefined)) warnings.push(warning);
-  }
-
   if (kind.custom?.isTerminating === true) {
     throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');
   }

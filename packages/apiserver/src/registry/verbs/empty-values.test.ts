@@ -103,12 +103,12 @@ it('an update takes an empty value of a Secret that it sends as null, and a late
   expect(ownersOf((await apply('third', { b: '' })).json)).toEqual(['second', 'third']);
 });
 
-it('a ServiceAccount with a secret without a name has no managers, and cannot be applied', async () => {
+it('a ServiceAccount with a secret without a name keeps its managers, and cannot be applied', async () => {
   await using api = await startTestServer();
   const path = '/api/v1/namespaces/default/serviceaccounts';
   await api.request('POST', path, { body: { metadata, secrets: [{ name: 'a' }] } });
   const updated = await api.request('PUT', `${path}/one`, { body: { metadata, secrets: [{ name: '' }] } });
-  expect(ownersOf(updated.json)).toBeUndefined();
+  expect(ownersOf(updated.json)).toEqual(['unknown']);
   const patch = patchOf('apply-patch+yaml', { apiVersion: 'v1', kind: 'ServiceAccount', metadata });
   expect((await api.request('PATCH', `${path}/one?fieldManager=chart`, patch)).json).toMatchObject({
     code: 500,

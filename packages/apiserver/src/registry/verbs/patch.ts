@@ -19,15 +19,7 @@ import {
   unknownOperationFields,
   unsupportedMediaType,
 } from '@wherry/api';
-import {
-  applyMergePatch,
-  goText,
-  isObject,
-  type Json,
-  type JsonObject,
-  jsonSyntaxProblem,
-  parseJson,
-} from '@wherry/formats';
+import { applyMergePatch, goText, isObject, type Json, type JsonObject, parseJson } from '@wherry/formats';
 import type { Entry } from '../../cache/entry.ts';
 import { BODY_BYTES_MAX, checkNesting, mediaType } from '../../codecs/body.ts';
 import type { ApiResponse } from '../../request/exchange.ts';
@@ -128,17 +120,16 @@ export async function readPatch(context: StoredContext): Promise<ParsedPatch> {
 
 /** @throws StatusError BadRequest, with upstream's message */
 function parsePatch(text: string, type: PatchType): Json {
-  const toError = (reason: string, cause?: unknown): StatusError =>
-    badRequest(type === 'strategic' ? reason : `error decoding patch: ${reason}`, { cause });
   let value: Json;
   try {
     value = parseJson(text) as Json;
   } catch (cause) {
-    throw toError(jsonSyntaxProblem(text) ?? '', cause);
+    throw badRequest('invalid JSON patch', { cause });
   }
   if (type === 'json' ? !Array.isArray(value) : !isObject(value)) {
     const goType = type === 'json' ? '[]handlers.jsonPatchOp' : 'map[string]interface {}';
-    throw toError(`json: cannot unmarshal ${jsonKind(value)} into Go value of type ${goType}`);
+    const reason = `json: cannot unmarshal ${jsonKind(value)} into Go value of type ${goType}`;
+    throw badRequest(type === 'strategic' ? reason : `error decoding patch: ${reason}`);
   }
   checkNesting(value);
   return value;

@@ -178,7 +178,12 @@ async function planUpdate(
   const strategyInput = strategyContext(registry, user);
   const rules = info.subresource === '' ? strategy : strategy.subresources?.[info.subresource];
   const enabled = registry.gatedApi.withoutDisabledFields(kind, admitted, old);
-  const candidate = withGeneration(rules?.prepareForUpdate(enabled, old, strategyInput) ?? enabled, old, context);
+  const candidate = withGeneration(
+    rules?.prepareForUpdate(enabled, old, strategyInput) ?? enabled,
+    old,
+    context,
+    enabled !== admitted,
+  );
   const errors: readonly FieldError[] = [
     ...metadataUpdateErrors(kind, candidate.metadata ?? {}, old.metadata ?? {}),
     ...withErrorLimit(() => rules?.validateUpdate(candidate, old, strategyInput) ?? []),
@@ -233,18 +238,26 @@ function keepUnwritable(next: ApiObject, old: ApiObject, context: StoredContext)
     const merged = { ...rest, metadata: next.metadata ?? {} };
     return status === undefined ? merged : ({ ...merged, status } as ApiObject);
   }
-  const { hasStatus, strategy } = context.kind;
-  if (!hasStatus || context.info.subresource !== '' || strategy.acceptsStatus === 'always') {
+  if (!context.kind.hasStatus || context.info.subresource !== '') {
     return next;
   }
   const { status: _dropped, ...rest } = next as ApiObject & { status?: unknown };
   return oldStatus === undefined ? rest : ({ ...rest, status: oldStatus } as ApiObject);
 }
 
-function withGeneration(next: ApiObject, old: ApiObject, context: StoredContext): ApiObject {
-  const { generation = false, countsEmptyIn } = context.kind.strategy;
+function withGeneration(
+  next: ApiObject,
+  old: ApiObject,
+  context: StoredContext,
+  hadDisabledFields: boolean,
+): ApiObject {
+  const { generation = false, countsEmptyIn, countsDisabledFields = false } = context.kind.strategy;
   const isCounted = generation !== false && context.info.subresource !== 'status';
-  if (!isCounted || (sameSpecification(next, old, context.kind) && !sendsEmpty(next, old, countsEmptyIn))) {
+  const isSame = () =>
+    sameSpecification(next, old, context.kind) &&
+    !sendsEmpty(next, old, countsEmptyIn) &&
+    !(countsDisabledFields && hadDisabledFields);
+  if (!isCounted || isSame()) {
     return next;
   }
   return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };

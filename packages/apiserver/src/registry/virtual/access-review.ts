@@ -80,13 +80,9 @@ export function reviewAttributes(user: UserInfo, spec: SubjectAccessReviewSpec):
 
 function specErrors({ resourceAttributes, nonResourceAttributes }: SubjectAccessReviewSpec): FieldError[] {
   const errors: FieldError[] = [];
-  if (resourceAttributes !== undefined && nonResourceAttributes !== undefined) {
-    const text = 'cannot be specified in combination with resourceAttributes';
-    errors.push(invalidValue('spec.nonResourceAttributes', nonResourceAttributes, text));
-  }
-  if (resourceAttributes === undefined && nonResourceAttributes === undefined) {
+  if ((resourceAttributes === undefined) === (nonResourceAttributes === undefined)) {
     const text = 'exactly one of nonResourceAttributes or resourceAttributes must be specified';
-    errors.push(invalidValue('spec.resourceAttributes', null, text));
+    errors.push(invalidValue('spec', nonResourceAttributes ?? null, text));
   }
   const { fieldSelector, labelSelector } = resourceAttributes ?? {};
   if (fieldSelector !== undefined) {

@@ -37,13 +37,13 @@ describe('an access review', () => {
       'about nothing',
       'subjectaccessreviews',
       { user: 'a' },
-      'spec.resourceAttributes: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
+      'spec: Invalid value: null: exactly one of nonResourceAttributes or resourceAttributes must be specified',
     ],
     [
       'about a resource and a path',
       'selfsubjectaccessreviews',
       { resourceAttributes: pods, nonResourceAttributes: { path: '/' } },
-      'spec.nonResourceAttributes: Invalid value: {"path":"/"}: cannot be specified in combination with resourceAttributes',
+      'spec: Invalid value: {"path":"/"}: exactly one of nonResourceAttributes or resourceAttributes must be specified',
     ],
     [
       'about another namespace than its own',
@@ -124,7 +124,7 @@ describe('an access review', () => {
       { ...own, resourceAttributes: { ...pods, labelSelector: { rawSelector: 'a in' } } },
       {
         allowed: false,
-        reason: 'can only list/watch pods with spec.nodeName field selector',
+        reason: 'node: can only list/watch pods with spec.nodeName field selector',
         evaluationError: 'spec.resourceAttributes.labelSelector ignored due to parse error',
       },
     ],
@@ -223,7 +223,7 @@ describe('impersonation', () => {
 
   it('needs a user', async () => {
     const { status, json } = await as({ [inGroup]: ['dev'] });
-    const text = `requested [{Group  dev    }] without impersonating a user`;
+    const text = `requested &user.DefaultInfo{Name:"", UID:"", Groups:[]string{"dev"}, Extra:map[string][]string(nil)} without impersonating a user name`;
     expect([status, json.message]).toEqual([400, text]);
   });
 });

@@ -24,11 +24,12 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { findOfficialPrograms } from '../../official/find-programs.ts';
 import { releaseOf } from '../../official/outside-programs.ts';
 import { findOutsidePrograms } from './find-programs.ts';
+import { seriesOf } from './suitable-versions.ts';
 
-const KUBEADM = '/dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm';
-const COREDNS = '/github.com/coredns/coredns/releases/download/v1.12.1/coredns_1.12.1_linux_arm64.tgz';
+const KUBEADM = '/dl.k8s.io/release/v1.37.3/bin/linux/arm64/kubeadm';
+const COREDNS = '/github.com/coredns/coredns/releases/download/v1.14.6/coredns_1.14.6_linux_arm64.tgz';
 const HELM = '/get.helm.sh/helm-v3.19.0-linux-arm64.tar.gz';
-const ETCD = '/github.com/etcd-io/etcd/releases/download/v3.6.5';
+const ETCD = '/github.com/etcd-io/etcd/releases/download/v3.7.5';
 
 let folder: string;
 let files: Record<string, Buffer | string>;
@@ -96,12 +97,12 @@ afterEach(async () => {
 
 test("each maker's form of release is downloaded, verified and kept", async () => {
   const coredns = archive('coredns', elf('dns'));
-  const etcd = archive('etcd-v3.6.5-linux-arm64/etcdctl', elf('ctl'));
+  const etcd = archive('etcd-v3.7.5-linux-arm64/etcdctl', elf('ctl'));
   files[COREDNS] = coredns;
-  files[`${COREDNS}.sha256`] = `${sha256(coredns)}  coredns_1.12.1_linux_arm64.tgz\n`;
-  files[`${ETCD}/etcd-v3.6.5-linux-arm64.tar.gz`] = etcd;
+  files[`${COREDNS}.sha256`] = `${sha256(coredns)}  coredns_1.14.6_linux_arm64.tgz\n`;
+  files[`${ETCD}/etcd-v3.7.5-linux-arm64.tar.gz`] = etcd;
   files[`${ETCD}/SHA256SUMS`] =
-    `${sha256('')}  etcd-v3.6.5-linux-amd64.tar.gz\n${sha256(etcd)}  etcd-v3.6.5-linux-arm64.tar.gz\n`;
+    `${sha256('')}  etcd-v3.7.5-linux-amd64.tar.gz\n${sha256(etcd)}  etcd-v3.7.5-linux-arm64.tar.gz\n`;
   expect(await find(['kubeadm', 'coredns', 'etcdctl'])).toEqual(['released', 'dns', 'ctl']);
   files = {};
   expect(await find(['kubeadm', 'coredns', 'etcdctl'])).toEqual(['released', 'dns', 'ctl']);
@@ -135,10 +136,12 @@ test('a program on PATH that cannot be asked for its version is not taken', asyn
   expect(await find(['kubeadm'])).toEqual(['released']);
 });
 
-test('the next kubeadm is a patch release that can repeat an upgrade', async () => {
-  const path = KUBEADM.replace('1.34.3', '1.35.9');
-  files = { [path]: elf('next'), [`${path}.sha256`]: sha256(elf('next')) };
-  expect(await find(['kubeadm-1.35'])).toEqual(['next']);
+test('an upgradable cluster gets the previous kubeadm, and the current one for its upgrade', async () => {
+  const path = KUBEADM.replace('1.37.3', '1.36.4');
+  Object.assign(files, { [path]: elf('previous'), [`${path}.sha256`]: sha256(elf('previous')) });
+  const search = { architecture: 'arm64', controlPlane: 'upgradable', needed: ['kubeadm', 'kubeadm-1.37'] };
+  const paths = await findPaths('darwin', search);
+  expect(paths.map((each) => readFileSync(each, 'latin1').slice(20))).toEqual(['previous', 'released']);
 });
 
 describe.runIf(process.platform === 'linux')('for a machine like this host', () => {
@@ -154,7 +157,7 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
 
   /** @returns where the program was found */
   async function origin(program: string, search: object = {}): Promise<string> {
-    const { location, checksums, member } = releaseOf(program, architecture);
+    const { location, checksums, member } = releaseOf(program, architecture, seriesOf(search.controlPlane));
     const released = member === undefined ? elf('released', machine) : archive(member, elf('released', machine));
     files = { [`/${location}`]: released, [`/${checksums}`]: sha256(released) };
     const paths = await findPaths('linux', { architecture, needed: [program], ...search });
@@ -164,16 +167,17 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
   beforeEach(() => put('bin/micromamba', '#!/bin/sh\nexit 1\n'));
 
   test.each([
-    ['kubectl', 'Client Version: v1.36.2\nKustomize Version: v5.7.1', 'wherry', 'bin'],
-    ['kubectl', 'Client Version: v1.36.2', 'official', 'cache'],
-    ['kubectl', 'Client Version: v1.38.0', 'wherry', 'cache'],
+    ['kubectl', 'Client Version: v1.38.2\nKustomize Version: v5.7.1', 'wherry', 'bin'],
+    ['kubectl', 'Client Version: v1.38.2', 'official', 'cache'],
+    ['kubectl', 'Client Version: v1.39.0', 'wherry', 'cache'],
     ['kubectl', 'Client Version: v1.32.4-dispatcher', 'wherry', 'cache'],
     ['helm', 'v3.19.0+g3d8990f', 'wherry', 'bin'],
     ['helm', 'v4.0.1+g12500dd', 'wherry', 'cache'],
     ['helm', '', 'wherry', 'cache'],
-    ['kubeadm', 'v1.35.6', 'wherry', 'bin'],
-    ['kubeadm', 'v1.35.6', 'upgradable', 'cache'],
-    ['kubeadm-1.35', 'v1.35.0', 'upgradable', 'cache'],
+    ['kubeadm', 'v1.37.1', 'wherry', 'bin'],
+    ['kubeadm', 'v1.37.1', 'upgradable', 'cache'],
+    ['kubeadm', 'v1.34.3', 'wherry', 'cache'],
+    ['kubeadm-1.37', 'v1.36.4', 'upgradable', 'cache'],
   ])('%s on PATH prints %j, and the control plane is %s', async (program, output, controlPlane, expected) => {
     putProgram(`bin/${program}`, output);
     expect(await origin(program, { controlPlane })).toBe(expected);
@@ -181,7 +185,7 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
   });
 
   test.each([
-    ['a script', '#!/bin/sh\necho v1.34.3\n'],
+    ['a script', '#!/bin/sh\necho v1.37.3\n'],
     ['a program for another processor', elf('own', 62 + 183 - machine)],
     ['a copy of "false"', readFileSync('/bin/false')],
   ])('%s on PATH is not taken', async (_, content) => {
@@ -190,8 +194,8 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
   });
 
   test('a link to a launcher is not taken for the program', async () => {
-    putProgram('bin/snap', 'v1.34.3');
-    put('bin/kubeadm.output', 'v1.34.3');
+    putProgram('bin/snap', 'v1.37.3');
+    put('bin/kubeadm.output', 'v1.37.3');
     symlinkSync('snap', join(folder, 'bin/kubeadm'));
     expect(await origin('kubeadm')).toBe('cache');
   });
@@ -206,7 +210,7 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
     const { location, checksums, member } = releaseOf('etcd', architecture);
 
     async function fetchEtcd() {
-      put(`archive/${member}`, '#!/bin/sh\necho etcd Version: 3.6.5\n');
+      put(`archive/${member}`, '#!/bin/sh\necho etcd Version: 3.7.5\n');
       for (const tool of ['ctl', 'utl']) put(`archive/${member}${tool}`, `#!/bin/sh\necho '{"revision":7}'\n`);
       const released = execFileSync('tar', ['-czC', join(folder, 'archive'), dirname(member)]);
       files = { [`/${location}`]: released, [`/${checksums}`]: sha256(released) };
@@ -222,12 +226,14 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
   });
 });
 
-test.runIf(process.arch === 'x64')("the maker's release is taken when micromamba fails", async () => {
-  put('bin/micromamba', '#!/bin/sh\necho no channel >&2; exit 1\n');
+test.runIf(process.arch === 'x64')("conda-forge is asked only when the maker's release is out of reach", async () => {
+  put('bin/micromamba', '#!/bin/sh\necho no "$9" >&2; exit 1\n');
+  const problem = await find(['kubeadm'], [], 0, ['linux', 'amd64']).catch(describeError);
+  expect(problem).toContain('no kubernetes-node=1.37');
+  expect(messages.join()).toContain('cannot get kubeadm from its maker');
   const path = KUBEADM.replace('arm64', 'amd64');
   files = { [path]: elf('released', 62), [`${path}.sha256`]: sha256(elf('released', 62)) };
   expect(await find(['kubeadm'], [], 0, ['linux', 'amd64'])).toEqual(['released']);
-  expect(messages.join()).toContain('no channel');
 });
 
 test('a curl that may not write to the cache, as that of a snap, downloads too', async () => {
@@ -236,9 +242,9 @@ test('a curl that may not write to the cache, as that of a snap, downloads too',
 });
 
 test.each(['fails', 'is absent'])('"up --official" asks the maker when micromamba %s', async (state) => {
-  const program = '#!/bin/sh\necho Kubernetes v1.34.3\n';
+  const program = '#!/bin/sh\necho Kubernetes v1.37.3\n';
   for (const architecture of ['amd64', 'arm64']) {
-    const path = `/dl.k8s.io/release/v1.34.3/bin/linux/${architecture}/kube-scheduler`;
+    const path = `/dl.k8s.io/release/v1.37.3/bin/linux/${architecture}/kube-scheduler`;
     files[path] = program;
     files[`${path}.sha256`] = sha256(program);
   }
@@ -251,5 +257,5 @@ test.each(['fails', 'is absent'])('"up --official" asks the maker when micromamb
   };
   const context = { platform: 'linux', terminal: {}, environment, signal: new AbortController().signal };
   const found = await findOfficialPrograms(context, { official: 'scheduler' }, undefined, { say() {}, yes: true });
-  expect(found.scheduler.version).toBe('1.34.3');
+  expect(found.scheduler.version).toBe('1.37.3');
 });

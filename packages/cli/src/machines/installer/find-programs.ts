@@ -8,11 +8,11 @@ import type { Progress } from '@wherry/kubectl';
 import { describeError, Failure } from '@wherry/kubectl/failure';
 import { userCache } from '../../bundles/cache-folders.ts';
 import { confirmInstall } from '../../engine/install.ts';
-import { cacheOf, fetchProgram, releaseFolder } from '../../official/fetch-program.ts';
+import { cacheFolders, fetchProgram, releaseFolder } from '../../official/fetch-program.ts';
 import { namedFolders } from '../../official/find-programs.ts';
-import { condaPackages, isOfEtcd, type OutsideProgram } from '../../official/outside-programs.ts';
+import { isOfEtcd, type OutsideProgram } from '../../official/outside-programs.ts';
 import { versionOf } from './program-version.ts';
-import { type ControlPlane, unsuitability } from './suitable-versions.ts';
+import { type ControlPlane, seriesOf, unsuitability } from './suitable-versions.ts';
 
 export interface Search {
   /** That of the machine, which may differ from this host's. */
@@ -36,7 +36,7 @@ const VERSION_MS_MAX = 120_000;
 
 /**
  * Finds programs for Linux where `--official` finds its own: in the named folder, on PATH if the version suits, or in the user's cache. What
- * is missing comes from conda-forge, or failing that from its maker's release.
+ * is missing comes from its maker's release, or failing that from conda-forge.
  * @returns their paths
  * @throws Failure that says how to get a missing program
  */
@@ -63,14 +63,20 @@ export async function findOutsidePrograms(
   if (search.needed.some(isMissing)) {
     const what = `${missing.join(', ')} into ${join(userCache(context.environment), 'official')}`;
     const options = { say: (text: string) => progress.note(text), yes: search.yes };
-    await confirmInstall(context, what, micromamba === undefined ? 'curl' : 'micromamba and curl', options);
+    await confirmInstall(context, what, micromamba === undefined ? 'curl' : 'curl and micromamba', options);
   }
 
   for (const program of missing) {
     // One package of conda-forge has several programs, and so has etcd's archive.
     if (!isMissing(program)) continue;
     const isFound = (): boolean => !isMissing(program);
-    const wanted = { program, conda: condaPackages[program], micromamba, architecture: search.architecture, isFound };
+    const wanted = {
+      program,
+      series: seriesOf(search.controlPlane),
+      micromamba,
+      architecture: search.architecture,
+      isFound,
+    };
     try {
       await progress.step(
         `fetching ${program}`,
@@ -147,11 +153,8 @@ async function versionProblem(
 }
 
 function findInCache(context: Context, search: Search, program: OutsideProgram): string | undefined {
-  const conda = condaPackages[program];
-  const folders = [
-    releaseFolder(context, program, search.architecture),
-    conda === undefined ? '' : join(cacheOf(context, conda), 'bin'),
-  ];
+  const { architecture, controlPlane } = search;
+  const folders = cacheFolders(context, { program, architecture, series: seriesOf(controlPlane) });
   return programsIn(folders, program, search)[0];
 }
 

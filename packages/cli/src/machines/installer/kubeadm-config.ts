@@ -15,8 +15,8 @@ export const CHECKS_OF_THE_HOST: readonly string[] = ['SystemVerification', 'Num
 export const KUBEADM_API = 'kubeadm.k8s.io/v1beta4';
 
 /**
- * The file for `kubeadm init --config`. It names the version, because kubeadm 1.34 would otherwise choose 1.34, and then
- * refuse a kubelet of 1.35.
+ * The file for `kubeadm init --config`. It names the version, because an older kubeadm would otherwise choose its own, and then
+ * refuse Wherry's kubelet.
  */
 export function kubeadmConfig(tags: ImageTags, isContainer: boolean): string {
   const cluster = {

@@ -4,19 +4,19 @@ import type { Context } from '@wherry/clusters/home';
 import { KUBERNETES_VERSION, writeAtomically } from '@wherry/daemon';
 import { Failure } from '@wherry/kubectl/failure';
 import { runProgram } from '../../host/run-program.ts';
-import { commandOf, nextPrograms, type OutsideProgram } from '../../official/outside-programs.ts';
+import { commandOf, minorOf, nextPrograms, type OutsideProgram } from '../../official/outside-programs.ts';
 import { imageName } from './archived-images.ts';
 import { KUBEADM_CONFIG, NEXT_VERSION_FILE, PROGRAMS, SCRIPTS } from './paths.ts';
 import { versionOf } from './program-version.ts';
 
 type Programs = ReadonlyMap<OutsideProgram, string>;
 
-const FIRST_MINOR = 'v1.34';
-const NEXT_MINOR = 'v1.35';
+const FIRST_MINOR = `v${minorOf('previous')}`;
+const NEXT_MINOR = `v${minorOf('current')}`;
 /** Even with `--force`, kubeadm upgrades beyond its own minor version only to a pre-release. */
 const PRE_RELEASE = `${KUBERNETES_VERSION}-rc.0`;
 
-const nextVersion = (programs: Programs): string => (programs.has('kubeadm-1.35') ? KUBERNETES_VERSION : PRE_RELEASE);
+const nextVersion = (programs: Programs): string => (programs.has('kubeadm-1.37') ? KUBERNETES_VERSION : PRE_RELEASE);
 
 /** @throws Failure if a program that was found has another version than that from which the upgrade begins */
 export async function checkFirstVersion(context: Context, programs: Programs): Promise<void> {

@@ -6,16 +6,16 @@ import type { OutsideProgram } from '../../official/outside-programs.ts';
 /** The others take `--version`. */
 const versionArguments: Readonly<Partial<Record<OutsideProgram, readonly string[]>>> = {
   kubeadm: ['version', '--output=short'],
-  'kubeadm-1.35': ['version', '--output=short'],
+  'kubeadm-1.37': ['version', '--output=short'],
   kubectl: ['version', '--client'],
-  'kubectl-1.35': ['version', '--client'],
+  'kubectl-1.37': ['version', '--client'],
   coredns: ['-version'],
   helm: ['version', '--short'],
   etcdctl: ['version'],
   etcdutl: ['version'],
 };
 
-/** The first version in a program's output, such as `1.34.3`. */
+/** The first version in a program's output, such as `1.37.3`. */
 export const findVersion = (output: string): string | undefined => /\d+\.\d+\.\d+/.exec(output)?.[0];
 
 /** @throws Failure if the program prints none */

@@ -1,21 +1,25 @@
 // Which versions of the outside programs work on a machine. Those of Kubernetes follow its version skew policy.
-import { isOfEtcd, type OutsideProgram } from '../../official/outside-programs.ts';
+import { KUBERNETES_MINOR } from '@wherry/formats';
+import { isOfEtcd, minorOf, nextPrograms, type OutsideProgram, type Series } from '../../official/outside-programs.ts';
 
-/** Whose API server the machines begin with. An upgradable one begins with the official 1.34. */
+/** Whose API server the machines begin with. An upgradable one begins with the official one of the previous version. */
 export type ControlPlane = 'wherry' | 'official' | 'upgradable';
 
-/** kubeadm and kubectl may be one minor version from the API server: Wherry's 1.35, or an official 1.34 or 1.35. */
+export const seriesOf = (controlPlane: ControlPlane): Series =>
+  controlPlane === 'upgradable' ? 'previous' : 'current';
+
+const PREVIOUS = minorOf('previous');
+const CURRENT = minorOf('current');
+
+/** kubeadm and kubectl may be one minor version from the API server: Wherry's, or a current or previous official one. */
 const toolMinors: Readonly<Record<ControlPlane, readonly string[]>> = {
-  wherry: ['1.34', '1.35', '1.36'],
-  official: ['1.34', '1.35'],
-  upgradable: ['1.34'],
+  wherry: [PREVIOUS, CURRENT, `1.${KUBERNETES_MINOR + 1}`],
+  official: [PREVIOUS, CURRENT],
+  upgradable: [PREVIOUS],
 };
 
-/** kubeadm 1.35.0 cannot upgrade a node whose kubeadm-flags.env has no flags, as its own first upgrade leaves it. */
-const FAULTY_KUBEADM = '1.35.0';
-
 /**
- * @param version such as `1.34.3`; undefined if the program prints none
+ * @param version such as `1.37.3`; undefined if the program prints none
  * @returns why the program does not suit, as the rest of a sentence; undefined if it does
  */
 export function unsuitability(
@@ -24,7 +28,6 @@ export function unsuitability(
   controlPlane: ControlPlane,
 ): string | undefined {
   if (version === undefined) return 'prints no version';
-  if (program.startsWith('kubeadm') && version === FAULTY_KUBEADM) return `is ${version}, whose upgrades can fail`;
   const series = suitableSeries(program, controlPlane);
   if (series.some((each) => version.startsWith(`${each}.`))) return undefined;
   return `is ${version}, and machines need ${series.join(' or ')}`;
@@ -34,9 +37,9 @@ function suitableSeries(program: OutsideProgram, controlPlane: ControlPlane): re
   // Exercises use flags that Helm 4 has removed.
   if (program === 'helm' || isOfEtcd(program)) return ['3'];
   if (program === 'coredns' || program === 'crictl') return ['1'];
-  if (program === 'kubeadm-1.35' || program === 'kubectl-1.35') return ['1.35'];
+  if (nextPrograms.some((next) => next === program)) return [CURRENT];
   if (program === 'kubeadm' || program === 'kubectl') return toolMinors[controlPlane];
-  return controlPlane === 'upgradable' ? ['1.34'] : ['1.34', '1.35'];
+  return controlPlane === 'upgradable' ? [PREVIOUS] : [PREVIOUS, CURRENT];
 }
 
 export function controlPlaneOf(official: readonly OutsideProgram[], upgradable: boolean | undefined): ControlPlane {

@@ -43,7 +43,8 @@ export function findNewest(deployment: Deployment, replicaSets: readonly Replica
 
 /** One more than the highest revision of the old ReplicaSets. */
 export function nextRevision(old: readonly ReplicaSet[]): bigint {
-  return revisionOf([...old].sort(byRevision).at(-1) ?? {}) + 1n;
+  const newest = old.toSorted(byRevision).at(-1);
+  return (newest === undefined ? 0n : revisionOf(newest)) + 1n;
 }
 
 /** The ReplicaSet to create for the current template, with as many replicas as the strategy allows now. */

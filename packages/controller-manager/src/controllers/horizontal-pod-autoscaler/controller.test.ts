@@ -115,7 +115,7 @@ it.each<[string, MetricSpec, string, () => object, string, number, Partial<Metri
       metrics: [metric],
     },
   });
-  await world.run(16_000, 1_000);
+  await world.run(1_000, 1_000);
   expect([...queries]).toEqual([asked]);
   expect(world.api.list(resources.deployments)[0]?.spec?.replicas).toBe(replicas);
   const [{ status } = {}] = world.api.list(resources.horizontalpodautoscalers);

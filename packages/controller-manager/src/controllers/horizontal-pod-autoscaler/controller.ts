@@ -36,7 +36,7 @@ import {
   withCondition,
 } from './plan.ts';
 import { MetricFailure, type PodMetric, type Reading } from './readings.ts';
-import { NEXT_SYNC, SYNC_AFTER_CHANGE } from './waits.ts';
+import { NEXT_SYNC } from './waits.ts';
 
 class UnknownKind extends Error {}
 
@@ -66,17 +66,10 @@ class HorizontalPodAutoscalerReconciler {
   }
 
   start(): void {
-    const { caches, options, lengthOf } = this.#context;
-    // Upstream queues an autoscaler a period after each change, so a new one waits, and a changed one keeps its turn.
-    const delay = { ...SYNC_AFTER_CHANGE, ms: lengthOf(SYNC_AFTER_CHANGE, options.autoscaling.syncPeriodMs) };
-    this.#controller.watch(
-      this.#autoscalers,
-      ({ key, kind, object, previous }) => {
-        // Ignore status updates: this controller writes them.
-        const specChanged = kind === 'deleted' || JSON.stringify(object.spec) !== JSON.stringify(previous?.spec);
-        return specChanged ? [key] : [];
-      },
-      (_, { kind }) => (kind === 'deleted' ? 0 : delay),
+    const { caches } = this.#context;
+    // A new or edited autoscaler is synced at once. Status updates are ignored: this controller writes them.
+    this.#controller.watch(this.#autoscalers, ({ key, kind, object, previous }) =>
+      kind !== 'updated' || object.metadata.generation !== previous?.metadata.generation ? [key] : [],
     );
     const needed = [this.#autoscalers, caches.pods];
     this.#controller.logDeletions(this.#autoscalers, 'HPA', 'Horizontal Pod Autoscaler has been deleted');
@@ -191,8 +184,9 @@ class HorizontalPodAutoscalerReconciler {
     const named = others
       .map(([other]) => other)
       .sort()
+      .slice(0, 2)
       .join(' ');
-    const message = `pods by selector ${selector} are controlled by multiple HPAs: [${named}]`;
+    const message = `pods by selector ${selector} are controlled by more than one HPA (e.g. [${named}])`;
     return { reason: 'AmbiguousSelector', message };
   }
 

@@ -171,3 +171,11 @@ describe('planAutoscaler', () => {
     });
   });
 });
+
+it('scales from zero only if it has scaled to zero itself', () => {
+  const { input, plan } = planOf(1, [using(0, 1)], { minReplicas: 0, metrics: [cpu, queue] });
+  expect(needsReadings(input.autoscaler, scaleOf(0))).toBe(false);
+  const { status } = afterRescale(input, plan, 0);
+  expect(status.conditions).toContainEqual(expect.objectContaining({ type: 'ScaledToZero', status: 'True' }));
+  expect(needsReadings({ ...input.autoscaler, status }, scaleOf(0))).toBe(true);
+});

@@ -4,6 +4,7 @@ import {
   type HorizontalPodAutoscaler,
   type HorizontalPodAutoscalerCondition,
   type HorizontalPodAutoscalerStatus,
+  isConditionTrue,
   type MetricStatus,
   type Pod,
   quantityToNumber,
@@ -76,15 +77,30 @@ const disabled = {
   message: 'scaling is disabled since the replica count of the target is zero',
 };
 
+const toZero = { reason: 'ScaledToZero', message: 'the HPA controller scaled the workload to zero' };
+const notToZero = { reason: 'NotScaledToZero', message: 'the HPA controller did not scale the workload to zero' };
+
 function boundsOf({ spec }: HorizontalPodAutoscaler) {
   return { min: spec?.minReplicas ?? 1, max: spec?.maxReplicas ?? 1 };
+}
+
+const isScaledToZero = ({ status }: HorizontalPodAutoscaler): boolean =>
+  isConditionTrue(status?.conditions, 'ScaledToZero');
+
+/** Only these metrics have a value without pods. */
+const hasMetricWithoutPods = ({ spec }: HorizontalPodAutoscaler): boolean =>
+  spec.metrics?.some(({ type }) => type === 'Object' || type === 'External') === true;
+
+/** Whoever else scales the target to zero switches the autoscaler off. */
+function scalesFromZero(autoscaler: HorizontalPodAutoscaler): boolean {
+  return isScaledToZero(autoscaler) && (boundsOf(autoscaler).min !== 0 || hasMetricWithoutPods(autoscaler));
 }
 
 /** Metrics are irrelevant if the replicas are outside min and max, or if 0 replicas disable scaling. */
 export function needsReadings(autoscaler: HorizontalPodAutoscaler, scale: Scale): boolean {
   const current = scale.spec?.replicas ?? 0;
   const { min, max } = boundsOf(autoscaler);
-  return current <= max && current >= min && !(current === 0 && min !== 0);
+  return current === 0 ? scalesFromZero(autoscaler) : current <= max && current >= min;
 }
 
 export function planAutoscaler(input: PlanInput): AutoscalerPlan {
@@ -95,14 +111,14 @@ export function planAutoscaler(input: PlanInput): AutoscalerPlan {
   const before = autoscaler.status?.conditions ?? [];
   const conditions = withCondition(before, 'AbleToScale', 'True', gotScale, now);
   const unchanged = { rescale: undefined, events: [], history };
-  if (current === 0 && min !== 0) {
+  if (current === 0 && !scalesFromZero(autoscaler)) {
     const off = withCondition(conditions, 'ScalingActive', 'False', disabled, now);
     return { ...unchanged, status: buildStatus(input, off, current, current, []) };
   }
   const outside =
     current > max
       ? { replicas: max, reason: 'Current number of replicas above Spec.MaxReplicas' }
-      : current < min
+      : current < min && current > 0
         ? { replicas: min, reason: 'Current number of replicas below Spec.MinReplicas' }
         : undefined;
   if (outside !== undefined) {
@@ -134,6 +150,7 @@ function buildStatus(
 ): HorizontalPodAutoscalerStatus {
   const { lastScaleTime } = autoscaler.status ?? {};
   return {
+    observedGeneration: autoscaler.metadata.generation ?? 0,
     currentReplicas,
     desiredReplicas,
     ...(lastScaleTime !== undefined && { lastScaleTime }),
@@ -212,13 +229,14 @@ function planByMetrics(
   const able = withCondition(active, 'AbleToScale', 'True', limited.able, now);
   const conditions = withCondition(able, 'ScalingLimited', limited.limited.status, limited.limited, now);
   const reason = highest.replicas > current ? `${highest.name} above target` : 'All metrics below target';
+  const replicas = current === 0 ? Math.max(limited.replicas, limits.bounds.min) : limited.replicas;
   return {
-    rescale: limited.replicas === current ? undefined : { replicas: limited.replicas, reason },
+    rescale: replicas === current ? undefined : { replicas, reason },
     proposed,
     partialProblem: failure && summary,
     history: limited.history,
     events,
-    status: buildStatus(input, conditions, current, limited.replicas, statuses),
+    status: buildStatus(input, conditions, current, replicas, statuses),
   };
 }
 
@@ -232,7 +250,9 @@ export function afterRescale(input: PlanInput, plan: AutoscalerPlan, replicas: n
     reason: 'SucceededRescale',
     message: `the HPA controller was able to update the target scale to ${replicas}`,
   };
-  const conditions = withCondition(plan.status.conditions ?? [], 'AbleToScale', 'True', done, now);
+  const able = withCondition(plan.status.conditions ?? [], 'AbleToScale', 'True', done, now);
+  const isZero = replicas === 0 && boundsOf(autoscaler).min === 0 && hasMetricWithoutPods(autoscaler);
+  const conditions = withCondition(able, 'ScaledToZero', isZero ? 'True' : 'False', isZero ? toZero : notToZero, now);
   return {
     ...plan,
     status: { ...plan.status, conditions, lastScaleTime: now },

@@ -12,20 +12,6 @@ export const NEXT_SYNC = declareWait({
   standing: { kind: 'checked', experiment: 'workload-periods' },
 });
 
-export const SYNC_AFTER_CHANGE = declareWait({
-  id: 'autoscaler-first-sync',
-  kind: 'period',
-  reason: "until the autoscaler's next check",
-  setting: '--horizontal-pod-autoscaler-sync-period',
-  promptMs: 0,
-  upstream: {
-    source: 'pkg/controller/podautoscaler/horizontal.go, enqueueHPA',
-    length:
-      '15 s before the first sync, and the rest of the period after a change (--horizontal-pod-autoscaler-sync-period)',
-  },
-  standing: { kind: 'checked', experiment: 'workload-periods' },
-});
-
 export const STABILIZATION = declareWait({
   id: 'autoscaler-stabilization',
   kind: 'delay',

@@ -17,6 +17,7 @@ import {
 import type { EventRecorder, Informer, Outcome } from '@wherry/client';
 import { pause, routineClock } from '@wherry/daemon';
 import { jsonEqual, rfc3339 } from '@wherry/formats';
+import { type CheckedNode, LEASE_NAMESPACE, leaseCheckOf } from '../../clients/lease-check.ts';
 import { PodControl } from '../../clients/pod-control.ts';
 import { type ZoneMetrics, zoneMetrics } from '../../metrics/zones.ts';
 import { forEachConcurrently } from '../../runtime/batches.ts';
@@ -30,7 +31,6 @@ import { type Limiter, newLimiter, swapLimiter, takeToken, untilTokenMs } from '
 import { betaLabels, isBeingEvicted, type NodePlan, planNode, verbOfWrite, withEviction } from './plan.ts';
 import { assessZones, type Zones, zoneStateNames } from './zones.ts';
 
-const LEASE_NAMESPACE = 'kube-node-lease';
 /** A check takes time, so a grace period that is a multiple of the monitor's period has passed at that check. */
 const CHECK_MS = 1;
 
@@ -67,7 +67,9 @@ class NodeLifecycle {
    * full outage would be tainted before the outage is recognised as one.
    */
   #unready: ReadonlySet<string> = new Set();
-  /** When the monitor last ran. Silence is measured up to this time, because a later outage is not yet known. */
+  /** The nodes that the monitor's last pass could not judge. They count for no zone, and are not marked. */
+  #skipped: ReadonlySet<string> = new Set();
+  /** When the monitor last ran. Silence is measured up to this time. */
   #monitoredMs: number;
 
   constructor(context: ControllerContext) {
@@ -104,9 +106,12 @@ class NodeLifecycle {
     });
     scope.run('node monitor', async (signal) => {
       await this.#controller.started(needed, signal);
+      const leaseCheck = leaseCheckOf(this.#context);
       do {
-        await this.#extendGracePeriods(signal);
-        this.#monitor();
+        const monotonicMs = this.#context.clock.monotonicMs();
+        const nodes = this.#nodes.list().map((node) => this.#checked(node, monotonicMs));
+        this.#skipped = await leaseCheck.skipped(nodes, signal);
+        this.#monitor(monotonicMs);
         await this.#checksEnded(signal);
       } while (await pause(this.#context.clock, this.#context.options.nodeMonitorPeriodMs, signal));
     });
@@ -124,30 +129,12 @@ class NodeLifecycle {
     this.#recorder.event(referenceTo(resources.nodes, node), 'Normal', reason, text);
   }
 
-  /** Extends all grace periods by the time that does not count against them. Upstream has no such time. */
-  async #extendGracePeriods(signal: AbortSignal): Promise<void> {
-    const { clock } = this.#context;
-    const monitored = {
-      monitoredMs: this.#monitoredMs,
-      probedMs: () => this.#probedMs(),
-      cachedLease: (name: string) => this.#cachedLease(name),
-    };
-    const unseenMs = await this.#context.outageMs(this.#context, monitored, signal);
-    if (unseenMs === 0) return;
-    const nowMs = clock.monotonicMs();
-    for (const [name, health] of this.#health) {
-      this.#health.set(name, { ...health, probedMs: Math.min(nowMs, health.probedMs + unseenMs) });
-    }
-  }
-
-  #probedMs(): ReadonlyMap<string, number> {
-    const probedMs = new Map<string, number>();
-    for (const node of this.#nodes.list()) {
-      const health = this.#observe(node, this.#context.clock.monotonicMs());
-      const isMarked = getCondition(node.status?.conditions, 'Ready')?.status === 'Unknown';
-      if (!isMarked) probedMs.set(node.metadata.name, health.probedMs);
-    }
-    return probedMs;
+  #checked(node: Stored<Node>, monotonicMs: number): CheckedNode {
+    const { nodeMonitorGracePeriodMs, nodeStartupGracePeriodMs } = this.#context.options;
+    const { probedMs, leaseVersion } = this.#observe(node, monotonicMs);
+    const hasReported = getCondition(node.status?.conditions, 'Ready') !== undefined;
+    const graceMs = hasReported ? nodeMonitorGracePeriodMs : nodeStartupGracePeriodMs;
+    return { name: node.metadata.name, isSilent: monotonicMs - probedMs > graceMs, leaseVersion };
   }
 
   #cachedLease(name: string): Stored<Lease> | undefined {
@@ -155,10 +142,9 @@ class NodeLifecycle {
   }
 
   /** Queues the nodes that may need a write, and updates the zone states that set the eviction rates. */
-  #monitor(): void {
-    const { clock, options } = this.#context;
-    const nodes = this.#nodes.list();
-    const monotonicMs = clock.monotonicMs();
+  #monitor(monotonicMs: number): void {
+    const { options } = this.#context;
+    const nodes = this.#nodes.list().filter(({ metadata }) => !this.#skipped.has(metadata.name));
     this.#monitoredMs = monotonicMs;
     const unready = new Set<string>();
     for (const node of nodes) {
@@ -202,7 +188,7 @@ class NodeLifecycle {
       logger.info({}, 'Controller detected that all Nodes are not-Ready. Entering master disruption mode');
       return;
     }
-    if (before.allDown && !allDown) {
+    if (before.allDown && !allDown && states.size > 0) {
       logger.info({}, 'Controller detected that some Nodes are Ready. Exiting master disruption mode');
       return;
     }
@@ -251,7 +237,7 @@ class NodeLifecycle {
     const plan = planNode({
       node,
       health,
-      monotonicMs: monitoredMs,
+      monotonicMs: this.#skipped.has(name) ? health.probedMs : monitoredMs,
       now: rfc3339(clock.now()),
       gracePeriodMs: options.nodeMonitorGracePeriodMs,
       startupGracePeriodMs: options.nodeStartupGracePeriodMs,

@@ -5,10 +5,12 @@ import { parseApiTime } from '@wherry/formats';
  * The heartbeats observed from a node. Times are on this process's monotonic clock, so node clock skew has no effect.
  */
 export interface Health {
-  /** When the last new heartbeat was seen, plus the time since then in which none could be seen. */
+  /** When the last new heartbeat was seen. */
   readonly probedMs: number;
   readonly heartbeat: string | undefined;
   readonly leaseRenewed: string | undefined;
+  /** The resourceVersion of the Lease in which that renewal was first seen. */
+  readonly leaseVersion?: string | undefined;
 }
 
 export interface Observation {
@@ -23,15 +25,18 @@ export function observe(previous: Health | undefined, seen: Observation): Health
   const ready = getCondition(seen.node.status?.conditions, 'Ready');
   const heartbeat = ready?.lastHeartbeatTime;
   const leaseRenewed = seen.lease?.spec?.renewTime;
+  const cachedVersion = seen.lease?.metadata?.resourceVersion;
   if (previous === undefined) {
     // A node that never reported is timed from its creation; any other from now.
     const ageMs = Math.max(0, seen.nowMs - (parseApiTime(seen.node.metadata?.creationTimestamp) ?? seen.nowMs));
-    return { probedMs: ready === undefined ? seen.monotonicMs - ageMs : seen.monotonicMs, heartbeat, leaseRenewed };
+    const probedMs = ready === undefined ? seen.monotonicMs - ageMs : seen.monotonicMs;
+    return { probedMs, heartbeat, leaseRenewed, leaseVersion: cachedVersion };
   }
   const renewed = leaseRenewed !== undefined && leaseRenewed !== previous.leaseRenewed;
   // This controller's own condition updates keep lastHeartbeatTime, so they do not count.
   const reported = heartbeat !== previous.heartbeat;
-  return { probedMs: renewed || reported ? seen.monotonicMs : previous.probedMs, heartbeat, leaseRenewed };
+  const probedMs = renewed || reported ? seen.monotonicMs : previous.probedMs;
+  return { probedMs, heartbeat, leaseRenewed, leaseVersion: renewed ? cachedVersion : previous.leaseVersion };
 }
 
 const NEVER_UPDATED = { reason: 'NodeStatusNeverUpdated', message: 'Kubelet never posted node status.' };

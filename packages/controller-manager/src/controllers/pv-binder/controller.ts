@@ -97,10 +97,10 @@ class PvBinder {
         // Another writer changed the object; retry once the cache has caught up.
         if (isConflict(error)) return { requeueAfterMs: 100 };
         if (isNotFound(error)) return undefined;
-        if (sync.signal.aborted) throw error;
-        // Upstream's queues have no retries.
-        this.#controller.logFailure(key, error);
-        return this.#atResync();
+        // The resync comes also while the back-off of a failed sync is longer.
+        const { requeueAfterMs } = this.#atResync();
+        if (requeueAfterMs !== undefined) this.#controller.queue.addAfter(key, requeueAfterMs);
+        throw error;
       }
     });
   }

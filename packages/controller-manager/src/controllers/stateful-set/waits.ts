@@ -10,7 +10,7 @@ export const AVAILABILITY = declareWait({
     length: 'minReadySeconds, from the whole second in which the pod became ready',
   },
   standing: {
-    kind: 'differs',
-    why: 'Wherry follows Kubernetes 1.35, which checks when a pod becomes available. Kubernetes 1.34 checks only once in each minReadySeconds, so a step of its rollout can take up to twice as long.',
+    kind: 'unchecked',
+    why: 'No recorded experiment has a StatefulSet with minReadySeconds.',
   },
 });

@@ -1,5 +1,5 @@
 // Pod-level requests and limits (KEP-2837).
-// Upstream: pkg/apis/core/validation/validation.go, validatePodResources.
+// Upstream: pkg/apis/core/validation/validation.go, validatePodResources; pkg/api/pod/util.go, DefaultPodLevelResources.
 import { containerTotals, type PodSpec, wasSent } from '@wherry/api';
 import { ownValue } from '@wherry/formats';
 import { type ErrorList, forbidden, invalid, notSupported } from '../../validation/errors.ts';
@@ -30,7 +30,7 @@ export function validatePodLevelResources(
 
 function validatePodResourceName(errors: ErrorList, name: string, path: string): void {
   if (!validateResourceName(errors, name, path)) return;
-  if (!podLevelResources.includes(name) && !isHugePages(name)) {
+  if (!isPodLevelResource(name)) {
     errors.push(notSupported(path, name, podLevelResources));
   }
 }
@@ -56,4 +56,35 @@ function validateContainersFit(errors: ErrorList, spec: PodSpec, path: string): 
       errors.push(invalid(at, limit, `must be less than or equal to pod limits of ${podLimit}`));
     }
   }
+}
+
+export function isPodLevelResource(name: string): boolean {
+  return name === 'cpu' || name === 'memory' || isHugePages(name);
+}
+
+/** These defaults apply after admission, so that they count the containers which a webhook adds. */
+export function withPodLevelDefaults(spec: PodSpec): PodSpec {
+  const requests = { ...spec.resources?.requests };
+  const limits = { ...spec.resources?.limits };
+  if (Object.keys({ ...requests, ...limits }).length === 0) return spec;
+  const containerLimits = containerTotals(spec, 'limits');
+  for (const [name, sum] of Object.entries(containerLimits)) {
+    if (isHugePages(name) && requests[name] === undefined) limits[name] ??= sum;
+  }
+  for (const [name, sum] of Object.entries(containerTotals(spec, 'requests'))) {
+    if (name === 'cpu' || name === 'memory') requests[name] ??= sum;
+  }
+  for (const [name, limit] of Object.entries(limits)) {
+    if (isPodLevelResource(name)) requests[name] ??= limit;
+  }
+  // The pod gets a limit only where each of its containers has one.
+  const containers = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
+  for (const [name, request] of Object.entries(requests).filter(([each]) => isPodLevelResource(each))) {
+    const sum = containerLimits[name];
+    if (sum !== undefined && containers.every(({ resources }) => resources?.limits?.[name] !== undefined)) {
+      limits[name] ??= compareQuantities(request, sum) > 0 ? request : sum;
+    }
+  }
+  const filled = Object.entries({ limits, requests }).filter(([, list]) => Object.keys(list).length > 0);
+  return { ...spec, resources: { ...spec.resources, ...Object.fromEntries(filled) } };
 }

@@ -1,6 +1,7 @@
 // Upstream: pkg/apis/core/helper/qos/qos.go, ComputePodQOS.
 import type { Pod, PodSpec, ResourceRequirements } from '@wherry/api';
 import { compareQuantities, isPositiveQuantity } from '../../validation/quantities.ts';
+import { isPodLevelResource } from './pod-resources.ts';
 
 export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 
@@ -28,7 +29,8 @@ export function podQosClass(pod: Pod): QosClass {
 }
 
 function effectiveResources(spec: PodSpec): readonly (ResourceRequirements | undefined)[] {
-  if (spec.resources !== undefined) return [spec.resources];
+  const names = Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits });
+  if (names.some(isPodLevelResource)) return [spec.resources];
   return [...spec.containers, ...(spec.initContainers ?? [])].map((container) => container.resources);
 }
 

@@ -61,7 +61,7 @@ export function validateResizePolicy(
     validateOneOf(errors, policy.resourceName, resizableResources, path);
     validateOneOf(errors, policy.restartPolicy, restartChoices, path);
     if (podRestartPolicy === 'Never' && policy.restartPolicy !== 'NotRequired') {
-      errors.push(invalid(path, policy.restartPolicy, "must be 'NotRequired' when `restartPolicy` is 'Never'"));
+      errors.push(invalid(path, policy.restartPolicy, "must be 'NotRequired' when pod `restartPolicy` is 'Never'"));
     }
   }
 }

@@ -1,6 +1,6 @@
 // Upstream: pkg/apis/core/validation/validation.go, validateContainerRestartPolicy.
 import type { Container, ContainerRestartRule } from '@wherry/api';
-import { type ErrorList, forbidden, required, tooLong } from '../../validation/errors.ts';
+import { type ErrorList, required, tooMany } from '../../validation/errors.ts';
 import { validateSupported } from '../../validation/fields.ts';
 
 const policies = ['Always', 'Never', 'OnFailure'];
@@ -18,22 +18,16 @@ export function validateRestartPolicy(
   validateSupported(errors, restartPolicy, policies, `${path}.restartPolicy`);
   if (restartPolicyRules.length === 0) return;
   const at = `${path}.restartPolicyRules`;
-  if (role === 'init' && restartPolicy === 'Always') {
-    const detail = 'restartPolicyRules are not allowed for init containers with restart policy Always';
-    errors.push(forbidden(at, detail));
-    return;
-  }
   if (restartPolicy === undefined) {
     errors.push(required(`${path}.restartPolicy`, 'must specify restartPolicy when restart rules are used'));
     if (role === 'init') return;
   }
-  // Upstream reports both limits as lengths in bytes.
-  if (restartPolicyRules.length > RULES_MAX) errors.push(tooLong(at, RULES_MAX));
+  if (restartPolicyRules.length > RULES_MAX) errors.push(tooMany(at, restartPolicyRules.length, RULES_MAX));
   for (const [index, rule] of restartPolicyRules.entries()) validateRule(errors, rule, `${at}[${index}]`);
 }
 
 function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: string): void {
-  validateSupported(errors, rule.action ?? '', ['Restart'], `${path}.action`);
+  validateSupported(errors, rule.action ?? '', ['Restart', 'RestartAllContainers'], `${path}.action`);
   const { exitCodes } = rule;
   if (exitCodes === undefined) {
     errors.push(required(`${path}.exitCodes`, 'must be specified'));
@@ -41,7 +35,7 @@ function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: strin
   }
   validateSupported(errors, exitCodes.operator, ['In', 'NotIn'], `${path}.exitCodes.operator`);
   const count = exitCodes.values?.length ?? 0;
-  if (count > EXIT_CODES_MAX) errors.push(tooLong(`${path}.exitCodes.values`, EXIT_CODES_MAX));
+  if (count > EXIT_CODES_MAX) errors.push(tooMany(`${path}.exitCodes.values`, count, EXIT_CODES_MAX));
 }
 
 /** Upstream: pkg/api/v1/pod/util.go, ContainerShouldRestart. */

@@ -386,7 +386,7 @@ describe('restart rules', () => {
     [
       'too many rules',
       withContainer({ restartPolicy: 'Never', restartPolicyRules: Array(21).fill(rule) }),
-      ['spec.containers[0].restartPolicyRules: Too long: may not be more than 20 bytes'],
+      ['spec.containers[0].restartPolicyRules: Too many: 21: must have at most 20 items'],
     ],
     [
       'too many exit codes',
@@ -394,7 +394,7 @@ describe('restart rules', () => {
         restartPolicy: 'Never',
         restartPolicyRules: [{ ...rule, exitCodes: { operator: 'In', values: Array(256).fill(1) } }],
       }),
-      ['spec.containers[0].restartPolicyRules[0].exitCodes.values: Too long: may not be more than 255 bytes'],
+      ['spec.containers[0].restartPolicyRules[0].exitCodes.values: Too many: 256: must have at most 255 items'],
     ],
   ]);
 

@@ -30,7 +30,7 @@ export function validatePodSecurity(errors: ErrorList, spec: PodSpec, path: stri
   }
   if (spec.shareProcessNamespace === true && spec.hostPID === true) {
     const detail = 'ShareProcessNamespace and HostPID cannot both be enabled';
-    errors.push(invalid(`${at}.shareProcessNamespace`, true, detail));
+    errors.push(invalid(`${path}.shareProcessNamespace`, true, detail));
   }
   if (context !== undefined) {
     validateSysctls(errors, context.sysctls, spec, `${at}.sysctls`);
@@ -39,7 +39,7 @@ export function validatePodSecurity(errors: ErrorList, spec: PodSpec, path: stri
     validateAppArmor(errors, context.appArmorProfile, `${at}.appArmorProfile`);
     validateWindowsOptions(errors, context.windowsOptions, `${at}.windowsOptions`);
     validateSupported(errors, context.supplementalGroupsPolicy, ['Merge', 'Strict'], `${at}.supplementalGroupsPolicy`);
-    validateSupported(errors, context.seLinuxChangePolicy, ['Recursive'], `${at}.seLinuxChangePolicy`);
+    validateSupported(errors, context.seLinuxChangePolicy, ['MountOption', 'Recursive'], `${at}.seLinuxChangePolicy`);
   }
 }
 

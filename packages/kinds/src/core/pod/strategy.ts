@@ -10,8 +10,9 @@ import {
   type PodSpec,
   type PodStatus,
   resources,
+  wasSent,
 } from '@wherry/api';
-import { ownValue } from '@wherry/formats';
+import { ownValue, pick } from '@wherry/formats';
 import { defineStrategy } from '../../strategy/define.ts';
 import { withOldMetadataFields } from '../../strategy/old-metadata.ts';
 import type { StrategyContext } from '../../strategy/strategy.ts';
@@ -19,6 +20,7 @@ import { schemaOf } from '../../validation/equality.ts';
 import type { StringMap } from '../../validation/fields.ts';
 import { APP_ARMOR_ANNOTATION_PREFIX, appArmorOfAnnotation } from './annotations.ts';
 import { podColumnList, podRowConditions } from './columns.ts';
+import { withPodLevelDefaults } from './pod-resources.ts';
 import { podQosClass } from './qos.ts';
 import { podStatusWarnings, validatePodStatusUpdate } from './status.ts';
 import { ephemeralContainersSubresource, resizeSubresource } from './subresources.ts';
@@ -31,7 +33,7 @@ const profileSchema = schemaOf(resources.pods).field('spec').field('securityCont
 export const podStrategy = defineStrategy<Pod>({
   generation: true,
   prepareForCreate: prepareNewPod,
-  prepareForUpdate: (next) => (next.spec === undefined ? next : { ...next, spec: withPositiveGrace(next.spec) }),
+  prepareForUpdate: prepareChangedPod,
   validateCreate: validateNewPod,
   validateChange: validatePodUpdate,
   prepareForStatus: prepareStatus,
@@ -68,7 +70,7 @@ export function podGraceSeconds(pod: Pod, requested: number | bigint | undefined
 
 function prepareNewPod(pod: Pod, context: StrategyContext): Pod {
   const labels = pod.metadata?.labels ?? {};
-  const normalized = pod.spec === undefined ? undefined : withPositiveGrace(pod.spec);
+  const normalized = pod.spec === undefined ? undefined : withPodLevelDefaults(withPositiveGrace(pod.spec));
   const spec =
     normalized === undefined ? undefined : withAppArmor(withMergedLabelKeys(normalized, labels), pod.metadata);
   const isGated = (spec?.schedulingGates ?? []).length > 0;
@@ -84,10 +86,17 @@ function prepareNewPod(pod: Pod, context: StrategyContext): Pod {
     ...(spec === undefined ? {} : { spec }),
     status: {
       phase: 'Pending',
-      qosClass: podQosClass(pod),
+      qosClass: podQosClass({ ...pod, ...(spec && { spec }) }),
       ...(isGated ? { conditions: [gated] } : {}),
     },
   };
+}
+
+/** A client that does not know pod-level resources leaves them out, and they are kept. */
+function prepareChangedPod(next: Pod, old: Pod): Pod {
+  if (next.spec === undefined) return next;
+  const resources = next.spec.resources ?? old.spec?.resources;
+  return { ...next, spec: withPositiveGrace({ ...next.spec, ...(resources && { resources }) }) };
 }
 
 /** Replaces a negative grace period with 1. */
@@ -103,7 +112,19 @@ function prepareStatus(next: Pod, old: Pod): Pod {
   const qosClass = next.status?.qosClass || old.status?.qosClass || podQosClass(old);
   return {
     ...withOldMetadataFields(next, old, 'ownerReferences', 'deletionTimestamp'),
-    status: { ...withObservedGenerations(next.status ?? {}, old.status ?? {}), qosClass },
+    status: {
+      ...claimStatusesToKeep(next.status ?? {}, old.status ?? {}),
+      ...withObservedGenerations(next.status ?? {}, old.status ?? {}),
+      qosClass,
+    },
+  };
+}
+
+/** A client that does not know these fields leaves them out. Only an empty list removes the statuses of the claims. */
+function claimStatusesToKeep(next: PodStatus, old: PodStatus): PodStatus {
+  return {
+    ...pick(old, 'extendedResourceClaimStatus'),
+    ...(!wasSent(next, 'resourceClaimStatuses') && pick(old, 'resourceClaimStatuses')),
   };
 }
 

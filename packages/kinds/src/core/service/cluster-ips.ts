@@ -1,7 +1,7 @@
 // The consistency of `clusterIP`, `clusterIPs`, `ipFamilies` and `ipFamilyPolicy`.
 // Upstream: pkg/apis/core/validation/validation.go, ValidateServiceClusterIPsRelatedFields, ValidateServiceUpdate.
 import type { Service, ServiceSpec } from '@wherry/api';
-import { isIpv6 } from '@wherry/formats';
+import { isIpv6, parseIp } from '@wherry/formats';
 import { duplicate, type ErrorList, forbidden, invalid, notSupported, required } from '../../validation/errors.ts';
 import { validateIp } from '../../validation/ip.ts';
 import { isHeadless, needsHealthCheckPort, specOf } from './types.ts';
@@ -82,7 +82,9 @@ function validateAddresses(errors: ErrorList, addresses: readonly string[]): boo
       }
       continue;
     }
-    isValid = validateIp(errors, address, `spec.clusterIPs[${index}]`) && isValid;
+    validateIp(errors, address, `spec.clusterIPs[${index}]`);
+    // An update may keep an ambiguous address, so the other rules apply to it.
+    isValid &&= parseIp(address) !== undefined;
   }
   if (addresses.length > 2) errors.push(invalid('spec.clusterIPs', addresses, 'may only hold up to 2 values'));
   return isValid;

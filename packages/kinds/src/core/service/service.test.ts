@@ -109,8 +109,8 @@ describe('creating a Service', () => {
     expect(createErrors(serviceStrategy, service(spec))).toEqual(expected);
   });
 
-  it('needs a DNS-1035 label as its name', () => {
-    expect(serviceStrategy.validateName?.('1web', false)[0]).toContain('a DNS-1035 label must consist of');
+  it('needs a DNS label as its name', () => {
+    expect(serviceStrategy.validateName?.('a.b', false)).toEqual(['must not contain dots']);
     expect(serviceStrategy.validateName?.('web-', true)).toEqual([]);
   });
 

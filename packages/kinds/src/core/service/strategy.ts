@@ -4,7 +4,7 @@ import type { IpFamily } from '@wherry/formats';
 import { ageColumn, labelsText, NONE, nameColumn, text, wide } from '../../strategy/columns.ts';
 import { defineStrategy } from '../../strategy/define.ts';
 import { type ErrorList, forbidden } from '../../validation/errors.ts';
-import { asPrefix, dns1035Label } from '../../validation/names.ts';
+import { asPrefix, dns1123Label } from '../../validation/names.ts';
 import { validateServiceUpdate } from './cluster-ips.ts';
 import { resolveIpFamilies } from './families.ts';
 import { ingressPointsText, ingressPointWarnings, validateIngressPoints } from './load-balancer.ts';
@@ -14,7 +14,7 @@ import { validateService } from './validation.ts';
 import { serviceWarnings } from './warnings.ts';
 
 export const serviceStrategy = defineStrategy<Service>({
-  validateName: asPrefix(dns1035Label),
+  validateName: asPrefix(dns1123Label),
   allowCreateOnUpdate: true,
   prepareForCreate: (service, { serviceFamilies }) => prepareNewService(service, serviceFamilies),
   prepareForUpdate: (next, old, { serviceFamilies }) => prepareServiceUpdate(next, old, serviceFamilies),

@@ -24,6 +24,9 @@ export function serviceWarnings(service: Service): readonly string[] {
     }
   }
   for (const [index, ip] of externalIps.entries()) warnings.push(...ipWarnings(ip, `spec.externalIPs[${index}]`));
+  if (externalIps.length > 0 && !isHeadless(spec) && spec.type !== 'ExternalName') {
+    warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
+  }
   if (spec.loadBalancerIP) warnings.push(...ipWarnings(spec.loadBalancerIP, 'spec.loadBalancerIP'));
   for (const [index, range] of (spec.loadBalancerSourceRanges ?? []).entries()) {
     warnings.push(...cidrWarnings(range.trim(), `spec.loadBalancerSourceRanges[${index}]`));

@@ -9,7 +9,7 @@ import {
   validateSupported,
   validateWith,
 } from '../../validation/fields.ts';
-import { dns1123Subdomain } from '../../validation/names.ts';
+import { caselessSubdomain, dns1123Subdomain } from '../../validation/names.ts';
 import { validateNoBacksteps } from '../../validation/paths.ts';
 
 /** Any volume source, read by field name. */
@@ -40,9 +40,16 @@ export function validateNfs(errors: ErrorList, source: NFSVolumeSource, path: st
 }
 
 export function validateCsiDriverName(errors: ErrorList, name: string, path: string): void {
-  validateRequired(errors, name, path);
+  if (!validateRequired(errors, name, path)) return;
   if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX));
   for (const message of dns1123Subdomain(name.toLowerCase())) errors.push(invalid(path, name, message));
+}
+
+/** The same rule, with the messages that it has where upstream declares it in tags of the field. */
+export function validateDeclaredDriverName(errors: ErrorList, name: string, path: string): void {
+  if (!validateRequired(errors, name, path)) return;
+  validateWith(errors, caselessSubdomain, name, path);
+  if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX, 'character'));
 }
 
 export function validateInlineCsi(errors: ErrorList, source: CSIVolumeSource, path: string): void {

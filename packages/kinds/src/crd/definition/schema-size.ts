@@ -28,7 +28,7 @@ export function schemaSizeProblem(schemas: readonly JSONSchemaProps[]): string |
   return `all patterns together must not have more than ${PATTERNS_SIZE_MAX} instructions`;
 }
 
-function childSchemas(schema: JSONSchemaProps): readonly JSONSchemaProps[] {
+export function childSchemas(schema: JSONSchemaProps): readonly JSONSchemaProps[] {
   const { properties = {}, additionalProperties, items, allOf, anyOf, oneOf, not } = schema;
   const children = [Object.values(properties), additionalProperties, items, allOf, anyOf, oneOf, not].flat();
   return children.filter((child): child is JSONSchemaProps => typeof child === 'object' && child !== null);

@@ -2,7 +2,7 @@
 import type { CustomResourceDefinition, CustomResourceDefinitionStatus } from '@wherry/api';
 import { defineStrategy } from '../../strategy/define.ts';
 import { CLEANUP_FINALIZER, withCrdCondition } from './conditions.ts';
-import { unrecognizedFormatWarnings } from './format-warnings.ts';
+import { schemaWarnings } from './schema-warnings.ts';
 import { validateDefinitionUpdate, validateNames, validateNewDefinition } from './validation.ts';
 
 export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDefinition>({
@@ -14,8 +14,8 @@ export const customResourceDefinitionStrategy = defineStrategy<CustomResourceDef
   markForDeletion: markForCleanup,
   validateCreate: validateNewDefinition,
   warnings: ({ spec }, old) => {
-    const known = unrecognizedFormatWarnings(old?.spec.versions ?? []);
-    return unrecognizedFormatWarnings(spec.versions).filter((warning) => !known.includes(warning));
+    const known = schemaWarnings(old?.spec.versions ?? []);
+    return schemaWarnings(spec.versions).filter((warning) => !known.includes(warning));
   },
   validateChange: validateDefinitionUpdate,
   prepareForStatus: (next) => {

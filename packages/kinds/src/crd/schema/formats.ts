@@ -114,3 +114,18 @@ function isCreditCard(text: string): boolean {
   }
   return sum % 10 === 0;
 }
+
+/** The schema's format, if the server validates it for the schema's type. */
+export function recognizedFormat({
+  type = '',
+  format = '',
+}: {
+  readonly type?: string;
+  readonly format?: string;
+}): string | undefined {
+  const isRecognized =
+    type === '' || type === 'string'
+      ? formatValidator(format) !== undefined
+      : (type === 'integer' && /^int(32|64)$/.test(format)) || (type === 'number' && /^(float|double)$/.test(format));
+  return isRecognized ? format : undefined;
+}

@@ -13,7 +13,7 @@ import {
 } from '@wherry/api';
 import { cachedPattern, SEARCH_STEPS_MAX } from '@wherry/cel';
 import { isInt64, isJsonNumber, type Json, type JsonObject, jsonEqual } from '@wherry/formats';
-import { formatValidator } from './formats.ts';
+import { formatValidator, recognizedFormat } from './formats.ts';
 import { isUnchanged, oldField, oldItems } from './ratcheting.ts';
 import type { StructuralSchema } from './structural.ts';
 
@@ -143,24 +143,20 @@ class ValueValidator {
   #validateType({ schema, isNullable, types }: StructuralSchema, value: Json, result: Result): void {
     if (types.length === 0) return;
     const type = typeOf(value);
+    const format = recognizedFormat(schema);
     const hasType =
       types.includes(type) ||
       (type === 'integer' && types.includes('number')) ||
       (type === 'null' && isNullable) ||
       // As upstream, a schema with a string format does not reject an array.
-      (schema.format !== undefined &&
-        formatValidator(schema.format) !== undefined &&
-        !isNumeric(types) &&
-        type === 'array');
+      (format !== undefined && !isNumeric(types) && type === 'array');
     if (hasType) {
       result.matches += 1;
       return;
     }
-    // With a string format, upstream's message names the format instead of the type.
-    const hasStringFormat =
-      schema.format !== undefined && formatValidator(schema.format) !== undefined && !isNumeric(types);
-    if (hasStringFormat && type !== 'string' && type !== 'null') {
-      this.#wrongType(result, schema.format ?? '', numberFormats[type] ?? '');
+    // With a format, upstream's message names the format instead of the type.
+    if (format !== undefined && type !== 'string' && type !== 'array' && type !== 'null') {
+      this.#wrongType(result, format, numberFormats[type] ?? '');
     } else this.#wrongType(result, types.join(','), type);
   }
 
@@ -177,12 +173,35 @@ class ValueValidator {
     this.#wrongType(result, format, value);
   }
 
+  /** A value, or a bound of the schema, must fit the type and format. */
+  #validateRange(
+    schema: StructuralSchema['schema'],
+    value: number | bigint | undefined,
+    role: string,
+    result: Result,
+  ): void {
+    const format = recognizedFormat(schema);
+    if (value === undefined || fitsFormat(value, schema.type === 'integer' ? (format ?? 'int64') : format)) return;
+    const kind = `${schema.type} ${format === undefined ? '(default format)' : `with format ${format}`}`;
+    const text = `${role} value must be of type ${kind} in ${this.#relativePath}`;
+    this.#add(result, invalidValue(this.#base || '<nil>', '', text));
+  }
+
   #validateNumber({ schema }: StructuralSchema, value: number | bigint, result: Result): void {
     const { exclusiveMaximum, exclusiveMinimum } = schema;
     // The bounds are float64 upstream, however many digits their JSON has.
     const multipleOf = schema.multipleOf && Number(schema.multipleOf);
     const minimum = schema.minimum && Number(schema.minimum);
     const maximum = schema.maximum && Number(schema.maximum);
+    const numbers = {
+      Checked: value,
+      MultipleOf: multipleOf,
+      'Minimum boundary': minimum,
+      'Maximum boundary': maximum,
+    };
+    if (schema.type === 'integer' || schema.format === 'float') {
+      for (const [role, number] of Object.entries(numbers)) this.#validateRange(schema, number, role, result);
+    }
     if (multipleOf !== undefined && !isMultiple(value, multipleOf)) {
       this.#invalid(result, value, `should be a multiple of ${multipleOf}`);
     }
@@ -307,6 +326,12 @@ class ValueValidator {
 /** The names of the number types in upstream's messages. */
 const numberFormats: Readonly<Record<string, string>> = { integer: 'int64', number: 'float64' };
 const noJunctors = { anyOf: [], oneOf: [], allOf: [], not: undefined };
+
+function fitsFormat(value: number | bigint, format: string | undefined): boolean {
+  if (format === 'int32') return value === (Number(value) | 0);
+  if (format === 'int64') return isInt64(value);
+  return format !== 'float' || Number.isFinite(Math.fround(Number(value)));
+}
 
 function isValid({ errors }: Result): boolean {
   return errors.length === 0;

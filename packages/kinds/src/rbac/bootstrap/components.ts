@@ -55,6 +55,8 @@ export const componentRoles: readonly ClusterRole[] = [
     rule(read, 'node.k8s.io', 'runtimeclasses'),
     rule('get', RESOURCE, 'resourceclaims'),
     rule('deletecollection', RESOURCE, 'resourceslices'),
+    rule(read, CERTIFICATES, 'clustertrustbundles'),
+    rule('create get list watch', CERTIFICATES, 'podcertificaterequests'),
     rule('get', core, 'serviceaccounts'),
   ]),
   clusterRole('system:node-problem-detector', [
@@ -150,7 +152,11 @@ export const componentRoles: readonly ClusterRole[] = [
     rule('get list patch update watch', RESOURCE, 'resourceclaims/status'),
     rule('update', core, 'pods/finalizers'),
     rule(read, RESOURCE, 'resourceslices'),
+    rule('create delete', RESOURCE, 'resourceclaims'),
+    rule(read, RESOURCE, 'devicetaintrules'),
+    rule('patch update', RESOURCE, 'resourceclaims/binding'),
   ]),
+  clusterRole('system:cluster-trust-bundle-discovery', [rule(read, CERTIFICATES, 'clustertrustbundles')]),
 ];
 
 const scheduler = user('system:kube-scheduler');
@@ -162,6 +168,7 @@ export const componentBindings: readonly ClusterRoleBinding[] = [
   clusterBinding('system:kube-scheduler', [scheduler]),
   clusterBinding('system:volume-scheduler', [scheduler]),
   clusterBinding('system:service-account-issuer-discovery', [group('system:serviceaccounts')]),
+  clusterBinding('system:cluster-trust-bundle-discovery', [group('system:serviceaccounts')]),
   clusterBinding('system:node', []),
   // kubeadm creates the equivalents of these two. Here the server does, for the identities that `wherry up` issues.
   clusterBinding('system:coredns', [user('system:coredns')]),

@@ -103,6 +103,17 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule('patch update', RESOURCE, 'resourceclaims resourceclaims/status'),
     rule('patch update', core, 'pods/status'),
     writeEvents,
+    rule('patch update', RESOURCE, 'resourceclaims/binding'),
+  ],
+  'device-taint-eviction-controller': [
+    rule('delete get list watch', core, 'pods'),
+    rule('patch update', core, 'pods/status'),
+    rule(read, RESOURCE, 'resourceclaims'),
+    rule(read, RESOURCE, 'resourceslices'),
+    rule(read, RESOURCE, 'deviceclasses'),
+    writeEvents,
+    rule('patch update', RESOURCE, 'devicetaintrules/status'),
+    rule(read, RESOURCE, 'devicetaintrules'),
   ],
   'generic-garbage-collector': [rule('delete get list patch update watch', '*', '*'), writeEvents],
   'horizontal-pod-autoscaler': [
@@ -132,6 +143,7 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule('patch update', core, 'nodes/status'),
     rule('patch update', core, 'pods/status'),
     rule('delete get list watch', core, 'pods'),
+    rule(read, 'coordination.k8s.io', 'leases'),
     writeEvents,
   ],
   'persistent-volume-binder': [
@@ -219,6 +231,7 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
   ],
   'pvc-protection-controller': [
     rule('get list update watch', core, 'persistentvolumeclaims'),
+    rule('update', core, 'persistentvolumeclaims/status'),
     rule(read, core, 'pods'),
     writeEvents,
   ],
@@ -235,6 +248,18 @@ const rulesByController: Readonly<Record<string, readonly PolicyRule[]>> = {
     rule(read, 'admissionregistration.k8s.io', 'validatingadmissionpolicies'),
     rule('get patch update', 'admissionregistration.k8s.io', 'validatingadmissionpolicies/status'),
     writeEvents,
+  ],
+  podcertificaterequestcleaner: [rule('delete get list watch', CERTIFICATES, 'podcertificaterequests')],
+  'kube-apiserver-serving-clustertrustbundle-publisher': [
+    rule('attest', CERTIFICATES, 'signers', 'kubernetes.io/kube-apiserver-serving'),
+    rule('create delete list update watch', CERTIFICATES, 'clustertrustbundles'),
+    writeEvents,
+  ],
+  'storage-version-migrator-controller': [
+    rule('list patch', '*', '*'),
+    rule('get', 'apiextensions.k8s.io', 'customresourcedefinitions'),
+    rule('patch', 'apiextensions.k8s.io', 'customresourcedefinitions/status'),
+    rule('update', 'storagemigration.k8s.io', 'storageversionmigrations/status'),
   ],
   'legacy-service-account-token-cleaner': [
     rule('get', core, 'configmaps', 'kube-apiserver-legacy-service-account-token-tracking'),

@@ -9,9 +9,6 @@ const KUBE_PUBLIC = 'kube-public';
 /** A component's ClusterRole allows its own Lease too. With this role it stays the leader if that binding is lost. */
 function leaderLocking(component: string): Role {
   return role(KUBE_SYSTEM, `system::leader-locking-${component}`, [
-    // For the former leader election on a ConfigMap. Upstream has these two rules up to 1.34.
-    rule('watch', core, 'configmaps'),
-    rule('get update', core, 'configmaps', component),
     rule('create get list update watch', 'coordination.k8s.io', 'leases'),
     rule('create get list update watch', 'coordination.k8s.io', 'leasecandidates'),
   ]);
@@ -53,6 +50,7 @@ export const namespacedBindings: readonly RoleBinding[] = [
   binding(KUBE_SYSTEM, 'system::leader-locking-kube-controller-manager', [
     controllerManager,
     serviceAccount(KUBE_SYSTEM, 'kube-controller-manager'),
+    serviceAccount(KUBE_SYSTEM, 'leader-election-controller'),
   ]),
   binding(KUBE_SYSTEM, 'system::leader-locking-kube-scheduler', [
     scheduler,

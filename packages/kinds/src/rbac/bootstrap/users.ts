@@ -30,7 +30,7 @@ export const userRoles: readonly ClusterRole[] = [
     urls('get', `${HEALTH} /api /api/* /apis /apis/* /openapi /openapi/* /version /version/`),
   ]),
   clusterRole('system:monitoring', [
-    urls('get', `${HEALTH} /healthz/* /livez/* /metrics /metrics/slis /readyz/*`),
+    urls('get', `/flagz ${HEALTH} /healthz/* /livez/* /metrics /metrics/slis /readyz/* /statusz`),
     rule('get', core, 'nodes/metrics'),
   ]),
   clusterRole('system:basic-user', [

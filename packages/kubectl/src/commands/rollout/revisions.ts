@@ -61,7 +61,7 @@ async function listRevisions(
       return {
         number: Number(revision ?? annotations?.[REVISION] ?? 0),
         cause: annotations?.[CHANGE_CAUSE],
-        template: (spec ?? (data as ReplicaSet | undefined)?.spec)?.template,
+        template: (spec ?? (data as Partial<ReplicaSet> | undefined)?.spec)?.template,
         holder,
       };
     })

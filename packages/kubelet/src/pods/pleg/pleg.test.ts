@@ -39,7 +39,7 @@ test('wakes a pod at the next relist, also if a worker has read the change befor
   expect(woken).toEqual(['a']);
   pods.set('a', podWith('a', 'exited'));
   await pleg.refresh(pods.get('a'));
-  const noticed = pleg.noticed(new AbortController().signal).then(() => clock.monotonicMs());
+  const noticed = pleg.noticed().then(() => clock.monotonicMs());
   await clock.advance(600);
   expect([woken, await noticed]).toEqual([['a', 'a'], 3_000]);
   pods.clear();
@@ -89,4 +89,13 @@ test('the metrics have the seconds of each relist and between two, and count wha
     'kubelet_running_containers{container_state=running}': 1,
     'kubelet_running_containers{container_state=exited}': 1,
   });
+});
+
+test('a worker that has changed its pod does not wait for the next relist', async () => {
+  const { clock, pods, woken, pleg } = startPleg();
+  await clock.advance(1_100);
+  pods.set('b', podWith('b', 'running'));
+  const noticed = pleg.noticed(pods.get('b')).then(() => clock.monotonicMs());
+  await clock.advance(2_000);
+  expect([await noticed, woken]).toEqual([1_100, ['a', 'b']]);
 });

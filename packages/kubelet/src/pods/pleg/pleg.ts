@@ -1,5 +1,6 @@
 // The pod lifecycle event generator (PLEG). Each second it lists all containers, compares them with its previous list,
-// inspects each pod that has changed, and wakes that pod's worker.
+// inspects each pod that has changed, and wakes that pod's worker. A worker that has just changed its pod has it listed at
+// once, so only what happens by itself, such as an exit, waits for the next second.
 //
 // It inspects one pod after the other, and begins the next list only afterwards. So one call that hangs stops the news
 // of all pods. After three minutes without a list the node is NotReady, and the kubelet syncs no pod.
@@ -9,6 +10,7 @@
 import { pause } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import type { RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import type { PodIdentity } from '../../runtime/runtime.ts';
 import { RELIST } from '../waits/syncs.ts';
 import { fingerprint, PodCache, RELIST_THRESHOLD, RUNTIME_DOWN, RUNTIME_SILENCE } from './pod-cache.ts';
 
@@ -22,6 +24,9 @@ export class Pleg extends PodCache {
   #answeredAtMs = this.options.clock.monotonicMs();
   /** The syncs that wait for a relist. */
   readonly #waiting = new Set<() => void>();
+
+  /** The list that runs, and those that wait for it. */
+  #turns: Promise<unknown> = Promise.resolve();
 
   get problems(): readonly string[] {
     const nowMs = this.options.clock.monotonicMs();
@@ -48,7 +53,7 @@ export class Pleg extends PodCache {
     scope.run('runtime relist', async (signal) => {
       while (await pause(clock, RELIST.ms, signal)) {
         try {
-          await this.measureRelist(() => this.#relist());
+          await this.#inTurn(() => this.measureRelist(() => this.#relist()));
         } catch (error) {
           logger.warn({ err: error }, 'GenericPLEG: Unable to retrieve pods');
         }
@@ -63,14 +68,24 @@ export class Pleg extends PodCache {
   }
 
   /** Waits for the end of a relist that begins after this call. */
-  noticed(): Promise<void> {
+  noticed(requested?: PodIdentity): Promise<void> {
     return new Promise((resolve) => {
       const proceed = () => {
         this.#waiting.delete(proceed);
         resolve();
       };
       this.#waiting.add(proceed);
+      if (requested !== undefined) {
+        this.options.scope.run('pod relist', () => this.#inTurn(() => this.#relistPod(requested, proceed)));
+      }
     });
+  }
+
+  #inTurn(list: () => Promise<void>): Promise<void> {
+    const turn = this.#turns.then(list);
+    // Its caller gets the error.
+    this.#turns = Promise.allSettled([turn]);
+    return turn;
   }
 
   async #relist(): Promise<void> {
@@ -81,22 +96,35 @@ export class Pleg extends PodCache {
     this.#listedAtMs = startedAtMs;
     for (const [uid, pod] of new Map([...this.#records, ...listed])) {
       const current = listed.get(uid);
-      const previous = this.#records.get(uid);
-      if (fingerprint(current) === fingerprint(previous)) continue;
+      const hasChanged = fingerprint(current) !== fingerprint(this.#records.get(uid));
       // The record stays as it is if the inspection fails, so the next relist tries again.
-      if (!(await this.#inspect(pod))) continue;
-      if (current === undefined) this.#records.delete(uid);
-      else this.#records.set(uid, current);
-      // A wake during a sync causes another, so a pod that starts is synced twice, a list apart.
-      for (let events = eventCount(previous, current); events > 0; events--) {
-        this.options.onChange(uid);
-      }
+      if (hasChanged && (await this.#inspect(pod))) this.#record(uid, current);
     }
     for (const proceed of waiting) proceed();
   }
 
+  /** As relistPod upstream, of the gate PLEGOnDemandRelist. If it fails, the worker waits for the next relist. */
+  async #relistPod(identity: PodIdentity, proceed: () => void): Promise<void> {
+    if (!this.#waiting.has(proceed) || !(await this.#inspect(identity))) {
+      return;
+    }
+    this.#record(identity.uid, this.get(identity.uid));
+    proceed();
+  }
+
+  #record(uid: string, current: RuntimePod | undefined): void {
+    const previous = this.#records.get(uid);
+    if (fingerprint(current) === fingerprint(previous)) return;
+    if (current === undefined) this.#records.delete(uid);
+    else this.#records.set(uid, current);
+    // A wake during a sync causes another, so a pod that starts is synced twice, a list apart.
+    for (let events = eventCount(previous, current); events > 0; events--) {
+      this.options.onChange(uid);
+    }
+  }
+
   /** @returns whether the runtime answered */
-  async #inspect(pod: RuntimePod): Promise<boolean> {
+  async #inspect(pod: PodIdentity): Promise<boolean> {
     try {
       await this.refresh(pod);
       return true;

@@ -59,8 +59,11 @@ export abstract class PodCache {
   abstract readonly holdsSyncs: boolean;
   /** Follows the runtime until the scope closes. */
   abstract start(): void;
-  /** Resolves when the kubelet may know of what it has just done in the runtime. */
-  abstract noticed(): Promise<void>;
+  /**
+   * Resolves when the kubelet may know of what it has just done in the runtime.
+   * @param requested a pod that is to be listed at once
+   */
+  abstract noticed(requested?: PodIdentity): Promise<void>;
 
   get(uid: string): RuntimePod | undefined {
     return this.#pods.get(uid);

@@ -29,7 +29,7 @@ export class SyncPacing {
     return Math.min(tickMs, dueMs + lengthOf(SYNC_TICK));
   }
 
-  /** After a sync that has succeeded. The period is at least one tick, and may be infinite. */
+  /** After a sync that has succeeded, or has met a crash back-off. The period is at least one tick, and may be infinite. */
   afterPeriod(periodMs: number): number {
     if (!Number.isFinite(periodMs)) {
       return periodMs;

@@ -78,10 +78,7 @@ export const SYNC_AFTER_CRASH = declareWait({
     source: 'pkg/kubelet/pod_workers.go, completeWork',
     length: 'what is left of the back-off, at most 60 s, and up to half as much again',
   },
-  standing: {
-    kind: 'differs',
-    why: 'Wherry looks at a crash back-off every 10 to 15 s, as the kubelet of Kubernetes 1.34 does, with which it is compared. That of 1.35 waits for the rest of the back-off and up to half as much again, so a single restart can come 15 s later.',
-  },
+  standing: { kind: 'checked', experiment: 'kubelet-sync-periods' },
 });
 
 export const PRE_STOP = declareWait({

@@ -18,7 +18,10 @@ export const LIST_BEFORE_SYNC = declareWait({
   kind: 'delay',
   reason: NEXT_LIST,
   promptMs: 0,
-  upstream: { source: 'pkg/kubelet/pod_workers.go, podWorkerLoop', length: 'up to 1 s after each sync' },
+  upstream: {
+    source: 'pkg/kubelet/pod_workers.go, podWorkerLoop',
+    length: 'up to 1 s after a sync that has failed or changed nothing',
+  },
   standing: { kind: 'checked', experiment: 'kubelet-pods-in-series' },
 });
 

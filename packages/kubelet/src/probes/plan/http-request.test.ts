@@ -27,7 +27,7 @@ describe('httpRequest', () => {
   });
 
   it.each([
-    ['no headers', [], ['Host: 10.0.0.9:80', 'User-Agent: kube-probe/1.35', 'Accept: */*', 'Connection: close']],
+    ['no headers', [], ['Host: 10.0.0.9:80', 'User-Agent: kube-probe/1.37', 'Accept: */*', 'Connection: close']],
     ['empty defaults', ['user-agent=', 'Accept=', 'Host='], ['Host: 10.0.0.9:80', 'Connection: close']],
     [
       'repeated headers in any case',
@@ -47,7 +47,7 @@ describe('httpRequest', () => {
     expect(linesOf(requestText(request({ host: 'fd00::9', path: '?a' }, 'lifecycle')))).toEqual([
       'GET /?a HTTP/1.1',
       'Host: [fd00::9]:80',
-      'User-Agent: kube-lifecycle/1.35',
+      'User-Agent: kube-lifecycle/1.37',
       'Accept: */*',
       'Accept-Encoding: gzip',
     ]);

@@ -133,7 +133,8 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   if (paused === true || sets.some(isBeingDeleted)) return;
   const current = sets.filter(({ spec }) => isSameTemplate(spec?.template, template));
   if (current.length === 0) yield duty(author, deployment, 'has no ReplicaSet for its template');
-  if (current.length === 1) yield* rolloutRecordDuties(deployment, current[0] ?? {}, sets, moment);
+  const [newest] = current;
+  if (newest !== undefined && current.length === 1) yield* rolloutRecordDuties(deployment, newest, sets, moment);
   // A rollout waits only for pods that are not available, and only if its bounds allow no further step.
   const isAvailable = sets.every(({ spec, status }) => (status?.availableReplicas ?? 0) === spec?.replicas);
   if (!isAvailable && !canRollOn(deployment, sets, current)) return;

@@ -161,7 +161,7 @@ describe('a policy', () => {
   });
 });
 
-it('policies and bindings are served in three versions, and stored as v1beta1', async () => {
+it('policies and bindings are served in three versions, and stored as v1', async () => {
   await enforce([apply('Object{}')]);
   const group = 'admissionregistration.k8s.io';
   for (const version of ['v1', 'v1beta1', 'v1alpha1']) {
@@ -170,7 +170,7 @@ it('policies and bindings are served in three versions, and stored as v1beta1', 
   }
   for (const resource of ['mutatingadmissionpolicies', 'mutatingadmissionpolicybindings']) {
     const [entry] = api.server.kinds.storedKind(group, resource).cache.entries();
-    expect(entry?.object().apiVersion).toBe(`${group}/v1beta1`);
+    expect(entry?.object().apiVersion).toBe(`${group}/v1`);
   }
 });
 
