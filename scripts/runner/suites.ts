@@ -25,7 +25,7 @@ const largeUnit: Suite = {
 };
 const identityOracle: Suite = {
   name: 'oracles/identity',
-  what: 'who a client is and what it may do, here and on the official programs',
+  what: "who a client is and what it may do, against the official programs' recorded answers",
 };
 const simulations: Queue = [
   {
@@ -72,7 +72,7 @@ const system: readonly Queue[] = [
     },
     {
       name: 'oracles/kubelet',
-      what: "eight pods on Wherry's kubelet and on the official one",
+      what: "eight pods on Wherry's kubelet, against the official one's recorded statuses",
       packages: [...nodes, 'containerd', 'openssl'],
       needsKubectl: true,
     },
@@ -99,12 +99,12 @@ const system: readonly Queue[] = [
     identityOracle,
     {
       name: 'oracles/apiserver',
-      what: 'the same requests to both API servers',
+      what: "a sample of requests, against the official API server's recorded answers",
       needsKubectl: true,
     },
     {
       name: 'oracles/controllers',
-      what: "six scenarios with Wherry's and the official controllers and scheduler",
+      what: "six scenarios, against the official controllers' and scheduler's recorded results",
       needsKubectl: true,
     },
     { name: 'oracles/times', what: "a sample of simulated waits, against the official programs' recorded times" },

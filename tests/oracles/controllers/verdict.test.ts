@@ -21,7 +21,7 @@ test.each<[string, Snapshot, Snapshot]>([
   ['a lost event', event('Normal SuccessfulUpdate of StatefulSet db from statefulset-controller: Update Pod db-1'), {}],
   ['an event in other words', {}, event('Normal ScalingReplicaSet of Deployment web from deployment-controller: Up')],
   ['an owner that does not block', owned('PersistentVolumeClaim', blocking), owned('PersistentVolumeClaim', {})],
-  ['an owner that blocks', owned('ResourceClaim', blocking), owned('ResourceClaim', blocking)],
+  ['an owner that blocks', owned('ResourceClaim', {}), owned('ResourceClaim', blocking)],
 ])('every scenario reports %s', (_, official, wherry) => {
   expect(names.filter((name) => verdictOf(name, official, wherry).differences.length === 0)).toEqual([]);
 });
@@ -31,15 +31,12 @@ test('a difference is accepted only in the scenarios that it names', () => {
   expect(silent).toEqual(['daemonset-tainted-update']);
 });
 
-test('an accepted difference and a translation are reported once they no longer occur', () => {
+test('an accepted difference is reported once it no longer occurs', () => {
   const { allowed } = verdictOf('changes-service-held', {}, { 'EndpointSlice web-* #2': {} });
   expect(outdatedIn('changes-service-held', allowed)).toEqual([]);
   expect(outdatedIn('changes-service-held', [])).toEqual([
     'accepted, but no longer occurs: extra EndpointSlice web-* #2',
   ]);
-  const translated = verdictOf('devices-templates', owned('ResourceClaim', blocking), owned('ResourceClaim', {}));
-  expect([translated.differences, outdatedIn('devices-templates', translated.allowed)]).toEqual([[], []]);
-  expect(outdatedIn('devices-templates', [])).toHaveLength(1);
 });
 
 test('what is allowed names scenarios that exist, and no seed decides their changes', () => {

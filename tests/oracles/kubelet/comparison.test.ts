@@ -34,7 +34,6 @@ function observation() {
 
 function problemsWith(fault, name = 'seed-1', list = accepted) {
   const wherry = observation();
-  wherry.events.push(event('Normal', 'ResizeStarted', `Pod resize started: ${sizes}`));
   fault(wherry, wherry.status.containerStatuses[0]);
   return problemsOf(name, observation(), wherry, { list, runtime: 'docker' });
 }

@@ -156,6 +156,8 @@ const kubeletConfiguration = (at: At, pki: string) => ({
   volumePluginDir: at('volume-plugins'),
   // 0 would mean client-go's default of 5, and events would still be queued when a pod is compared.
   eventRecordQPS: 1000,
+  // Wherry lacks this feature, as the manual's page of feature gates says.
+  featureGates: { InPlacePodLevelResourcesVerticalScaling: false },
 });
 
 const podNetwork = {

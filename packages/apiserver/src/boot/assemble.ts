@@ -28,6 +28,7 @@ import { type Authorizer, AuthorizerChain } from '../auth/authorizer.ts';
 import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
 import { alwaysAllow, alwaysDeny } from '../auth/fixed-decisions.ts';
+import { Impersonation } from '../auth/impersonate.ts';
 import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
 import { RoleDelay } from '../auth/role-delay.ts';
@@ -281,6 +282,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
       options,
     ),
     authorizer,
+    impersonation: new Impersonation(),
     limits: flowControl ?? new MaxInFlight(options.inflight),
     kinds,
     customKinds,

@@ -5,6 +5,7 @@ import type { AuditContext, Auditor } from '../audit/auditor.ts';
 import type { AuthMetrics } from '../auth/auth-metrics.ts';
 import type { Authenticator } from '../auth/authenticate.ts';
 import type { Authorizer } from '../auth/authorizer.ts';
+import type { Impersonation } from '../auth/impersonate.ts';
 import type { UserInfo } from '../auth/user.ts';
 import type { RequestLimiter } from '../flowcontrol/max-in-flight.ts';
 import type { Registry } from '../registry/context.ts';
@@ -44,6 +45,7 @@ export interface Call {
 export interface HandlerOptions {
   readonly authenticator: Authenticator;
   readonly authorizer: Authorizer;
+  readonly impersonation: Impersonation;
   readonly limits: RequestLimiter;
   readonly kinds: KindTable;
   readonly customKinds: CustomKinds;

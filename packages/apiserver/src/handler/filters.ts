@@ -3,7 +3,6 @@
 import { forbidden } from '@wherry/api';
 import { isGateOn } from '@wherry/formats';
 import { attributesOf, forbiddenText, retryUntilWebhooksAnswer } from '../auth/authorizer.ts';
-import { impersonated } from '../auth/impersonate.ts';
 import { anonymous } from '../auth/user.ts';
 import { textResponse, warningHeaders } from '../codecs/respond.ts';
 import { clientOf } from '../faults/match-client.ts';
@@ -88,8 +87,10 @@ export const withAuditOfRequest: Filter = async (_server, call, next) => {
   throw new FilterError('failed to store audit event');
 };
 
-export const withImpersonation: Filter = async ({ authorizer }, call, next) => {
-  call.user = await retryUntilWebhooksAnswer(authorizer, () => impersonated(call.request, call.user, authorizer));
+export const withImpersonation: Filter = async ({ authorizer, impersonation }, call, next) => {
+  const { request, user, info } = call;
+  const userOf = () => impersonation.userOf(request, user, authorizer, () => attributesOf(user, info));
+  call.user = await retryUntilWebhooksAnswer(authorizer, userOf);
   call.audit?.setImpersonatedUser(call.user);
   return next();
 };

@@ -110,7 +110,10 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   },
   ConcurrentWatchObjectDecode: { state: 'inapplicable' },
   ConsistentListFromCacheSkipTimeoutFallback: { state: 'absent' },
-  ConstrainedImpersonation: { state: 'absent', notice: 'Only the verb `impersonate` permits impersonation' },
+  ConstrainedImpersonation: {
+    state: 'works',
+    test: 'apiserver/src/auth/impersonate.test.ts: a constrained mode permits',
+  },
   ContainerCheckpoint: { state: 'absent', notice: 'The kubelet answers `/checkpoint` with an error' },
   ContainerRestartRules: {
     state: 'works',
@@ -393,7 +396,7 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'absent',
     fields: ['PodStatus.allocatedResources', 'PodStatus.resources'],
     isStored: true,
-    notice: 'The resize of a pod with pod-level resources is refused',
+    notice: "The resize of a pod with pod-level resources is refused, and a pod's status has no `resources`",
   },
   InPlacePodVerticalScaling: {
     state: 'works',

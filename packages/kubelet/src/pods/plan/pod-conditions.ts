@@ -8,7 +8,7 @@ export interface ConditionInputs {
   readonly phase: PodPhase;
   readonly init: readonly ContainerStatus[];
   readonly regular: readonly ContainerStatus[];
-  readonly sandboxReady: boolean;
+  readonly sandbox: 'ready' | 'not ready' | 'none';
   /** PodResizePending and PodResizeInProgress, where they apply. */
   readonly resize: readonly ConditionState[];
   readonly disruption: { readonly reason: string; readonly message: string } | undefined;
@@ -80,11 +80,18 @@ function podInitialized(pod: Pod, inputs: ConditionInputs): ConditionState {
   return { type, status: 'False', reason: 'ContainersNotInitialized', message };
 }
 
+function readyToStartContainers({ sandbox }: ConditionInputs): ConditionState {
+  const type = 'PodReadyToStartContainers';
+  if (sandbox === 'ready') return { type, status: 'True' };
+  const message = sandbox === 'none' ? 'no pod sandbox exists' : 'pod sandbox is not ready';
+  return { type, status: 'False', reason: 'PodSandboxNotReady', message };
+}
+
 /** The kubelet's conditions; `lastTransitionTime` is kept where the status did not change. */
 export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCondition[] {
   const containers = containersReady(pod, inputs);
   const states: ConditionState[] = [
-    { type: 'PodReadyToStartContainers', status: inputs.sandboxReady ? 'True' : 'False' },
+    readyToStartContainers(inputs),
     podInitialized(pod, inputs),
     podReady(pod, containers),
     containers,

@@ -106,8 +106,8 @@ export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
   const sandbox = readySandbox(runtime);
   const { disruption } = inputs.termination ?? {};
   const resize = phase === 'Failed' || phase === 'Succeeded' ? [] : resizeConditions(pod, inputs);
-  const sandboxReady = sandbox !== undefined;
-  const conditions = podConditions(pod, { phase, ...found, sandboxReady, resize, disruption, nowMs });
+  const sandboxState = sandbox !== undefined ? 'ready' : runtime.sandboxes.length > 0 ? 'not ready' : 'none';
+  const conditions = podConditions(pod, { phase, ...found, sandbox: sandboxState, resize, disruption, nowMs });
   const hostNetwork = pod.spec?.hostNetwork === true;
   const ips = hostNetwork ? inputs.hostIps : sandbox?.ips;
   // A pod keeps showing the last addresses it had.
