@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, expect, it } from 'vitest';
 import { FORMAT_VERSION_MAX } from '../../packages/clusters/src/state/format-version.ts';
+import { bootstrapPolicy } from '../../packages/kinds/src/index.ts';
 import { eventually } from '../harness/eventually.ts';
 import { backup, cluster, startAsReleased, unpack, up } from './release.ts';
 import { storedObjects } from './stored-objects.ts';
@@ -52,13 +53,52 @@ function expectLeaseRightsAdded(role, before) {
   expect(added.sort()).toEqual(leaseRights);
 }
 
+/** A starting API server adds the rights and subjects of Kubernetes 1.37 to these default roles and to this binding. */
+const extendedRoles = [
+  'system:controller:node-controller',
+  'system:controller:pvc-protection-controller',
+  'system:controller:resource-claim-controller',
+  'system:kube-scheduler',
+  'system:monitoring',
+  'system:node',
+].map((name) => `clusterroles.rbac.authorization.k8s.io//${name}`);
+const extendedBinding =
+  'rolebindings.rbac.authorization.k8s.io/kube-system/system::leader-locking-kube-controller-manager';
+
+const rightsOf = (rules) =>
+  rules.flatMap(({ apiGroups = [''], resources = [], nonResourceURLs = [], resourceNames = ['*'], verbs }) =>
+    [...apiGroups.flatMap((group) => resources.map((resource) => `${group} ${resource}`)), ...nonResourceURLs].flatMap(
+      (target) => resourceNames.flatMap((name) => verbs.map((verb) => `${target} ${name} ${verb}`)),
+    ),
+  );
+
+function expectDefaultRightsAdded(role, before) {
+  const { rules } = bootstrapPolicy.clusterRoles.find(({ metadata }) => metadata.name === before.metadata.name);
+  expect(atRest({ ...role, rules: role.rules.slice(0, before.rules.length) })).toEqual(atRest(before));
+  expect(new Set(rightsOf(role.rules))).toEqual(new Set(rightsOf([...before.rules, ...rules])));
+}
+
+function expectSubjectAdded(binding, before) {
+  const added = { kind: 'ServiceAccount', name: 'leader-election-controller', namespace: 'kube-system' };
+  expect(atRest(binding)).toEqual(atRest({ ...before, subjects: [...before.subjects, added] }));
+}
+
+/** As upstream's, an API server deletes the APIServices that it has registered for versions which it does not serve. */
+const retiredVersions = [
+  'v1alpha1.certificates',
+  'v1alpha1.storage',
+  'v1alpha1.storagemigration',
+  'v1beta1.networking',
+  'v1beta1.storage',
+].map((version) => `apiservices.apiregistration.k8s.io//${version}.k8s.io`);
+
 /** As upstream's, an API server deletes its own when it stops, and that of another one an hour after its last renewal. */
 const isIdentityLease = ([key, { metadata }]) =>
   key.startsWith('leases.') && metadata.labels?.['apiserver.kubernetes.io/identity'] !== undefined;
 
 /** Checks that each object that the release stored exists, and that `view` of it is unchanged. */
 export async function expectReleasedObjects(view = (object, _key) => object, stored = Object.entries(released)) {
-  const expected = stored.filter((entry) => !isIdentityLease(entry));
+  const expected = stored.filter((entry) => !isIdentityLease(entry) && !retiredVersions.includes(entry[0]));
   const found = await cluster.withClient(storedObjects);
   expect(expected.length).toBeGreaterThan(400);
   expect(expected.map(([key]) => key).filter((key) => !(key in found))).toEqual([]);
@@ -66,6 +106,8 @@ export async function expectReleasedObjects(view = (object, _key) => object, sto
     if (ofApiServer.test(key)) expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
     else if (key === metricsApi) expect(withoutPort(found[key])).toEqual(withoutPort(object));
     else if (leaderLocking.test(key) && !hasLeaseRights(object)) expectLeaseRightsAdded(found[key], object);
+    else if (extendedRoles.includes(key)) expectDefaultRightsAdded(found[key], object);
+    else if (key === extendedBinding) expectSubjectAdded(found[key], object);
     else expect.soft(view(found[key], key), key).toEqual(view(object, key));
   }
 }

@@ -78,13 +78,13 @@ it("takes kubeadm's configuration without a warning", async () => {
 });
 
 it.each([
-  [{}, ['--feature-gates=AllBeta=true'], true],
-  [{ featureGates: { NodeLogQuery: true } }, ['--feature-gates=NodeLogQuery=false'], false],
-])('with %j and %j, enableSystemLogQuery is accepted: %s', async (fields, flags, isAccepted) => {
+  [{ featureGates: { CustomCPUCFSQuotaPeriod: false } }, ['--feature-gates=CustomCPUCFSQuotaPeriod=true'], true],
+  [{ featureGates: { CustomCPUCFSQuotaPeriod: true } }, ['--feature-gates=CustomCPUCFSQuotaPeriod=false'], false],
+])('with %j and %j, cpuCFSQuotaPeriod is accepted: %s', async (fields, flags, isAccepted) => {
   const folder = mkdtempSync(join(tmpdir(), 'kubelet-config-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const { apiVersion, kind } = kubeletConfigFormat;
-  writeFileSync(join(folder, 'config'), JSON.stringify({ apiVersion, kind, enableSystemLogQuery: true, ...fields }));
+  writeFileSync(join(folder, 'config'), JSON.stringify({ apiVersion, kind, cpuCFSQuotaPeriod: '10ms', ...fields }));
   const args = ['--stand-in', '--kubeconfig=k', `--config=${folder}/config`, '--check-flags', ...flags];
   const ended = promisify(execFile)(process.execPath, [join(import.meta.dirname, 'main.ts'), ...args]);
   const said = await ended.then(
@@ -92,7 +92,7 @@ it.each([
     ({ stderr }) => stderr,
   );
   expect(said).toContain(
-    isAccepted ? 'field "enableSystemLogQuery" has no effect' : 'NodeLogQuery feature gate is required',
+    isAccepted ? 'field "cpuCFSQuotaPeriod" has no effect' : 'requires feature gate CustomCPUCFSQuotaPeriod',
   );
 });
 

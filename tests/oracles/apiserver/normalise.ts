@@ -85,6 +85,8 @@ const parseJson = (text: string): unknown => JSON.parse(text);
 
 function plain(value: unknown, name: string, asked: string, parent = ''): unknown {
   if (name === 'resourceVersion' && typeof value === 'string' && /^[1-9]\d*$/.test(value)) return '<revision>';
+  // Each cluster has its own key for tokens, and a recording is of another cluster.
+  if (parent === 'keys' && (name === 'kid' || name === 'n')) return `<${String(value).length} characters>`;
   if (name === 'goVersion') return '<runtime>';
   if (typeof value === 'string') return plainText(value, asked);
   if (typeof value === 'number') return asked.includes(String(value)) ? value : portless(value);
@@ -138,6 +140,7 @@ function plainText(text: string, asked: string): string {
     .replace(/(?<=Too large resource version: \d+, current: )[1-9]\d*$/, '<revision>')
     .replace(/^kube-api-access-[a-z0-9]{5}$/, 'kube-api-access-<random>')
     .replace(/\beyJ[\w.-]+/g, '<token>')
+    .replace(/^X509SHA256=[0-9a-f]{64}$/, 'X509SHA256=<fingerprint>')
     .replace(clusterAddress, (address) => (asked.includes(address) ? address : '<cluster address>'))
     .replace(nodePort, (port) => (asked.includes(port) ? port : '<node port>'))
     .replace(uuid, (id) => (asked.includes(id) ? id : '<uid>'))

@@ -330,7 +330,7 @@ describe.skipIf(recording.isLive && program === undefined)('as the official prog
       return inTurn(
         chains.entries(),
         async ([index, { about }]) =>
-          `${about}: ${(await call(index)).body.message.replace(/current time \S+|(?<=127\.0\.0\.1:)\d+|failed to (?:verify|parse) certificate(?: from server)?/g, '…')}`,
+          `${about}: ${(await call(index)).body.message.replace(/current time \S+|(?<= is (?:after|before) )\d\S+Z|(?<=127\.0\.0\.1:)\d+|failed to (?:verify|parse) certificate(?: from server)?/g, '…')}`,
       );
     });
     expect(lines[0]).toMatch(/trusted: 1, .* reached \/validate\?/);

@@ -152,7 +152,7 @@ describe('RBAC', () => {
     expect((await api.request('GET', '/api/v1/pods', { headers })).status).toBe(200);
     expect((await api.request('GET', '/api/v1/pods', { headers: { 'impersonate-user': 'alice' } })).status).toBe(403);
     const refused = await api.request('GET', '/api/v1/pods', { user: alice, headers });
-    expect(refused.json.message).toContain('cannot impersonate resource "users"');
+    expect(refused.json.message).toContain('cannot impersonate-on:user-info:list resource "pods"');
   });
 });
 

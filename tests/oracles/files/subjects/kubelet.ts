@@ -73,7 +73,7 @@ const common = {
   start,
   official: {
     // With this gate the kubelet goes on where it lacks a privilege.
-    flags: ['--feature-gates=KubeletInUserNamespace=true', '-v=5'],
+    flags: ['--feature-gates=KubeletInUserNamespace=true', '--fail-cgroupv1=false', '-v=5'],
     prepare: startRuntime,
     configuration,
   },
@@ -122,8 +122,10 @@ const kubelet = ofNodeDaemon({
     'a reservation enforced without its cgroup': 'enforceNodeAllocatable: [pods, system-reserved]',
     'pods enforced without cgroups': 'cgroupsPerQOS: false',
     'system cgroups without a root': 'systemCgroups: /system.slice',
-    'a quota period without its gate': 'cpuCFSQuotaPeriod: 10ms',
-    'log queries without their gate': 'enableSystemLogQuery: true',
+    'a quota period without its gate': 'cpuCFSQuotaPeriod: 10ms\nfeatureGates: { CustomCPUCFSQuotaPeriod: false }',
+    'a quota period above a second': 'cpuCFSQuotaPeriod: 2s\nfeatureGates: { CustomCPUCFSQuotaPeriod: true }',
+    'log queries without their handler':
+      'enableSystemLogQuery: true\nenableSystemLogHandler: false\nfeatureGates: { NodeLogQuery: true }',
     'logs checked too often': 'containerLogMonitorInterval: 1s',
     'one log file': 'containerLogMaxFiles: 1',
     'a shutdown below a second': 'shutdownGracePeriod: 500ms',

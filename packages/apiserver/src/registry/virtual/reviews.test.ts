@@ -209,11 +209,11 @@ describe('impersonation', () => {
   const refusals: readonly (readonly [Readonly<Record<string, string>>, string])[] = [
     [
       { [named]: 'bob' },
-      'users "bob" is forbidden: User "alice" cannot impersonate resource "users" in API group "" at the cluster scope',
+      'selfsubjectreviews.authentication.k8s.io is forbidden: User "alice" cannot impersonate-on:user-info:create resource "selfsubjectreviews" in API group "authentication.k8s.io" at the cluster scope',
     ],
     [
       { [named]: 'system:serviceaccount:a:b' },
-      'serviceaccounts "b" is forbidden: User "alice" cannot impersonate resource "serviceaccounts" in API group "" in the namespace "a"',
+      'selfsubjectreviews.authentication.k8s.io is forbidden: User "alice" cannot impersonate-on:serviceaccount:create resource "selfsubjectreviews" in API group "authentication.k8s.io" at the cluster scope',
     ],
   ];
   it.each(refusals)('%j needs the impersonate permission', async (headers, message) => {

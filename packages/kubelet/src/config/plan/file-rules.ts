@@ -40,6 +40,7 @@ export function fileProblems(
     ...keysOf(file['evictionSoftGracePeriod']),
     ...gracesOfFlag.map((item) => item.split('=')[0]?.trim()),
   ];
+  const quotaPeriodMs = millisecondsOf(file['cpuCFSQuotaPeriod']) ?? 100;
   const suites = String(file['tlsCipherSuites'] ?? '');
   const rules = [
     Boolean(file['address']) && parseIp(String(file['address'])) === undefined && 'address must be an IP address',
@@ -63,12 +64,17 @@ export function fileProblems(
       !file['cgroupRoot'] &&
       !flags['cgroup-root'] &&
       'systemCgroups (--system-cgroups) was specified and cgroupRoot (--cgroup-root) was not specified',
-    (millisecondsOf(file['cpuCFSQuotaPeriod']) ?? 100) !== 100 &&
+    quotaPeriodMs !== 100 &&
       !isGateOn(gated, 'CustomCPUCFSQuotaPeriod') &&
       'cpuCFSQuotaPeriod (--cpu-cfs-quota-period) requires feature gate CustomCPUCFSQuotaPeriod',
+    (quotaPeriodMs < 1 || quotaPeriodMs > 1_000) &&
+      'cpuCFSQuotaPeriod (--cpu-cfs-quota-period) must be between 1ms and 1sec, inclusive',
     file['enableSystemLogQuery'] === true &&
       !isGateOn(gated, 'NodeLogQuery') &&
       'NodeLogQuery feature gate is required for enableSystemLogQuery',
+    file['enableSystemLogQuery'] === true &&
+      file['enableSystemLogHandler'] === false &&
+      'enableSystemLogHandler is required for enableSystemLogQuery',
     (millisecondsOf(file['containerLogMonitorInterval']) ?? 3_000) < 3_000 &&
       'containerLogMonitorInterval must be a positive time duration greater than or equal to 3s',
     ...periods.map(({ name, ms }) => ms !== 0 && ms < 1_000 && `${name} must be either zero or otherwise >= 1 sec`),
