@@ -175,10 +175,10 @@ describe('the Lease of a silent node is read from the API server', () => {
 
   it('and no node is marked while that read fails, however long it has been silent', async () => {
     await startWithLeases();
-    const mend = refuse(/kube-node-lease\/leases/);
+    const allowAgain = refuse(/kube-node-lease\/leases/);
     await renewLeases(120, 'b');
     expect(markedNodes()).toEqual([]);
-    mend();
+    allowAgain();
     await renewLeases(6, 'b');
     expect(markedNodes()).toEqual(['PATCH nodes/status a']);
   });

@@ -37,7 +37,7 @@ async function isAllowed(user: object, permission: string, old: object, next: ob
 it.each([
   ['update binding', true],
   ['arbitrary-node:update driver', false],
-])('whoever may %s may allocate a claim: %s', async (permission, expected) => {
+])('a user who may %s may allocate a claim: %s', async (permission, expected) => {
   expect(await isAllowed(driverOn('n1'), permission, {}, { allocation })).toBe(expected);
 });
 

@@ -91,7 +91,7 @@ const isScaledToZero = ({ status }: HorizontalPodAutoscaler): boolean =>
 const hasMetricWithoutPods = ({ spec }: HorizontalPodAutoscaler): boolean =>
   spec.metrics?.some(({ type }) => type === 'Object' || type === 'External') === true;
 
-/** Whoever else scales the target to zero switches the autoscaler off. */
+/** The autoscaler is off while another client has scaled its target to zero. */
 function scalesFromZero(autoscaler: HorizontalPodAutoscaler): boolean {
   return isScaledToZero(autoscaler) && (boundsOf(autoscaler).min !== 0 || hasMetricWithoutPods(autoscaler));
 }
