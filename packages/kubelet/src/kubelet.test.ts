@@ -160,27 +160,6 @@ describe('kubelet', () => {
     await until('the pod is ready again', () => isReady(api, 'a'));
   });
 
-  it('restarts a container in place, then backs off', async () => {
-    const runtime = newRuntime();
-    const { api } = await start({ runtime });
-    putPod(api, { name: 'a' });
-    await until('the pod runs', () => isReady(api, 'a'));
-    runtime.exit((await onlyContainer(runtime)).id, 3);
-    await until('it was restarted', () => containerOf(api, 'a')?.restartCount === 1 && isReady(api, 'a'));
-    runtime.exit((await onlyContainer(runtime)).id, 4);
-    await until('it backs off', () => containerOf(api, 'a')?.state?.waiting?.reason === 'CrashLoopBackOff');
-    const { state, lastState } = containerOf(api, 'a') ?? {};
-    expect(state?.waiting?.message).toMatch(/^back-off 10s restarting failed container=c pod=a_default\(.*\)$/);
-    expect(lastState?.terminated).toMatchObject({ exitCode: 4, reason: 'Error' });
-    expect(statusOf(api, 'a').phase).toBe('Running');
-    // A restarted kubelet has forgotten the back-off.
-    await running[0]?.stop();
-    await start({ runtime, api });
-    await until('it was restarted again', () => containerOf(api, 'a')?.restartCount === 2);
-    const [latest, before] = (await runtime.list())[0].containers;
-    expect(latest.createdAtMs - before.finishedAtMs).toBeLessThan(10_000);
-  });
-
   it('gives a container that fails its liveness probe the probe’s grace period, not the pod’s', async () => {
     const { api } = await start({ runtime: newRuntime() });
     const annotations = { 'hollow.wherry.io/unhealthy-after': '0s', 'hollow.wherry.io/stop-time': '500s' };

@@ -75,6 +75,25 @@ test.each([
   expect(new Set(names.map((name) => isReady(api, name)))).toEqual(new Set(readiness));
 });
 
+test('a container is restarted in place, and after its second exit the kubelet backs off', async () => {
+  const { api, runtime, secondsUntil } = await startNode();
+  const exit = async (code) => runtime.exit((await runtime.list())[0].containers[0].id, code);
+  putPod(api, { name: 'a' });
+  await secondsUntil(() => isReady(api, 'a'));
+  await exit(3);
+  await secondsUntil(() => containerOf(api, 'a').restartCount === 1 && isReady(api, 'a'));
+  await exit(4);
+  await secondsUntil(() => containerOf(api, 'a').state.terminated !== undefined);
+  // Only the next sync reports the back-off, and a change of the pod causes one.
+  const pod = podOf(api, 'a');
+  api.put('pods', { ...pod, metadata: { ...pod.metadata, labels: { changed: 'yes' } } });
+  await secondsUntil(() => containerOf(api, 'a').state.waiting?.reason === 'CrashLoopBackOff');
+  const { state, lastState } = containerOf(api, 'a');
+  expect(state.waiting.message).toMatch(/^back-off 10s restarting failed container=c pod=a_default\(.*\)$/);
+  expect(lastState.terminated).toMatchObject({ exitCode: 4, reason: 'Error' });
+  expect(statusOf(api, 'a').phase).toBe('Running');
+});
+
 test('a back-off of 20 s ends up to half as much later, and the status says Error until then', async () => {
   const { api, secondsUntil } = await startNode();
   putPod(api, { name: 'a', annotations: hollow({ 'run-time': '2s', 'exit-code': '1' }) });
@@ -85,6 +104,17 @@ test('a back-off of 20 s ends up to half as much later, and the status says Erro
     true,
     0,
   ]);
+});
+
+test('a restarted kubelet has forgotten the back-off', async () => {
+  const { api, clock, runtime, secondsUntil, stop } = await startNode();
+  putPod(api, { name: 'a', annotations: hollow({ 'run-time': '2s', 'exit-code': '1' }) });
+  await secondsUntil(() => containerOf(api, 'a')?.restartCount === 2);
+  await secondsUntil(() => containerOf(api, 'a').state.terminated !== undefined);
+  await stop();
+  // The first kubelet would have waited for 20 s.
+  await startNode({ api, clock, runtime, ageMs: 2_000 });
+  expect(containerOf(api, 'a').restartCount).toBe(3);
 });
 
 test('the periodic sync has jitter', async () => {
