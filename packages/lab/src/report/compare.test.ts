@@ -48,6 +48,13 @@ test('two runs that differ only in their seeds or experiments have different hea
   expect(headings({ seed: 1, experiment: 'a' }, { seed: 1, experiment: 'b' })).toEqual(['a, W', 'b, W']);
 });
 
+test('two runs of different minor versions of Kubernetes say so', () => {
+  const opening = (...servers) =>
+    compareRuns(servers.map((server) => killedAt(1000, { expectations: [], invariants: [], server }))).opening[0];
+  expect(opening('v1.35.0+wherry', 'v1.37.0+wherry')).toBe('Only A has Kubernetes 1.35. Only B has Kubernetes 1.37.');
+  expect(opening('v1.37.3', 'v1.37.0+wherry')).toBe('A and B have the same settings.');
+});
+
 test("a run that only measures is not judged by the other's bound", () => {
   const sides = [
     ['at least 5m', 330_000],

@@ -70,6 +70,7 @@ export function compareRuns(named: readonly [NamedRun, NamedRun]): Comparison {
     const settings = [
       first.experiment !== second.experiment && experiment,
       controlPlaneOf(result),
+      minorOf(first) !== minorOf(second) && !isGuest(result) && `Kubernetes ${minorOf(result)}`,
       describeValues(result.parameters ?? {}),
       first.seed !== second.seed && `seed ${result.seed}`,
     ];
@@ -157,10 +158,15 @@ function wantedOf(both: readonly (ExpectationResult | undefined)[]): string {
 
 /** The programs and settings of a run in a few words. */
 export function controlPlaneOf(result: RunResult): string {
-  const { official = {}, command, server } = result;
+  const { official = {}, server } = result;
   const programs = Object.keys(official).length === 0 ? 'Wherry' : `official ${describePrograms(official)}`;
-  return describeMode(command.includes(' --kubeconfig ') ? `Kubernetes ${server}` : programs, result);
+  return describeMode(isGuest(result) ? `Kubernetes ${server}` : programs, result);
 }
+
+const isGuest = ({ command }: RunResult): boolean => command.includes(' --kubeconfig ');
+
+/** Such as `1.37`. Runs of different releases of Wherry can differ in it. */
+const minorOf = ({ server }: RunResult): string => /\d+\.\d+/.exec(server)?.[0] ?? 'of an unknown version';
 
 /** For each value of the key in either run: its first entry, and each run's. */
 function rows<T>(runs: readonly (readonly T[])[], key: keyof T) {
