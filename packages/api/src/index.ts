@@ -31,6 +31,7 @@ export {
   type PatchMeta,
 } from './patch/strategic-merge.ts';
 export * from './patterns/pattern-size.ts';
+export { type DeviceName, ruleTaintsDevice } from './pods/device-taints.ts';
 export * from './pods/effective-resources.ts';
 export * from './pods/requests.ts';
 export * from './pods/resource-claims.ts';

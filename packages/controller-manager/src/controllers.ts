@@ -15,6 +15,7 @@ import { startClusterRoleAggregation } from './controllers/cluster-role-aggregat
 import { startCronJobs } from './controllers/cron-job/controller.ts';
 import { startDaemonSets } from './controllers/daemon-set/controller.ts';
 import { startDeployments } from './controllers/deployment/controller.ts';
+import { startDeviceTaintEviction } from './controllers/device-taint-eviction/controller.ts';
 import { startDisruption } from './controllers/disruption/controller.ts';
 import { startEndpointSlices } from './controllers/endpoint-slice/controller.ts';
 import { startEndpointSliceMirroring } from './controllers/endpoint-slice-mirroring/controller.ts';
@@ -28,6 +29,7 @@ import { startNodeIpam } from './controllers/node-ipam/controller.ts';
 import { startNodeLifecycle } from './controllers/node-lifecycle/controller.ts';
 import { startNodeRoutes } from './controllers/node-route/controller.ts';
 import { startNodeTtl } from './controllers/node-ttl/controller.ts';
+import { startPodCertificateCleaning } from './controllers/pod-certificate-cleaner/controller.ts';
 import { startPodGc } from './controllers/pod-gc/controller.ts';
 import { startPvBinder } from './controllers/pv-binder/controller.ts';
 import { startPvExpander } from './controllers/pv-expander/controller.ts';
@@ -43,7 +45,9 @@ import { startServiceAccountTokens } from './controllers/service-account-token/c
 import { startServiceCidrs } from './controllers/service-cidr/controller.ts';
 import { startServiceLb } from './controllers/service-lb/controller.ts';
 import { startStatefulSets } from './controllers/stateful-set/controller.ts';
+import { startStorageVersionMigrator } from './controllers/storage-version-migrator/controller.ts';
 import { startTaintEviction } from './controllers/taint-eviction/controller.ts';
+import { startTrustBundlePublisher } from './controllers/trust-bundle-publisher/controller.ts';
 import { startTtlAfterFinished } from './controllers/ttl-after-finished/controller.ts';
 import { AS_MANAGER, type ControllerDescriptor, defineController } from './runtime/descriptor.ts';
 
@@ -233,7 +237,7 @@ export const descriptors = [
     account: 'ttl-after-finished-controller',
     limitWait: waits.JOB_REMOVAL_REQUESTS,
     workers: { flag: 'concurrent-ttl-after-finished-syncs', default: 5, subject: 'finished Jobs' },
-    words: { queue: 'ttl_jobs_to_delete', prefix: (key) => `error cleaning up Job ${key}, will retry: ` },
+    words: { queue: 'ttl_jobs_to_delete', message: 'Failed to clean up job, will retry' },
   }),
   defineController('disruption-controller', startDisruption, {
     aliases: ['disruption'],
@@ -293,6 +297,28 @@ export const descriptors = [
   defineController('certificatesigningrequest-cleaner-controller', startCertificateCleaning, {
     aliases: ['csrcleaner'],
     account: 'certificate-controller',
+  }),
+  defineController('podcertificaterequest-cleaner-controller', startPodCertificateCleaning, {
+    account: 'podcertificaterequestcleaner',
+  }),
+  defineController('kube-apiserver-serving-clustertrustbundle-publisher-controller', startTrustBundlePublisher, {
+    account: 'kube-apiserver-serving-clustertrustbundle-publisher',
+    requiredGate: 'ClusterTrustBundle',
+    needsTokenToStart: true,
+    words: { queue: 'ca_cert_publisher_cluster_trust_bundles', prefix: () => 'syncing "" failed: ' },
+  }),
+  defineController('storage-version-migrator-controller', startStorageVersionMigrator, {
+    aliases: ['svm'],
+    account: 'storage-version-migrator-controller',
+    clientCount: 2,
+    limitFactors: { qps: 20, burst: 100 },
+    workers: 5,
+    words: { message: 'Error syncing SVM resource, retrying' },
+  }),
+  defineController('device-taint-eviction-controller', startDeviceTaintEviction, {
+    account: 'device-taint-eviction-controller',
+    requiredGate: 'DynamicResourceAllocation',
+    workers: { flag: 'concurrent-device-taint-eviction-syncs', default: 8, subject: 'pods and DeviceTaintRules' },
   }),
   defineController('resourcequota-controller', startResourceQuotas, {
     aliases: ['resourcequota'],
@@ -392,12 +418,8 @@ export function findController(entry: string): ControllerDescriptor | undefined 
 
 /** Upstream's controllers that this manager lacks. */
 const absent: readonly string[] = [
-  'device-taint-eviction-controller',
-  'kube-apiserver-serving-clustertrustbundle-publisher-controller',
   'legacy-serviceaccount-token-cleaner-controller',
-  'podcertificaterequest-cleaner-controller',
   'selinux-warning-controller',
-  'storage-version-migrator-controller',
   'storageversion-garbage-collector-controller',
   'volumeattributesclass-protection-controller',
 ];

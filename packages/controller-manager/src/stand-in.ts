@@ -18,7 +18,6 @@ export const fixedFlags: FixedFlags = {
     'cloud-config': '',
     'concurrent-ephemeralvolume-syncs': 5,
     'allow-untagged-cloud': false,
-    'concurrent-device-taint-eviction-syncs': 8,
     'concurrent-service-syncs': 1,
     'concurrent-serviceaccount-token-syncs': 5,
     'concurrent-validating-admission-policy-status-syncs': 5,

@@ -63,7 +63,7 @@ export async function startChecked(manager: Manager, host: Host, start: () => Pr
     const namespaces = controllers.get('namespace-controller');
     if (namespaces !== undefined) await checkCredentials(clients.of(namespaces), host);
   } catch (error) {
-    if (!signal.aborted) host.exit(1, `Error starting controllers: ${inGoWording(describeError(error))}`);
+    if (!signal.aborted) host.exit(1, `Error building controllers: ${inGoWording(describeError(error))}`);
   }
 }
 

@@ -134,7 +134,7 @@ export { goSockets } from './tcp/go-sockets.ts';
 export type { TcpError, TcpOptions, TcpPath, TcpSide } from './tcp/path.ts';
 export { TcpConnection } from './tcp/tcp-connection.ts';
 export { refusePlainHttp, type TlsAlert, TlsAlerts } from './tls/alert.ts';
-export { checkSignature, loadKeyPair, loadPrivateKey, newPrivateKey, signerOf } from './tls/keys.ts';
+export { checkSignature, loadKeyPair, loadPrivateKey, newKeyOfType, newPrivateKey, signerOf } from './tls/keys.ts';
 export { contextOptions, serverOptions, tlsDefaults } from './tls/options.ts';
 export { type TlsPolicy, tlsPolicyFlags, tlsPolicyOf } from './tls/policy.ts';
 export { readEtcdBundle, readPeerCertificates } from './tls/verify-peer.ts';

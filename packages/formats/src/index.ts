@@ -55,6 +55,7 @@ export { extendedUsageIds, extensionIds } from './x509/extensions.ts';
 export { type KeyPair, parseKeyPair } from './x509/key-pair.ts';
 export {
   type CheckSignature,
+  type PublicKey,
   parsePublicKey,
   rsaKeyProblem,
   type SignatureAlgorithm,
@@ -63,6 +64,6 @@ export {
 } from './x509/keys.ts';
 export { decodePem, encodePem, type PemBlock } from './x509/pem.ts';
 export { firstPrivateKey } from './x509/private-key.ts';
-export { type CertificateRequest, parseRequest } from './x509/request.ts';
+export { type CertificateRequest, parseRequest, parseRequestDer } from './x509/request.ts';
 export type { Subject } from './x509/subject.ts';
 export { CertificatePool, screenIntermediates, verifyCertificate } from './x509/verify.ts';

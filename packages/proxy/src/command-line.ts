@@ -3,7 +3,7 @@ import { hostname } from 'node:os';
 import type { CommandLine } from '@wherry/daemon';
 import { familyOf } from '@wherry/formats';
 import { proxyConfigFormat } from './config-format.ts';
-import { type Flags, fixedProxyFlags, PRIMARY, proxyFlags } from './flags.ts';
+import { cidrsOfWord, type Flags, fixedProxyFlags, PRIMARY, proxyFlags } from './flags.ts';
 import { failureChoices } from './mitigations.ts';
 import { cidrOf } from './plan/addresses.ts';
 
@@ -40,7 +40,7 @@ function check(flags: Flags): readonly string[] {
   checkCidrs('cluster-cidr', flags['cluster-cidr']);
   checkCidrs(
     'nodeport-addresses',
-    flags['nodeport-addresses'].filter((given) => given !== PRIMARY),
+    flags['nodeport-addresses'].filter((given) => given !== PRIMARY && !cidrsOfWord.has(given)),
   );
   return [];
 }

@@ -36,7 +36,7 @@ export const proxyFlags = {
     kind: 'list',
     keepsEmptyItems: true,
     default: [],
-    help: 'CIDRs of the node addresses that serve NodePorts, or "primary"; by default all addresses except loopback',
+    help: 'CIDRs of the node addresses that serve NodePorts, or "primary", "localhost" and "all"; by default all addresses except loopback',
   },
   'iptables-localhost-nodeports': {
     kind: 'boolean',
@@ -133,3 +133,9 @@ export type Flags = FlagValues<typeof proxyFlags>;
 
 /** The value of --nodeport-addresses that means the node's primary address of each family. */
 export const PRIMARY = 'primary';
+
+/** The other words that --nodeport-addresses takes in the place of CIDRs. */
+export const cidrsOfWord: ReadonlyMap<string, readonly string[]> = new Map([
+  ['localhost', ['127.0.0.0/8', '::1/128']],
+  ['all', ['0.0.0.0/0', '::/0']],
+]);

@@ -6,7 +6,7 @@ import { type ApiClient, ClientThrottle, type Informer, InformerFactory } from '
 import type { Host } from '@wherry/daemon';
 import { bitsOf, familyOf, IP_FAMILIES, rfc3339Micro } from '@wherry/formats';
 import type { Dataplane, ProxyMode } from './dataplane/dataplane.ts';
-import { type Flags, PRIMARY } from './flags.ts';
+import { cidrsOfWord, type Flags, PRIMARY } from './flags.ts';
 import { failureChoices } from './mitigations.ts';
 import { exitReasons } from './node-changes.ts';
 import { addressesOf } from './plan/addresses.ts';
@@ -115,12 +115,13 @@ async function nodePortCidrs(
   nodeName: string,
   signal: AbortSignal,
 ): Promise<readonly string[]> {
-  if (!given.includes(PRIMARY)) return given;
+  const others = given.filter((each) => each !== PRIMARY).flatMap((each) => cidrsOfWord.get(each) ?? each);
+  if (!given.includes(PRIMARY)) return others;
   return new Promise((resolve, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
     nodes.onChange(({ object }) => {
       const cidrs = primaryCidrs(object);
-      if (object.metadata.name === nodeName && cidrs.length > 0) resolve(cidrs);
+      if (object.metadata.name === nodeName && cidrs.length > 0) resolve([...cidrs, ...others]);
     });
   });
 }

@@ -12,6 +12,8 @@ const program = await composeProgram();
 const cluster = new ComposeCluster(program ?? '');
 // keep.sh logs it for the engine that a test kills, and for the daemons that lose their store or their Lease.
 cluster.expectedErrors.push('exited by itself');
+// These are the last lines of the leaders whose store a test stalls, and of the proxies whose nodes it gives other addresses.
+cluster.expectedErrors.push('leaderelection lost/stopped', 'Leaderelection lost', 'NodeIPs changed for the node');
 
 describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () => {
   beforeAll(async () => {

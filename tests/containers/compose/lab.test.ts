@@ -19,7 +19,10 @@ async function play(name: string) {
   const { stdout, stderr } = await wherry('lab', 'run', name, '--compose', '--profile', 'fast', '-o', 'json');
   expect(stdout, stderr).toMatch(/^\{/);
   const result = JSON.parse(stdout);
-  expect(result.steps.filter(({ problem }) => problem !== undefined)).toEqual([]);
+  expect(
+    result.steps.filter(({ problem }) => problem !== undefined),
+    stderr,
+  ).toEqual([]);
   return result;
 }
 

@@ -14,7 +14,7 @@ export const SLOW = { timeoutMs: 300_000, everyMs: 1000 };
 const COMMAND_MS_MAX = 1_400_000;
 
 /** As upstream's, a daemon exits when it loses its Lease, and a kubelet that starts before kubeadm has written its files. */
-const expectedErrors = ['leaderelection lost', 'Leaderelection lost', 'command failed'];
+const expectedErrors = ['leaderelection lost/stopped', 'Leaderelection lost', 'command failed'];
 
 export const FIRST = 'control-plane-1';
 export const ETCDCTL =

@@ -162,7 +162,7 @@ const accepted: readonly Accepted[] = [
     scenarios: ['changes-waiting-relabelled'],
     lines: [
       'Pod shunned .metadata.labels.topology.kubernetes.io/zone: official nothing | wherry "a"',
-      `Pod shunned .status.conditions.PodScheduled.message: official "0/4 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) didn't satisfy existing pods anti-affinity rules, 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable. no new claims to deallocate, preemption: 0/4 nodes are available: 1 No preemption victims fo… | wherry nothing`,
+      `Pod shunned .status.conditions.PodScheduled.message: official "0/4 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) didn't satisfy existing pods anti-affinity rules, 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable. preemption: 0/4 nodes are available: 1 No preemption victims fo… | wherry nothing`,
       'Pod shunned .status.conditions.PodScheduled.observedGeneration: official true | wherry nothing',
       'Pod shunned .status.conditions.PodScheduled.reason: official "Unschedulable" | wherry nothing',
       'Pod shunned .status.conditions.PodScheduled.status: official "False" | wherry "True"',

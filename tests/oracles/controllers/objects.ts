@@ -54,6 +54,7 @@ export const kinds: Readonly<Record<string, Row>> = {
   CSINode: ['storage.k8s.io/v1', 'csinodes', 'cluster'],
   CSIDriver: ['storage.k8s.io/v1', 'csidrivers', 'cluster'],
   DeviceClass: ['resource.k8s.io/v1', 'deviceclasses', 'cluster'],
+  DeviceTaintRule: ['resource.k8s.io/v1', 'devicetaintrules', 'cluster'],
   ResourceSlice: ['resource.k8s.io/v1', 'resourceslices', 'cluster'],
   ResourceClaim: ['resource.k8s.io/v1', 'resourceclaims'],
   ResourceClaimTemplate: ['resource.k8s.io/v1', 'resourceclaimtemplates'],

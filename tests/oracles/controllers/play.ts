@@ -164,7 +164,7 @@ export class Play {
   /** Removes what could affect the scenarios that follow: nodes, their devices, pods and DaemonSets. */
   async clear(): Promise<void> {
     await this.#onBoth(async (side) => {
-      for (const kind of ['DaemonSet', 'ReplicaSet', 'Pod', 'Node', 'ResourceSlice']) {
+      for (const kind of ['DaemonSet', 'ReplicaSet', 'Pod', 'Node', 'ResourceSlice', 'DeviceTaintRule']) {
         for (const { metadata } of this.#items(side).filter((item) => item.kind === kind)) {
           await side.send('DELETE', this.path(`${kind}/${metadata.name}`), { gracePeriodSeconds: 0 }, [404]);
         }

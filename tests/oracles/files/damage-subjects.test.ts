@@ -19,6 +19,7 @@ const HELP_OF_FILE = /\((PEM|YAML|CSV)\)|^(file|kubeconfig)\b/;
 const noSubjects = {
   'apiserver --runtime-config': 'it names APIs',
   'apiserver --audit-log-path': 'the file is only written, and has tests of its own',
+  'kubelet --boot-id-file': 'the official kubelet has no such flag',
 };
 
 it.each(Object.entries(tables))('damages every file that a flag of the %s names', (daemon, table) => {

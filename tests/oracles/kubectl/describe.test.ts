@@ -6,8 +6,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { describers } from '../../../packages/kubectl/src/describers/index.ts';
 import { Discovery } from '../../../packages/kubectl/src/session/discovery.ts';
 import { Cluster } from '../../harness/cluster.ts';
-import { condaPrograms } from '../../harness/conda-programs.ts';
 import { longTimers } from '../../harness/long-timers.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 import { freePorts } from '../../harness/store-processes.ts';
@@ -15,7 +15,7 @@ import { readSamples } from '../apiserver/samples.ts';
 import { createObjects, readObjects } from './objects.ts';
 import { prepare } from './oracle.ts';
 
-const programs = await condaPrograms(['kubernetes-client=1.34.3']);
+const programs = await officialFolder(['kubectl']);
 const [port] = await freePorts(1);
 const cluster = new Cluster({ name: 'describe-oracle', nodes: 0, port, flags: longTimers });
 

@@ -2,13 +2,13 @@ import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { Cluster } from '../../harness/cluster.ts';
-import { condaPrograms } from '../../harness/conda-programs.ts';
 import { longTimers } from '../../harness/long-timers.ts';
+import { officialFolder } from '../../harness/official-programs.ts';
 import { differencesText } from '../differences-text.ts';
 import { readCases } from './cases.ts';
 import { Oracle, prepare } from './oracle.ts';
 
-const programs = await condaPrograms(['kubernetes-client=1.34.3']);
+const programs = await officialFolder(['kubectl']);
 const cluster = new Cluster({ name: 'kubectl-oracle', nodes: 0, port: 17_593, flags: longTimers });
 const manual = differencesText('kubectl');
 

@@ -6,8 +6,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { type Random, shuffled } from '@wherry/daemon';
 import { dump } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { condaPrograms } from '../../harness/conda-programs.ts';
-import { officialApiServerProgram } from '../../harness/official-programs.ts';
+import { officialApiServerProgram, officialFolder } from '../../harness/official-programs.ts';
 import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 import type { ApiRequest } from '../apiserver/api-client.ts';
@@ -28,7 +27,7 @@ const EDITS = 30;
 const SHOWN_MAX = 3;
 const TIMEOUT_MS = 1_800_000;
 
-const clients = await condaPrograms(['kubernetes-client=1.34.3']);
+const clients = await officialFolder(['kubectl']);
 const server = await officialApiServerProgram();
 
 interface Subject {

@@ -121,9 +121,13 @@ class LazyObjectNode implements ObjectNode {
 }
 
 /** Go writes null for an unset list and reads it as empty. Other values that it writes as null are left out. */
-function isAlwaysWritten({ always, written, required, node }: Field): boolean {
+function isAlwaysWritten({ always, written, name, node }: Field): boolean {
+  // A CertificateSigningRequest is never stored without its `request`, and its readers rely on a string.
   const isNullWhenEmpty =
-    node.type === 'time' || node.type === 'microTime' || node.type === 'any' || (node.type === 'bytes' && !required);
+    node.type === 'time' ||
+    node.type === 'microTime' ||
+    node.type === 'any' ||
+    (node.type === 'bytes' && name !== 'request');
   return always || (written && !isNullWhenEmpty);
 }
 

@@ -269,7 +269,7 @@ describe('NodeRestriction', () => {
     [
       'no token for another audience',
       { of: '/serviceaccounts', subresource: 'token', object: token(bound('p', 'u1'), ['other']) },
-      'audience "other" not found in pod spec volume, system:node:n1 is not authorized to request tokens for this audience',
+      'system:node:n1 is not authorized to request tokens for audience "other"',
     ],
     [
       'no token for an allowed audience while a claim of its pod is missing',

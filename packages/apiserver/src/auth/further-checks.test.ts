@@ -1,4 +1,5 @@
 // The rights that a request needs besides the verb, resource and namespace of its own path.
+import { podRequestSpec } from '../testing/pod-request.ts';
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
@@ -193,7 +194,7 @@ describe('an owner reference', () => {
 
 describe('a PodCertificateRequest', () => {
   const path = '/apis/certificates.k8s.io/v1/namespaces/default/podcertificaterequests';
-  const body = { metadata: { name: 'a' }, spec: { signerName: 'example.com/a' } };
+  const body = { metadata: { name: 'a' }, spec: podRequestSpec };
   const mayWrite = rule(['create', 'patch'], 'certificates.k8s.io', ['*']);
 
   it.each([
@@ -208,9 +209,29 @@ describe('a PodCertificateRequest', () => {
     expect((await api.request('PATCH', `${path}/a/status`, patch)).status).toBe(status);
   });
 
-  it('is not created by a node, whatever its roles', async () => {
+  it.each([
+    [{}, 201],
+    [{ nodeName: 'other' }, 403],
+    [{ serviceAccountName: 'other' }, 403],
+    [{ signerName: 'example.com/other' }, 403],
+    [{ podUID: 'other' }, 500],
+  ])('of a node for its pod, with %j, gets %i', async (change, status) => {
     await using api = await startTestServer(allApis);
-    const node = { name: 'system:node:n', groups: ['system:nodes', 'system:masters'] };
-    expect((await api.request('POST', path, { user: node, body })).status).toBe(403);
+    const uidOf = async (collection: string, object: object) =>
+      (await api.request('POST', collection, { body: object })).json.metadata.uid;
+    const podCertificate = { signerName: podRequestSpec.signerName, keyType: 'ED25519', keyPath: 'key' };
+    const volumes = [{ name: 'v', projected: { sources: [{ podCertificate }] } }];
+    const podSpec = { nodeName: 'n', serviceAccountName: 's', containers: [{ name: 'c', image: 'i' }], volumes };
+    const spec = {
+      ...podRequestSpec,
+      nodeUID: await uidOf('/api/v1/nodes', { metadata: { name: 'n' } }),
+      serviceAccountName: 's',
+      serviceAccountUID: await uidOf('/api/v1/namespaces/default/serviceaccounts', { metadata: { name: 's' } }),
+      podUID: await uidOf('/api/v1/namespaces/default/pods', { metadata: { name: 'p' }, spec: podSpec }),
+      ...change,
+    };
+    await api.server.registry.objects.fresh();
+    const node = { name: 'system:node:n', groups: ['system:nodes'] };
+    expect((await api.request('POST', path, { user: node, body: { ...body, spec } })).status).toBe(status);
   });
 });

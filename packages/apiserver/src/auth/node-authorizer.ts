@@ -4,6 +4,7 @@ import {
   configMapsOf,
   exactFieldValue,
   type Pod,
+  type PodCertificateRequest,
   quote,
   type ResourceSlice,
   resourceClaimsOf,
@@ -34,8 +35,8 @@ const nodeRules = bootstrapPolicy.clusterRoles.find(({ metadata }) => metadata?.
 type Check = (attributes: AuthorizationAttributes, node: string) => Decision;
 
 /**
- * Lets a kubelet read the objects that the pods on its node need, and access only its own Node, pods, Lease, CSINode
- * and ResourceSlices. Request bodies are checked by NodeRestriction. There is no graph: each check walks the node's
+ * Lets a kubelet read the objects that the pods on its node need, and access only its own Node, pods, Lease, CSINode,
+ * ResourceSlices and PodCertificateRequests. Request bodies are checked by NodeRestriction. There is no graph: each check walks the node's
  * pods.
  */
 export class NodeAuthorizer implements Authorizer {
@@ -87,6 +88,9 @@ export class NodeAuthorizer implements Authorizer {
       'resource.k8s.io/resourceslices': ownSlices(({ name }, node) =>
         this.#isOnNode(this.#reader.read(resources.resourceslices, '', name), node),
       ),
+      'certificates.k8s.io/podcertificaterequests': ownCertificateRequests(({ namespace, name }, node) =>
+        this.#isOnNode(this.#reader.read(resources.podcertificaterequests, namespace, name), node),
+      ),
       '/nodes': ownNode,
       '/pods': ownPods(({ namespace, name }, node) => this.#podKeysOf(node).has(`${namespace}/${name}`)),
     };
@@ -118,7 +122,7 @@ export class NodeAuthorizer implements Authorizer {
     return this.#pods.get(node) ?? NO_PODS;
   }
 
-  #isOnNode(object: VolumeAttachment | ResourceSlice | undefined, node: string): boolean {
+  #isOnNode(object: VolumeAttachment | ResourceSlice | PodCertificateRequest | undefined, node: string): boolean {
     return !this.#roleDelay.isWaiting && object?.spec.nodeName === node;
   }
 
@@ -252,6 +256,27 @@ function ownSlices(relation: Relation): Check {
         return noOpinion(
           'only the following verbs are allowed for a ResourceSlice: get, watch, list, create, update, patch, delete, deletecollection',
         );
+    }
+  };
+}
+
+function ownCertificateRequests(relation: Relation): Check {
+  return (attributes, node) => {
+    if (attributes.subresource !== '') {
+      return noOpinion('nodes may not access the status subresource of PodCertificateRequests');
+    }
+    switch (attributes.verb) {
+      case 'create':
+        return allowed;
+      case 'get':
+        return authorizeRelated(attributes, node, relation);
+      case 'list':
+      case 'watch':
+        return exactFieldValue(attributes.fields, 'spec.nodeName') === node
+          ? allowed
+          : noOpinion('can only list/watch podcertificaterequests with nodeName field selector');
+      default:
+        return noOpinion(`nodes may not ${attributes.verb} podcertificaterequests`);
     }
   };
 }

@@ -17,7 +17,7 @@ export async function warnOfOtherServiceCidr(
   if (ofObject === ofFlag) return;
   server.registry.logger.warn(
     { ofFlag, ofObject },
-    'Inconsistent ServiceCIDR status for kubernetes: change --service-cluster-ip-range back, or delete the ServiceCIDR',
+    'Inconsistent ServiceCIDR status: change --service-cluster-ip-range back, or delete the ServiceCIDR',
   );
   const message = `The default ServiceCIDR [${ofObject}] does not match the controller flag configurations [${ofFlag}]`;
   await recordWarning(

@@ -90,12 +90,14 @@ it.each([
 });
 
 it.each([
-  [{}, 'Wherry lacks the feature DRADeviceTaintRules'],
-  [{ DRADeviceTaintRules: true }, undefined],
-])('with %j, the creator of a DeviceTaintRule is warned that %s', async (gates, warning) => {
+  [{}, 'Wherry lacks the feature StorageVersionAPI'],
+  [{ StorageVersionAPI: true }, undefined],
+])('with %j, the creator of a StorageVersion is warned that %s', async (gates, warning) => {
   await using api = await serverWith(gates);
-  const body = { metadata: { name: 'worn' }, spec: { taint: { key: 'worn', effect: 'NoSchedule' } } };
-  const { status, headers } = await api.request('POST', '/apis/resource.k8s.io/v1alpha3/devicetaintrules', { body });
+  const body = { metadata: { name: 'apps.deployments' }, spec: {} };
+  const { status, headers } = await api.request('POST', '/apis/internal.apiserver.k8s.io/v1alpha1/storageversions', {
+    body,
+  });
   expect([status, /Wherry lacks[^"]*/.exec(String(headers['warning']))?.[0]]).toEqual([201, warning]);
 });
 

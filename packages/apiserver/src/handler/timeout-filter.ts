@@ -20,7 +20,7 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
   const onTimeout = (): void => {
     timedOutAtMs = clock.monotonicMs();
     metrics.terminated(forMetrics(info, kinds).info, request, 504);
-    const err = 'apiserver was unable to write a JSON response: http: Handler timeout';
+    const err = 'apiserver was unable to write a application/json response: http: Handler timeout';
     logger.warn({ err, method: request.method, path: info.path }, 'Unhandled Error');
   };
   const onEnd = (hasFailed: boolean): void => {

@@ -1,3 +1,4 @@
+import { podRequestSpec } from '../testing/pod-request.ts';
 import { expect, it } from 'vitest';
 import { allApis, startTestServer } from '../testing/test-server.ts';
 
@@ -14,7 +15,9 @@ it('a StorageVersionMigration of v1beta1 names no version', async () => {
 it('a PodCertificateRequest of v1beta1 has annotations with a domain, and is served as v1 too', async () => {
   await using api = await startTestServer(allApis);
   const create = (unverifiedUserAnnotations: object) =>
-    api.request('POST', requests('v1beta1'), { body: { metadata, spec: { unverifiedUserAnnotations } } });
+    api.request('POST', requests('v1beta1'), {
+      body: { metadata, spec: { ...podRequestSpec, unverifiedUserAnnotations } },
+    });
   expect((await create({ team: 'a' })).json.message).toContain('must be a domain-prefixed key');
   expect((await create({ 'example.com/team': 'a' })).status).toBe(201);
   expect((await api.request('GET', `${requests('v1')}/one`)).json.spec.maxExpirationSeconds).toBe(86_400);

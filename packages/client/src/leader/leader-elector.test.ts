@@ -113,9 +113,9 @@ describe('LeaderElector', () => {
   });
 
   it.each([
-    ['GET', undefined, 'error retrieving resource lock kube-system/kube-scheduler'],
-    ['POST', undefined, 'error initially creating leader election record'],
-    ['PUT', { metadata: named('0'), spec: {} }, 'Failed to update lock'],
+    ['GET', undefined, 'Error retrieving lease lock'],
+    ['POST', undefined, 'Error initially creating lease lock'],
+    ['PUT', { metadata: named('0'), spec: {} }, 'Failed to update lease'],
   ])("warns in client-go's words when a %s fails", async (failing, lease, message) => {
     const warnings: string[] = [];
     server.lease = lease;
@@ -146,7 +146,7 @@ describe('LeaderElector', () => {
     server.down = isLost;
     await (isLost ? clock.advance(60_000) : scope.close());
     expect([latest.isLeader, latest.problem, log.slice(1)]).toEqual([false, undefined, later]);
-    const loss = 'failed to renew lease kube-system/kube-scheduler: context deadline exceeded';
+    const loss = 'Failed to renew lease';
     expect(messages.includes(loss)).toBe(isLost);
   });
 

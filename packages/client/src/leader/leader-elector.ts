@@ -125,10 +125,10 @@ export class LeaderElector {
   run(scope: Scope, lead: () => void, onLost: (reason: string) => void): void {
     scope.run('leader election', async (signal) => {
       const { logger, name, identity, renewDeadlineMs } = this.#options;
-      logger.info({}, `attempting to acquire leader lease ${this.#lock}...`);
+      logger.info({ lock: this.#lock }, 'Attempting to acquire leader lease...');
       if (!(await this.#acquire(signal))) return;
       this.#leading = true;
-      logger.info({}, `successfully acquired lease ${this.#lock}`);
+      logger.info({ lock: this.#lock }, 'Successfully acquired lease');
       logger.info({ lease: name, identity }, 'became leader');
       this.#events?.event(
         { ...this.#lease, apiVersion: 'coordination.k8s.io/v1', kind: 'Lease' },
@@ -140,7 +140,10 @@ export class LeaderElector {
       const lost = await this.#rules.renewUntilLost(this.#held(signal), signal);
       this.#leading = false;
       if (lost !== undefined) {
-        logger.info({ reason: `it ${lost}` }, `failed to renew lease ${this.#lock}: context deadline exceeded`);
+        logger.info(
+          { lock: this.#lock, err: 'context deadline exceeded', reason: `it ${lost}` },
+          'Failed to renew lease',
+        );
       }
       const releaseMsMax = lost === undefined ? Number.POSITIVE_INFINITY : this.#rules.releaseAfterLossMsMax;
       if (this.#options.releasesLease && releaseMsMax > 0) {
@@ -192,22 +195,27 @@ export class LeaderElector {
    * @returns false also when a request fails or times out
    */
   async #tryAcquireOrRenew(closed: AbortSignal, signal = closed): Promise<boolean> {
-    const { logger, name } = this.#options;
+    const { logger } = this.#options;
     this.#hasFailed = false;
     const failed =
       (message: string) =>
       (error: unknown): false => {
         this.#hasFailed = true;
-        if (!closed.aborted && !isConflict(error)) logger.warn({ err: error, lease: name }, message);
+        if (!closed.aborted && !isConflict(error)) logger.warn({ err: error, lock: this.#lock }, message);
         return false;
       };
     const isValid = this.#leading && this.#isHolder() && !this.#isExpired();
-    if (isValid && (await this.#renewOptimistically(signal).catch(failed('Failed to update lock optimistically'))))
+    if (
+      isValid &&
+      (await this.#renewOptimistically(signal).catch(
+        failed('Failed to update lease optimistically, falling back to slow path'),
+      ))
+    )
       return true;
     if (signal.aborted) return false;
-    const lease = await this.#read(signal).catch(failed(`error retrieving resource lock ${this.#lock}`));
+    const lease = await this.#read(signal).catch(failed('Error retrieving lease lock'));
     if (lease === false) return false;
-    const failure = lease === undefined ? 'error initially creating leader election record' : 'Failed to update lock';
+    const failure = lease === undefined ? 'Error initially creating lease lock' : 'Failed to update lease';
     return this.#createOrUpdate(lease, signal).catch(failed(failure));
   }
 
@@ -297,7 +305,7 @@ export class LeaderElector {
    * Releases the lease so that a candidate can take over at once. If that fails, the candidate waits for it to expire.
    */
   async #release(timeoutMs: number): Promise<void> {
-    const { clock, name, logger } = this.#options;
+    const { clock, logger } = this.#options;
     const startedMs = clock.monotonicMs();
     try {
       await withTimeout(clock, timeoutMs, async (signal) => {
@@ -313,7 +321,7 @@ export class LeaderElector {
         }
       });
     } catch (error) {
-      logger.warn({ err: error, lease: name }, 'Failed to release lock');
+      logger.warn({ err: error, lock: this.#lock }, 'Failed to release lease');
     }
     logWait(logger, { ...RELEASE, ms: clock.monotonicMs() - startedMs });
   }

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { onLeaseLost } from './mitigations.ts';
 
 it.each([
-  [[], 'exit 1: leaderelection lost'],
+  [[], 'exit 1: leaderelection lost/stopped'],
   [['restart-in-place'], 'restart: leader election lost: it expired'],
 ])('a daemon with the mitigations %j that loses its Lease does this: %s', (mitigations, done) => {
   const calls: string[] = [];

@@ -59,6 +59,6 @@ export function leaderRules(host: Mitigated): LeaderRules {
  * What a daemon does when it has lost its Lease.
  * @param lastLine of its log
  */
-export function onLeaseLost(host: Host, lastLine = 'leaderelection lost'): (reason: string) => void {
+export function onLeaseLost(host: Host, lastLine = 'leaderelection lost/stopped'): (reason: string) => void {
   return isMitigated(host, 'restart-in-place') ? restartInPlace(host) : exitProcess(host, lastLine);
 }

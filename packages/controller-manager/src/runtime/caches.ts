@@ -113,6 +113,10 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.csidrivers, {}),
   ...cached(resources.resourceclaims, { indexers: { [BY_CONTROLLER]: byController } }),
   ...cached(resources.resourceclaimtemplates, {}),
+  ...cached(resources.resourceslices, {}),
+  ...cached(resources.devicetaintrules, {}),
+  ...cached(resources.storageversionmigrations, {}),
+  ...cached(resources.clustertrustbundles, {}),
   ...cached(resources.configmaps, {
     // Controllers read only kube-root-ca.crt and cluster-info.
     project: (map) => (isReadByControllers(map) ? map : metadataOnly(map)),

@@ -87,7 +87,7 @@ export class FakeApi implements Transport {
       const extension = this.extensions.get(url.pathname);
       if (extension !== undefined) return json(200, extension(url.searchParams));
       if (request.method === 'GET') this.reads.push(url.pathname);
-      const target = parse(url.pathname, this.custom);
+      const target = parse(decodeURIComponent(url.pathname), this.custom);
       const body: unknown = request.body === undefined ? undefined : JSON.parse(String(request.body));
       if (request.method === 'GET') {
         if (url.searchParams.get('watch') === 'true') {

@@ -3,11 +3,13 @@ import {
   constants,
   createPrivateKey,
   createPublicKey,
+  generateKeyPair,
   generateKeyPairSync,
   type KeyObject,
   sign,
   verify,
 } from 'node:crypto';
+import { promisify } from 'node:util';
 import {
   type CheckSignature,
   firstPrivateKey,
@@ -24,7 +26,7 @@ const curveHashes: Readonly<Record<string, 'SHA384' | 'SHA512'>> = { secp384r1: 
 export const checkSignature: CheckSignature = ({ signedBytes, signature, algorithm }, { raw }) => {
   const pss = algorithm.isPss && {
     padding: constants.RSA_PKCS1_PSS_PADDING,
-    saltLength: constants.RSA_PSS_SALTLEN_DIGEST,
+    saltLength: algorithm.hasAnySalt ? constants.RSA_PSS_SALTLEN_AUTO : constants.RSA_PSS_SALTLEN_DIGEST,
   };
   try {
     const key = { key: Buffer.from(raw), format: 'der', type: 'spki', ...pss } as const;
@@ -65,6 +67,28 @@ export function newPrivateKey(): string {
 export function newRsaKey(): string {
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   return privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
+/**
+ * A new key, as PEM. An RSA key can take seconds, in which other work goes on.
+ * @param type a `keyType` of a pod's certificate, such as `ED25519`, `ECDSAP256` or `RSA3072`
+ * @throws Error for another type
+ */
+export async function newKeyOfType(type: string): Promise<string> {
+  const generate = promisify(generateKeyPair);
+  const generators: Readonly<Record<string, () => Promise<{ readonly privateKey: KeyObject }>>> = {
+    RSA3072: () => generate('rsa', { modulusLength: 3072 }),
+    RSA4096: () => generate('rsa', { modulusLength: 4096 }),
+    ECDSAP256: () => generate('ec', { namedCurve: 'P-256' }),
+    ECDSAP384: () => generate('ec', { namedCurve: 'P-384' }),
+    ECDSAP521: () => generate('ec', { namedCurve: 'P-521' }),
+    ED25519: () => generate('ed25519', {}),
+  };
+  const pair = await generators[type]?.();
+  if (pair === undefined) {
+    throw new Error(`unknown key type "${type}"`);
+  }
+  return pair.privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
 }
 
 /** @throws Error unless the PEM text holds an RSA, ECDSA or Ed25519 key */

@@ -80,16 +80,14 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   ClusterTrustBundle: {
     state: 'works',
     test: 'apiserver/src/handler/feature-gates.test.ts: ClusterTrustBundles are served',
-    switchedIn: [API_SERVER],
-    otherwise: 'ClusterTrustBundles are not served',
-    lacks: "No controller publishes the API server's CA as a bundle",
+    switchedIn: [API_SERVER, MANAGER],
+    otherwise: "ClusterTrustBundles are not served, and the API server's CA is not published as one",
     resources: ['certificates.k8s.io/clustertrustbundles'],
   },
   ClusterTrustBundleProjection: {
-    state: 'absent',
-    isStored: true,
+    state: 'works',
+    test: 'kubelet/src/volumes/payloads.test.ts: has each certificate of the selected bundles',
     fields: ['VolumeProjection.clusterTrustBundle'],
-    notice: 'The kubelet refuses to mount such a volume, and the pod does not start',
   },
   ComponentFlagz: {
     state: 'works',
@@ -231,17 +229,15 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   },
   DRADeviceCompatibilityGroups: { state: 'absent', fields: ['DeviceCounterConsumption.compatibilityGroups'] },
   DRADeviceTaintRules: {
-    state: 'absent',
-    isStored: true,
+    state: 'works',
+    test: 'controller-manager/src/controllers/device-taint-eviction/controller.test.ts: a rule evicts',
     resources: ['resource.k8s.io/devicetaintrules'],
-    notice: 'A rule is stored with a warning, and taints no device',
   },
   DRADeviceTaints: {
-    state: 'absent',
-    isStored: true,
+    state: 'works',
+    test: 'controller-manager/src/controllers/device-taint-eviction/controller.test.ts: of a slice evicts',
     fields: ['Device.taints', 'DeviceSubRequest.tolerations', 'ExactDeviceRequest.tolerations'],
     otherFields: ['DeviceRequestAllocationResult.tolerations'],
-    notice: 'The scheduler obeys the taints in a ResourceSlice, but `NoExecute` evicts no pod',
   },
   DRAExtendedResource: {
     state: 'absent',
@@ -569,12 +565,10 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   PLEGOnDemandRelist: { state: 'works', test: 'kubelet/src/pods/pleg/pleg.test.ts: does not wait for the next relist' },
   PodAndContainerStatsFromCRI: { state: 'absent' },
   PodCertificateRequest: {
-    state: 'absent',
-    isStored: true,
+    state: 'works',
+    test: 'kubelet/src/volumes/objects/pod-certificates.test.ts: is renewed before it expires',
     fields: ['VolumeProjection.podCertificate'],
     resources: ['certificates.k8s.io/podcertificaterequests'],
-    notice:
-      'A request is stored with a warning. The kubelet refuses to mount a `podCertificate` volume, and the pod does not start',
   },
   PodDeletionCost: {
     state: 'works',
@@ -794,10 +788,9 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'apiserver/src/handler/default-features.test.ts: the hash of the storage version',
   },
   StorageVersionMigrator: {
-    state: 'absent',
-    isStored: true,
+    state: 'works',
+    test: 'controller-manager/src/controllers/storage-version-migrator/controller.test.ts: writes each object again',
     resources: ['storagemigration.k8s.io/storageversionmigrations'],
-    notice: 'A migration is stored with a warning, and rewrites nothing',
   },
   StrictIPCIDRValidation: { state: 'works', test: 'apiserver/src/handler/gated-rules.test.ts: with leading zeros' },
   StructuredAuthenticationConfigurationEgressSelector: { state: 'absent', notice: '`egressSelectorType` is refused' },

@@ -31,6 +31,8 @@ export interface SignatureAlgorithm {
   readonly hash?: Hash;
   /** RSASSA-PSS, with a salt as long as the hash. */
   readonly isPss?: boolean;
+  /** The salt of RSASSA-PSS may have any length. */
+  readonly hasAnySalt?: boolean;
 }
 
 /** What a certificate and a request have in common. */

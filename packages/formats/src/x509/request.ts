@@ -24,7 +24,15 @@ const MALFORMED = 'malformed certificate request';
 export function parseRequest(pem: string): CertificateRequest {
   const [block] = decodePem(pem);
   if (block?.type !== 'CERTIFICATE REQUEST') throw new Error('PEM block type must be CERTIFICATE REQUEST');
-  const input = new DerReader(block.bytes, MALFORMED);
+  return parseRequestDer(block.bytes);
+}
+
+/**
+ * Does not check the signature.
+ * @throws Error
+ */
+export function parseRequestDer(bytes: Uint8Array): CertificateRequest {
+  const input = new DerReader(bytes, MALFORMED);
   const outer = input.enter();
   const signed = outer.read(Tag.sequence);
   const fields = new DerReader(signed.contents, MALFORMED);

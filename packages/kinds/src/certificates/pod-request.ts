@@ -1,30 +1,83 @@
-// PodCertificateRequest: what an update may change. Wherry issues no such certificates, and checks neither the key of a
-// new request nor an issued chain.
+// PodCertificateRequest: a kubelet asks a signer for a pod's certificate, and the signer answers once in the status.
 // Upstream: pkg/registry/certificates/podcertificaterequest/strategy.go; pkg/apis/certificates/validation/validation.go,
-// ValidatePodCertificateRequestStatusUpdate.
+// ValidatePodCertificateRequestCreate and ValidatePodCertificateRequestStatusUpdate.
 import { type Condition, type PodCertificateRequest, resources } from '@wherry/api';
+import { utf8Length } from '@wherry/formats';
+import { labelsText, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import type { StrategyContext } from '../strategy/strategy.ts';
 import { validateConditions } from '../validation/conditions.ts';
 import { schemaOf } from '../validation/equality.ts';
-import { type ErrorList, invalid, invalidWithoutValue, notSupported } from '../validation/errors.ts';
+import { type ErrorList, invalid, invalidWithoutValue, notSupported, required, tooLong } from '../validation/errors.ts';
 import { validateImmutable, validateUserAnnotations } from '../validation/fields.ts';
+import { dns1123Subdomain } from '../validation/names.ts';
+import { CERTIFICATE_SECONDS_MIN, certificateSecondsMax, validateSignerName } from '../validation/signer-names.ts';
+import { validateIssued } from './issued-chain.ts';
+import { validateRequestedKey } from './requested-key.ts';
 
 const requestSchema = schemaOf(resources.podcertificaterequests);
 
 const outcomes = ['Issued', 'Denied', 'Failed'];
+const UID_BYTES_MAX = 128;
 
 export const podCertificateRequestStrategy = defineStrategy<PodCertificateRequest>({
   allowUnconditionalUpdate: false,
-  validateCreate: (errors, { spec }) =>
-    validateUserAnnotations(errors, spec.unverifiedUserAnnotations, 'spec.unverifiedUserAnnotations'),
+  validateCreate,
   validateChange: (errors, next, old) =>
     validateImmutable(errors, requestSchema.field('spec'), next.spec, old.spec, 'spec'),
   statusKeepsMetadata: true,
   validateStatus: validateStatusChange,
+  fieldSelectors: {
+    'spec.signerName': ({ spec }) => spec.signerName ?? '',
+    'spec.podName': ({ spec }) => spec.podName ?? '',
+    'spec.nodeName': ({ spec }) => spec.nodeName ?? '',
+  },
+  columns: [
+    nameColumn,
+    text('PodName', ({ spec }) => spec.podName),
+    text('ServiceAccountName', ({ spec }) => spec.serviceAccountName),
+    text('NodeName', ({ spec }) => spec.nodeName),
+    text('SignerName', ({ spec }) => spec.signerName),
+    text('State', ({ status }) => status?.conditions?.at(-1)?.type ?? 'Pending'),
+    text('UnverifiedUserAnnotations', ({ spec }) => labelsText(spec.unverifiedUserAnnotations)),
+  ],
 });
 
+function validateCreate(errors: ErrorList, { spec }: PodCertificateRequest, { checkSignature }: StrategyContext): void {
+  const { signerName = '', maxExpirationSeconds: seconds } = spec;
+  validateSignerName(errors, signerName, 'spec.signerName');
+  validateUserAnnotations(errors, spec.unverifiedUserAnnotations, 'spec.unverifiedUserAnnotations');
+  for (const subject of ['pod', 'serviceAccount', 'node'] as const) {
+    const name = spec[`${subject}Name`] ?? '';
+    const uid = spec[`${subject}UID`] ?? '';
+    for (const message of dns1123Subdomain(name)) {
+      errors.push(invalid(`spec.${subject}Name`, name, message));
+    }
+    if (uid === '') {
+      errors.push(invalid(`spec.${subject}UID`, uid, 'must not be empty'));
+    } else if (utf8Length(uid) > UID_BYTES_MAX) {
+      errors.push(tooLong(`spec.${subject}UID`, UID_BYTES_MAX));
+    }
+  }
+  if (seconds === undefined) {
+    errors.push(required('spec.maxExpirationSeconds', 'must be set'));
+    return;
+  }
+  const secondsMax = certificateSecondsMax(signerName);
+  if (seconds < CERTIFICATE_SECONDS_MIN || seconds > secondsMax) {
+    const detail = `must be in the range [${CERTIFICATE_SECONDS_MIN}, ${secondsMax}]`;
+    errors.push(invalid('spec.maxExpirationSeconds', seconds, detail));
+  }
+  validateRequestedKey(errors, spec, checkSignature);
+}
+
 /** The status is written once, with one of the outcomes. */
-function validateStatusChange(errors: ErrorList, next: PodCertificateRequest, old: PodCertificateRequest): void {
+function validateStatusChange(
+  errors: ErrorList,
+  next: PodCertificateRequest,
+  old: PodCertificateRequest,
+  { nowMs }: StrategyContext,
+): void {
   const { status = {} } = next;
   const { conditions = [] } = status;
   validateOutcomes(errors, conditions);
@@ -42,7 +95,9 @@ function validateStatusChange(errors: ErrorList, next: PodCertificateRequest, ol
     expectStatus(old.status, 'immutable after PodCertificateRequest is issued, denied, or failed');
   } else if (outcome === undefined) {
     expectStatus(old.status, 'status is immutable unless transitioning to "Issued", "Denied", or "Failed"');
-  } else if (outcome !== 'Issued') {
+  } else if (outcome === 'Issued') {
+    validateIssued(errors, old.spec, status, nowMs);
+  } else {
     const detail = 'non-condition status fields must be empty when denying or failing the PodCertificateRequest';
     expectStatus({ conditions }, detail);
   }

@@ -3,12 +3,13 @@
 import { isConditionTrue, resources, type StorageVersion, type StorageVersionMigration } from '@wherry/api';
 import { ageColumn, nameColumn, shortList, text, UNSET } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
+import { validateConditions } from '../validation/conditions.ts';
 import { schemaOf } from '../validation/equality.ts';
 import { type ErrorList, invalid } from '../validation/errors.ts';
 import { validateImmutable, validateRequired } from '../validation/fields.ts';
-import { asPrefix, pathSegment } from '../validation/names.ts';
+import { asPrefix, dns1035Label, dns1123Subdomain, pathSegment } from '../validation/names.ts';
 
-const resourceSchema = schemaOf(resources.storageversionmigrations).field('spec').field('resource');
+const specSchema = schemaOf(resources.storageversionmigrations).field('spec');
 const revisionSchema = schemaOf(resources.storageversionmigrations).field('status').field('resourceVersion');
 
 const SHOWN_MAX = 3;
@@ -31,12 +32,22 @@ export const storageVersionStrategy = defineStrategy<StorageVersion>({
 
 export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigration>({
   validateObject: (errors, { spec }) => {
-    validateRequired(errors, spec?.resource?.resource, 'spec.resource.resource', 'resource is required to be set');
+    const { group = '', resource = '' } = spec?.resource ?? {};
+    validateRequired(errors, resource, 'spec.resource.resource', 'resource is required to be set');
+    for (const [path, value, rule] of [
+      ['spec.resource.resource', resource, dns1035Label],
+      ['spec.resource.group', group, dns1123Subdomain],
+    ] as const) {
+      const problems = value === '' ? [] : rule(value);
+      if (problems.length > 0) {
+        errors.push(invalid(path, value, problems.join(',')));
+      }
+    }
   },
   statusKeepsMetadata: true,
   validateStatus: validateMigrationStatus,
   validateChange: (errors, next, old) => {
-    validateImmutable(errors, resourceSchema, next.spec?.resource, old.spec?.resource, 'spec.resource');
+    validateImmutable(errors, specSchema, next.spec, old.spec, 'spec');
   },
   columns: [
     nameColumn,
@@ -53,6 +64,13 @@ export const storageVersionMigrationStrategy = defineStrategy<StorageVersionMigr
 
 /** A migration keeps the revision at which it began, and its outcome. */
 function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigration, old: StorageVersionMigration): void {
+  const { resourceVersion = '' } = next.status ?? {};
+  if (resourceVersion !== '' && !/^[1-9]\d*$/.test(resourceVersion)) {
+    errors.push(
+      invalid('status.resourceVersion', resourceVersion, `resource version is not well formed: ${resourceVersion}`),
+    );
+  }
+  validateConditions(errors, next.status?.conditions ?? [], 'status.conditions');
   if (old.status?.resourceVersion) {
     validateImmutable(
       errors,

@@ -11,9 +11,7 @@ export function ipWarnings(value: string, path: string): readonly string[] {
   const canonical = formatIp(unmapped);
   if (canonical === value) return [];
   if (unmapped.length === 4) {
-    return [
-      `${path}: non-standard IP address "${value}" will be considered invalid in a future Kubernetes release: use "${canonical}"`,
-    ];
+    return [`${path}: non-standard IP address "${value}" is invalid: use "${canonical}"`];
   }
   return [`${path}: IPv6 address "${value}" should be in RFC 5952 canonical format ("${canonical}")`];
 }
@@ -28,9 +26,7 @@ export function cidrWarnings(value: string, path: string): readonly string[] {
     warnings.push(`${path}: CIDR value "${value}" is ambiguous in this context (should be ${alternatives}?)`);
   }
   if (hasLeadingZeros(value) || isMapped(block.address)) {
-    warnings.push(
-      `${path}: non-standard CIDR value "${value}" will be considered invalid in a future Kubernetes release: use "${canonical}"`,
-    );
+    warnings.push(`${path}: non-standard CIDR value "${value}" is invalid: use "${canonical}"`);
   }
   if (warnings.length > 0 || canonical === value) return warnings;
   return [`${path}: IPv6 CIDR value "${value}" should be in RFC 5952 canonical format ("${canonical}")`];

@@ -45,6 +45,15 @@ export function validateSignerName(errors: ErrorList, value: string, path: strin
   if (value.length > SIGNER_NAME_LENGTH_MAX) errors.push(tooLong(path, SIGNER_NAME_LENGTH_MAX));
 }
 
+export const CERTIFICATE_SECONDS_MIN = 3600;
+
+/** The longest life that a pod may ask for its certificate. It is shorter for the signers of Kubernetes itself. */
+export function certificateSecondsMax(signerName: string): number {
+  const [domain = ''] = signerName.split('/');
+  const days = domain === 'kubernetes.io' || domain.endsWith('.kubernetes.io') ? 1 : 91;
+  return days * 24 * 3600;
+}
+
 /** A ClusterTrustBundle with a signer is named `example.com:signer:suffix`; one without has no colon in its name. */
 export function trustBundleName(name: string, signerName = signerOfBundle(name)): readonly string[] {
   if (signerName === '') {

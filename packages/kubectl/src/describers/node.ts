@@ -84,8 +84,7 @@ function describeSystem(outline: Outline, { spec, status }: Node): void {
         .field('Operating System', info?.operatingSystem ?? '')
         .field('Architecture', info?.architecture ?? '')
         .field('Container Runtime Version', info?.containerRuntimeVersion ?? '')
-        .field('Kubelet Version', info?.kubeletVersion ?? '')
-        .field('Kube-Proxy Version', info?.kubeProxyVersion ?? '');
+        .field('Kubelet Version', info?.kubeletVersion ?? '');
     })
     .field('PodCIDR', spec?.podCIDR)
     .field('PodCIDRs', spec?.podCIDRs?.join(','))

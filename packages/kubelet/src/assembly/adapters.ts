@@ -1,7 +1,7 @@
 // The adapters through which a kubelet reaches the API, the runtime and its machine.
 
 import type { Node, Service } from '@wherry/api';
-import type { ApiClient } from '@wherry/client';
+import type { ApiClient, InformerFactory } from '@wherry/client';
 import type { Clock, Logger, Metrics, Mitigated, Random, Scope } from '@wherry/daemon';
 import type { EventSink, PodEvents } from '../apiclient/pod-events.ts';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -67,6 +67,8 @@ export interface ServiceParts {
   readonly reportStatus: () => Promise<void>;
   readonly services: () => readonly Service[];
   readonly pods?: PodSource;
+  /** For the objects that a node watches only once a pod needs them. */
+  readonly informers: InformerFactory;
   /** Whether the pod has ended and has no containers left. */
   readonly isOver: (podUid: string) => boolean;
   readonly pulls?: PullLimits | undefined;

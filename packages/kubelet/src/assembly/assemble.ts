@@ -1,6 +1,7 @@
 // Builds the components that run the pods of one node, and connects them. Real and hollow nodes both start here.
 
 import type { Service } from '@wherry/api';
+import { InformerFactory } from '@wherry/client';
 import { routineClock, type Scope, type WaitLengths } from '@wherry/daemon';
 import { type EventSink, podEvents } from '../apiclient/pod-events.ts';
 import type { PodSource } from '../apiclient/pod-source.ts';
@@ -74,6 +75,7 @@ export async function assemble(
     reportStatus,
     services,
     pods,
+    informers: new InformerFactory({ ...adapters, scope }),
     isOver,
     pulls: config.pulls,
     scope,

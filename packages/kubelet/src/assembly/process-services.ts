@@ -7,6 +7,7 @@ import { nodeAllocatable } from '../node/plan/node-object.ts';
 import { type ContainerFiles, type ContainerInputs, containerSpec } from '../pods/container-spec.ts';
 import { runtimeHandlers } from '../pods/runtime-handlers.ts';
 import { ServiceAccountTokens } from '../volumes/objects/service-account-tokens.ts';
+import { watchedTrustBundles } from '../volumes/objects/trust-bundles.ts';
 import type { NodeAdapters, ServiceParts } from './adapters.ts';
 
 interface ImageSettings extends Pick<ImagePullerOptions, 'suggestsLoad' | 'verification' | 'nodeCredentials'> {
@@ -22,7 +23,7 @@ export function processServices(
     random,
     logger,
   }: Pick<NodeAdapters, 'client' | 'runtime' | 'clock' | 'random'> & Partial<Pick<NodeAdapters, 'logger'>>,
-  { description, events, services, pods, pulls }: ServiceParts,
+  { description, events, services, pods, pulls, informers }: ServiceParts,
   files: ContainerFiles,
   images: ImageSettings = {},
 ) {
@@ -32,7 +33,11 @@ export function processServices(
   const sources = { ...node, ...files, runtimeHandler, services, memoryCapacityBytes: description.memoryBytes };
   return {
     /** For the contents of volumes. */
-    sources: { ...node, tokens: new ServiceAccountTokens(client, clock, random) },
+    sources: {
+      ...node,
+      tokens: new ServiceAccountTokens(client, clock, random),
+      trustBundles: watchedTrustBundles(informers, clock),
+    },
     puller: new ImagePuller({
       ...images,
       runtime,

@@ -3,6 +3,7 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { prepareNodeFolder } from '@wherry/daemon';
+import { newStubRequest } from '../certificates/generate.ts';
 import { claimedDevices } from '../claims/cdi.ts';
 import { claimCheckpoint } from '../claims/checkpoint.ts';
 import { ClaimManager } from '../claims/claim-manager.ts';
@@ -29,6 +30,7 @@ import { CsiVolumes } from '../volumes/csi/csi-volumes.ts';
 import { scheduleLimitUpdates } from '../volumes/csi/limit-updates.ts';
 import { PluginRegistry, type RegisteredDriver } from '../volumes/csi/plugin-registry.ts';
 import { type Locate, locateOnMachine, NodeFiles } from '../volumes/node-files.ts';
+import { PodCertificates } from '../volumes/objects/pod-certificates.ts';
 import { apiStorageObjects } from '../volumes/objects/storage-objects.ts';
 import type { PayloadSources } from '../volumes/payloads.ts';
 import { PersistentVolumes } from '../volumes/persistent-volumes.ts';
@@ -93,12 +95,13 @@ async function startServices(config: KubeletConfig, base: Base, parts: ServicePa
     { ...files, hasSeccompDefault: config.hasSeccompDefault, ignoresStopSignals: config.ignoresStopSignals },
     images,
   );
+  const certificates = new PodCertificates({ ...base, ...parts, newRequest: newStubRequest });
   const logs = config.logs && new PodLogs({ ...config.logs, runtime, clock, logger });
   await logs?.prepare();
   return {
     ...services,
     logs,
-    volumes: await diskVolumes(config, base, sources, drivers, parts),
+    volumes: await diskVolumes(config, base, { ...sources, certificates }, drivers, parts),
     claims,
     checkpoints: config.hasUpstreamFiles === true ? await allocationCheckpoints(rootDirectory) : undefined,
     devices,

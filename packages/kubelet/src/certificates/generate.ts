@@ -1,5 +1,5 @@
 // Generates keys and signing requests.
-import { newPrivateKey, signerOf } from '@wherry/daemon';
+import { newKeyOfType, newPrivateKey, signerOf } from '@wherry/daemon';
 import { createRequest, type Subject } from '@wherry/formats';
 import type { CertificateTemplate } from './plan/rotation.ts';
 
@@ -7,6 +7,12 @@ import type { CertificateTemplate } from './plan/rotation.ts';
 export function newRequest(template: CertificateTemplate): { readonly request: string; readonly key: string } {
   const key = newPrivateKey();
   return { request: createRequest(subjectOf(template), template, signerOf(key)), key };
+}
+
+/** A new key for a pod, and a PKCS#10 request without a subject (PEM), which only proves that the kubelet holds the key. */
+export async function newStubRequest(keyType: string): Promise<{ readonly request: string; readonly key: string }> {
+  const key = await newKeyOfType(keyType);
+  return { request: createRequest({ commonName: '', organizations: [] }, {}, signerOf(key)), key };
 }
 
 function subjectOf({ organization, commonName }: CertificateTemplate): Subject {

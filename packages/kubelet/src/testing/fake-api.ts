@@ -142,9 +142,10 @@ export class FakeApi implements Transport {
   }
 
   #create(collection: string, namespace: string, object: Stored): ApiResponse {
-    const placed = { ...object, metadata: { ...object.metadata, ...(namespace !== '' && { namespace }) } };
-    if (this.get(collection, namespace, object.metadata.name) !== undefined) {
-      return failure(409, 'AlreadyExists', `${collection} "${object.metadata.name}" already exists`);
+    const { name = `${object.metadata['generateName']}${this.#revision}` } = object.metadata;
+    const placed = { ...object, metadata: { ...object.metadata, name, ...(namespace !== '' && { namespace }) } };
+    if (this.get(collection, namespace, name) !== undefined) {
+      return failure(409, 'AlreadyExists', `${collection} "${name}" already exists`);
     }
     return answer(this.put(collection, placed), 201);
   }

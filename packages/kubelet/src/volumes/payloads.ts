@@ -1,13 +1,15 @@
 // Fetches the contents of configMap, secret, downwardAPI and projected volumes.
 // Upstream: pkg/volume/projected/projected.go, collectData.
 
-import type { BoundPod, Volume, VolumeProjection } from '@wherry/api';
+import type { BoundPod, ClusterTrustBundle, Volume, VolumeProjection } from '@wherry/api';
 import { inGoWording } from '@wherry/daemon';
 import { messageOf } from '@wherry/formats';
 import type { References } from '../apiclient/object-cache.ts';
 import type { NodeAllocatable } from '../podspec/resource-ref.ts';
 import { commonUser } from '../podspec/security.ts';
+import type { PodCertificates } from './objects/pod-certificates.ts';
 import type { ServiceAccountTokens } from './objects/service-account-tokens.ts';
+import { trustAnchors } from './plan/trust-anchors.ts';
 import {
   cleanPath,
   configMapPayload,
@@ -25,6 +27,9 @@ import {
 export interface PayloadSources {
   readonly references: References;
   readonly tokens: ServiceAccountTokens;
+  readonly trustBundles: () => Promise<readonly ClusterTrustBundle[]>;
+  /** Absent on a simulated node, whose runs must not depend on random keys. */
+  readonly certificates?: PodCertificates;
   readonly hostIps: readonly string[];
   readonly allocatable: () => NodeAllocatable;
 }
@@ -62,23 +67,51 @@ async function fromSecret(context: Context, name: string, source: Keyed): Promis
   return secret === undefined ? new Map() : secretPayload(secret, { what: 'secret', ...source });
 }
 
-async function fromProjection(context: Context, projection: VolumeProjection, mode: number): Promise<Payload> {
-  const { configMap, secret, downwardAPI, serviceAccountToken } = projection;
+/** @param place tells the source from the pod's others */
+async function fromProjection(
+  context: Context,
+  projection: VolumeProjection,
+  place: string,
+  mode: number,
+): Promise<Payload> {
+  const { pod, sources } = context;
+  const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = projection;
   if (configMap !== undefined) return fromConfigMap(context, configMap.name ?? '', keyed(configMap, mode));
   if (secret !== undefined) return fromSecret(context, secret.name ?? '', keyed(secret, mode));
   if (downwardAPI !== undefined) return fromDownward(context, downwardAPI.items ?? [], mode);
   if (serviceAccountToken !== undefined) {
     const { audience, expirationSeconds = 3600, path } = serviceAccountToken;
-    const content = await context.sources.tokens.token(context.pod, { audience, expirationSeconds });
-    // As upstream, the token is private if it can be owned by the pod's fsGroup or its only user.
-    const user = commonUser(context.pod);
-    const isOwned = user !== undefined || context.pod.spec?.securityContext?.fsGroup !== undefined;
-    return new Map([[cleanPath(path), { content, mode: isOwned ? 0o600 : mode, user }]]);
+    return privateFiles(pod, mode, [[path, await sources.tokens.token(pod, { audience, expirationSeconds })]]);
   }
-  const [kind] = Object.keys(projection);
+  if (clusterTrustBundle !== undefined) {
+    const anchors = trustAnchors(clusterTrustBundle, await sources.trustBundles());
+    return privateFiles(pod, mode, [[clusterTrustBundle.path, anchors]]);
+  }
+  if (podCertificate !== undefined) {
+    if (sources.certificates === undefined) {
+      throw new VolumeError('a simulated node requests no certificates for pods');
+    }
+    const { key, chain } = sources.certificates.credentials(pod, place, podCertificate);
+    return privateFiles(pod, mode, [
+      [podCertificate.credentialBundlePath, key + chain],
+      [podCertificate.keyPath, key],
+      [podCertificate.certificateChainPath, chain],
+    ]);
+  }
   // The API accepts an empty source, and upstream skips it.
-  if (kind === undefined) return new Map();
-  throw new VolumeError(`projection "${kind}" is not supported`);
+  return new Map();
+}
+
+/** As upstream, these files are private if they can be owned by the pod's fsGroup or its only user. One without a path is left out. */
+function privateFiles(
+  pod: BoundPod,
+  mode: number,
+  files: readonly (readonly [path: string | undefined, content: string])[],
+): Payload {
+  const user = commonUser(pod);
+  const isOwned = user !== undefined || pod.spec?.securityContext?.fsGroup !== undefined;
+  const access = { mode: isOwned ? 0o600 : mode, user };
+  return new Map(files.flatMap(([path, content]) => (path ? [[cleanPath(path), { content, ...access }]] : [])));
 }
 
 function fromDownward(context: Context, items: Parameters<typeof downwardPayload>[1], mode: number): Payload {
@@ -108,7 +141,7 @@ export async function volumePayload(
   if (projected === undefined) return undefined;
   const mode = projected.defaultMode ?? DEFAULT_FILE_MODE;
   const parts = await Promise.allSettled(
-    (projected.sources ?? []).map((source) => fromProjection(context, source, mode)),
+    (projected.sources ?? []).map((source, index) => fromProjection(context, source, `${volume.name}/${index}`, mode)),
   );
   const errors: readonly Error[] = parts.flatMap((part) => (part.status === 'rejected' ? [part.reason] : []));
   const messages = new Set(errors.map(({ message }) => message));

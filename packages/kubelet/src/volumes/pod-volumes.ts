@@ -244,6 +244,7 @@ export class DiskVolumes implements PodVolumes {
     await Promise.all([volumes, subPaths, devices, plugins].map(removeUnmounted));
     await rm(join(secretRoot(rootDirectory), podUid), { recursive: true, force: true });
     this.#options.sources.tokens.forget(podUid);
+    this.#options.sources.certificates?.forget(podUid);
   }
 
   async tearDown(podUid: string): Promise<void> {

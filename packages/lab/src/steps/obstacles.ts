@@ -96,7 +96,7 @@ export function unschedulableReason({ spec, status }: Pod): string | undefined {
   }
   const condition = getCondition(status?.conditions, 'PodScheduled');
   const message = condition?.status === 'False' ? (condition.message ?? condition.reason) : undefined;
-  return message?.replace(/\.? (no new claims to deallocate, )?preemption: .*/s, '');
+  return message?.replace(/\.? preemption: .*|\. not found$/s, '');
 }
 
 /** @returns the rest of a sentence about the pod; undefined if it is ready */

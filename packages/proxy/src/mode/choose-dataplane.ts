@@ -15,7 +15,7 @@ export type DataplaneOptions = IptablesOptions &
 
 /** Upstream's words. */
 const IPVS_DEPRECATION =
-  "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
+  "The ipvs proxier has been deprecated and will be disabled by default in Kubernetes 1.40 and removed in Kubernetes 1.43. Migrate to the 'nftables' proxier instead.";
 
 /**
  * Creates the requested data plane. `auto` takes the first of nftables, iptables and userspace that works on this

@@ -36,9 +36,8 @@ export function fileProblems(file: JsonObject): readonly string[] {
     minSyncMs > syncMs && `${mode}.syncPeriod must be greater than or equal to ${mode}.minSyncPeriod`,
     new Set(list('clusterCIDR').map(familyOf)).size < list('clusterCIDR').length &&
       'clusterCIDR must be either a single CIDR or a dual-stack pair of CIDRs',
-    list('nodePortAddresses').includes('primary') &&
-      list('nodePortAddresses').length > 1 &&
-      "nodePortAddresses can't use both 'primary' and CIDRs",
+    list('nodePortAddresses').some((each, index, all) => !each.includes('/') && all.indexOf(each) < index) &&
+      'nodePortAddresses has a keyword twice',
     detectedBy !== undefined &&
       text(`detectLocal.${detectedBy}`) === '' &&
       `detectLocalMode ${text('detectLocalMode')} needs detectLocal.${detectedBy}`,

@@ -3,6 +3,7 @@
 import {
   type AllocationResult,
   type DeviceClass,
+  type DeviceTaintRule,
   objectKey,
   type ResourceSlice,
   resources,
@@ -34,6 +35,7 @@ export class Devices implements DeviceView {
   readonly #claims: Informer<Claim>;
   readonly #slices: Informer<Stored<ResourceSlice>>;
   readonly #classes: Informer<DeviceClass>;
+  readonly #taintRules: Informer<DeviceTaintRule>;
   /** By the claim's uid. */
   readonly #assumed = new Map<string, Assumed>();
   readonly #assumedDevices = new Set<string>();
@@ -46,6 +48,7 @@ export class Devices implements DeviceView {
       indexers: { [BY_NODE]: ({ spec }) => [spec.nodeName ?? ''], [BY_POOL]: (slice) => [poolIdOf(slice)] },
     });
     this.#classes = informers.informer(resources.deviceclasses);
+    this.#taintRules = informers.informer(resources.devicetaintrules);
   }
 
   /** Pods without claims do not wait for these caches, and a cluster without claims never loads CEL. */
@@ -65,12 +68,16 @@ export class Devices implements DeviceView {
     this.#claims.onProgress(() => this.#expire());
     this.#slices.onChange(({ kind }) => this.#changed('ResourceSlice', kind));
     this.#classes.onChange(({ kind }) => this.#changed('DeviceClass', kind));
+    // As upstream, a rule counts as a change of the slices that it taints.
+    this.#taintRules.onChange(() => this.#changed('ResourceSlice', 'updated'));
   }
 
   async #load(signal: AbortSignal): Promise<void> {
     const { cachingSelect } = await this.#loaded(import('../devices/selectors.ts'));
     this.select = cachingSelect();
-    await Promise.all([this.#claims, this.#slices, this.#classes].map((informer) => informer.synced(signal)));
+    await Promise.all(
+      [this.#claims, this.#slices, this.#classes, this.#taintRules].map((informer) => informer.synced(signal)),
+    );
     this.isReady = true;
     this.#changed('ResourceClaim', 'added');
   }
@@ -119,6 +126,10 @@ export class Devices implements DeviceView {
 
   deviceClass(name: string): DeviceClass | undefined {
     return this.#classes.get(name);
+  }
+
+  taintRules(): readonly DeviceTaintRule[] {
+    return this.#taintRules.list();
   }
 
   slicesFor(nodeName: string): readonly Stored<ResourceSlice>[] {

@@ -7,6 +7,7 @@ import type {
   ExactDeviceRequest,
   NodeSelector,
 } from '@wherry/api';
+import { omit } from '@wherry/formats';
 import type { Claim } from './device-view.ts';
 import type { Offer } from './pools.ts';
 
@@ -48,7 +49,12 @@ function configurationOf({ spec }: Claim, choices: readonly Choice[]): readonly 
   const ofClaim = (spec.devices?.config ?? []).filter(
     (config) => choices.length === 0 || choices.some(({ request }) => appliesTo(config, request)),
   );
-  return [...ofClasses, ...ofClaim.map((config) => ({ ...config, source: 'FromClaim' }))];
+  // A configuration without a list of requests applies to all.
+  return [...ofClasses, ...ofClaim.map((config) => ({ ...config, source: 'FromClaim' }))].map((config) =>
+    choices.length > 0 && choices.every(({ request }) => appliesTo(config, request))
+      ? omit(config, 'requests')
+      : config,
+  );
 }
 
 /** The nodes that reach all the devices; undefined if every node does. A slice's selector has exactly one term. */

@@ -2,7 +2,6 @@
 // Upstream: k8s.io/dynamic-resource-allocation/structured/internal/stable/allocator_stable.go.
 import {
   type AllocationResult,
-  type Device,
   type DeviceClass,
   type ExactDeviceRequest,
   objectKey,
@@ -194,17 +193,21 @@ export class Allocator {
     return spec.adminAccess === true || !this.#view.isInUse(id);
   }
 
-  #matches({ claim, spec, deviceClass }: Candidates, { slice, device }: Offer): boolean {
-    if (!toleratesDevice(spec, device)) return false;
-    return [deviceClass.spec, spec].every((owner) =>
+  #matches({ claim, spec, deviceClass }: Candidates, offer: Offer): boolean {
+    const { slice, device } = offer;
+    const isSelected = [deviceClass.spec, spec].every((owner) =>
       (owner.selectors ?? []).every(({ cel }, index) => {
         const selection = this.#view.select(cel?.expression ?? '', slice.spec.driver, device);
         this.#spend(1 + selection.cost / COST_PER_STEP);
         if ('matches' in selection) return selection.matches;
         const subject = owner === spec ? `claim ${objectKey(claim)}` : `class ${objectKey(deviceClass)}`;
-        throw new Stop({ kind: 'error', message: `${subject}: selector #${index}: ${selection.error}` });
+        throw new Stop({
+          kind: 'error',
+          message: `${subject}: selector #${index} on device ${offer.id}: ${selection.error}`,
+        });
       }),
     );
+    return isSelected && toleratesDevice(spec, offer);
   }
 
   #spend(steps: number): void {
@@ -239,7 +242,7 @@ export class Allocator {
 }
 
 /** As in upstream's taintPreventsAllocation, a taint with another effect only informs. */
-function toleratesDevice({ tolerations = [] }: ExactDeviceRequest, { taints = [] }: Device): boolean {
+function toleratesDevice({ tolerations = [] }: ExactDeviceRequest, { taints }: Offer): boolean {
   return untoleratedTaint(taints, tolerations, ['NoSchedule', 'NoExecute']) === undefined;
 }
 

@@ -1,4 +1,4 @@
-import type { Device, DeviceClass, ResourceClaim, ResourceSlice, Stored } from '@wherry/api';
+import type { Device, DeviceClass, DeviceTaintRule, ResourceClaim, ResourceSlice, Stored } from '@wherry/api';
 
 export type Claim = Stored<ResourceClaim>;
 
@@ -17,6 +17,7 @@ export interface DeviceView {
   isAllocating(claim: Claim): boolean;
   isInUse(deviceId: string): boolean;
   deviceClass(name: string): DeviceClass | undefined;
+  taintRules(): readonly DeviceTaintRule[];
   /** The slices that name the node, and those that name none. */
   slicesFor(nodeName: string): readonly Stored<ResourceSlice>[];
   slicesOfPool(poolId: string): readonly Stored<ResourceSlice>[];

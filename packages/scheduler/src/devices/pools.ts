@@ -1,5 +1,13 @@
 // Upstream: k8s.io/dynamic-resource-allocation/structured/internal/stable/pools_stable.go, GatherPools.
-import { type Device, type Node, nodeSelectorMatches, type ResourceSlice, type Stored } from '@wherry/api';
+import {
+  type Device,
+  type DeviceTaintRule,
+  type Node,
+  nodeSelectorMatches,
+  type ResourceSlice,
+  ruleTaintsDevice,
+  type Stored,
+} from '@wherry/api';
 import { byBytes } from '@wherry/formats';
 import { type DeviceView, poolIdOf } from './device-view.ts';
 
@@ -7,6 +15,8 @@ export interface Offer {
   /** `driver/pool/device`. */
   readonly id: string;
   readonly device: Device;
+  /** Its own, and those of the DeviceTaintRules that select it. */
+  readonly taints: NonNullable<Device['taints']>;
   readonly slice: ResourceSlice;
 }
 
@@ -23,6 +33,7 @@ export function devicesOn(node: Stored<Node>, view: DeviceView): NodeDevices {
     spec.nodeName === node.metadata.name ||
     spec.allNodes === true ||
     (spec.nodeSelector !== undefined && nodeSelectorMatches(spec.nodeSelector, node));
+  const rules = view.taintRules();
   const offers: Offer[] = [];
   const unusable: NodeDevices['unusable'][number][] = [];
   for (const id of [...new Set(view.slicesFor(node.metadata.name).filter(reaches).map(poolIdOf))].sort()) {
@@ -38,12 +49,25 @@ export function devicesOn(node: Stored<Node>, view: DeviceView): NodeDevices {
     else {
       for (const slice of reached) {
         for (const device of slice.spec.devices ?? []) {
-          if (!needsAbsentFeature(device)) offers.push({ id: `${id}/${device.name}`, device, slice });
+          if (!needsAbsentFeature(device)) {
+            offers.push({ id: `${id}/${device.name}`, device, taints: taintsOf(device, slice, rules), slice });
+          }
         }
       }
     }
   }
   return { offers, unusable };
+}
+
+function taintsOf(
+  { name, taints = [] }: Device,
+  { spec }: ResourceSlice,
+  rules: readonly DeviceTaintRule[],
+): Offer['taints'] {
+  const selecting = rules.filter((rule) =>
+    ruleTaintsDevice(rule, { driver: spec.driver, pool: spec.pool.name, device: name }),
+  );
+  return [...taints, ...selecting.map((rule) => rule.spec.taint)];
 }
 
 /** Upstream skips these while DRAPartitionableDevices and DRADeviceBindingConditions are off. */

@@ -5,6 +5,9 @@ import { compileDeviceSelector, type DeviceSelector, deviceValue, SELECTOR_COST_
 import { setNewest } from '@wherry/formats';
 import type { Select, Selection } from './device-view.ts';
 
+const MISSING_KEY_ADVICE =
+  '. consider using CEL optional chaining (.? followed by orValue()) or guarding the check with has() for optional fields';
+
 /** Compiled expressions that are kept, with their results. The oldest is dropped first. */
 const EXPRESSIONS_MAX = 256;
 
@@ -31,7 +34,10 @@ function evaluate(selector: DeviceSelector, driver: string, device: Device): Sel
   }
   const outcome = selector.program.evaluate({ device: deviceValue(driver, device) }, SELECTOR_COST_MAX);
   const { cost } = outcome;
-  if ('failure' in outcome) return { cost, error: `CEL runtime error: ${outcome.failure}` };
+  if ('failure' in outcome) {
+    const advice = outcome.failure.includes('no such key:') ? MISSING_KEY_ADVICE : '';
+    return { cost, error: `CEL runtime error: ${outcome.failure}${advice}` };
+  }
   if (typeof outcome.value === 'boolean') return { cost, matches: outcome.value };
   return { cost, error: 'CEL runtime error: CEL result could not be converted to bool' };
 }

@@ -42,7 +42,7 @@ function plan(
 const budget = (app: string, disruptionsAllowed: number): Budget => {
   return { namespace: 'default', filter: labelFilterOf({ app }), disruptionsAllowed, disrupted: new Set() };
 };
-const none = 'no new claims to deallocate, preemption: ';
+const none = 'preemption: ';
 
 describe('planPreemption', () => {
   it.each<[string, Record<string, readonly Stored<Pod>[]>, string]>([

@@ -8,8 +8,6 @@ import type { PodInfo } from './pod-info.ts';
 
 const NO_VICTIMS = 'No preemption victims found for incoming pod';
 const NOT_HELPFUL = 'Preemption is not helpful for scheduling';
-/** Upstream's DynamicResources plugin runs first at PostFilter, and its message precedes that of preemption. */
-export const DYNAMIC_RESOURCES_MESSAGE = 'no new claims to deallocate';
 
 /** The fields of a PodDisruptionBudget that preemption reads. */
 export interface Budget {
@@ -58,8 +56,7 @@ export function planPreemption(request: PreemptionRequest): Preemption {
 /** Finds nodes on which evictions would let the pod fit, up to the profile's limits. */
 export function findCandidates(request: PreemptionRequest): readonly Candidate[] | NoPreemption {
   const ineligible = whyIneligible(request);
-  if (ineligible !== undefined)
-    return { kind: 'none', isEligible: false, message: `${DYNAMIC_RESOURCES_MESSAGE}, preemption: ${ineligible}` };
+  if (ineligible !== undefined) return { kind: 'none', isEligible: false, message: `preemption: ${ineligible}` };
   const { refused } = request;
   const rows = [...refused.refusals].filter(([, refusal]) => refusal.resolvable).map(([row]) => row);
   const counts = new Map<string, number>();
@@ -80,7 +77,7 @@ export function findCandidates(request: PreemptionRequest): readonly Candidate[]
   }
   if (candidates.length > 0) return candidates;
   const nodes = `preemption: 0/${refused.allNodes} nodes are available: ${histogram(counts)}.`;
-  return { kind: 'none', isEligible: true, message: `${DYNAMIC_RESOURCES_MESSAGE}, ${nodes}` };
+  return { kind: 'none', isEligible: true, message: nodes };
 }
 
 export function chooseCandidate(candidates: readonly Candidate[]): Preemption {
@@ -89,7 +86,7 @@ export function chooseCandidate(candidates: readonly Candidate[]): Preemption {
     return {
       kind: 'none',
       isEligible: true,
-      message: `${DYNAMIC_RESOURCES_MESSAGE}, preemption: no candidate node for preemption`,
+      message: 'preemption: no candidate node for preemption',
     };
   }
   return { kind: 'evict', ...others.reduce((chosen, next) => (isBetter(next, chosen) ? next : chosen), first) };

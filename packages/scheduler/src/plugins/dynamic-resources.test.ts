@@ -45,11 +45,11 @@ const four = [upTo(4)];
 const ALL = { allocationMode: 'All' };
 const sameNuma = (requests) => ({ constraints: [{ matchAttribute: 'd/numa', requests }] });
 
-function setUp(claims, slices, nodes = [node('n', { labels: { zone: 'a' } })]) {
+function setUp(claims, slices, nodes = [node('n', { labels: { zone: 'a' } })], taintRules = []) {
   const own = claims.filter(({ metadata }) => metadata.name !== 'other');
   const resourceClaims = own.map(({ metadata: { name } }) => ({ name, resourceClaimName: name }));
   const info = newPodInfo(pod('p', { spec: { resourceClaims } }));
-  const view = viewOf(nodes, {}, { devices: new PodClaimsCache(devicesOf(claims, slices, classes)) });
+  const view = viewOf(nodes, {}, { devices: new PodClaimsCache(devicesOf(claims, slices, classes, taintRules)) });
   const podClaims = () => view.devices.of(info.pod, 200_000);
   const allocations = () => [...podClaims().fit(nodes[0]).allocations.values()];
   const attempt = (profile = defaultProfile) => new SchedulingCycle(profile, () => 0).attempt(info, view);
@@ -185,13 +185,15 @@ describe('allocation', () => {
       'a selector that fails',
       [claim([exactly(cel('device.attributes["d"].no == 1'))])],
       four,
-      error(': selector #0: CEL runtime error: no such key: no'),
+      error(
+        ': selector #0 on device d/p/g0: CEL runtime error: no such key: no. consider using CEL optional chaining (.? followed by orValue()) or guarding the check with has() for optional fields',
+      ),
     ],
     [
       'a selector that is no condition',
       [claim([exactly({ deviceClassName: 'broken' })])],
       four,
-      'error: class broken: selector #0: CEL runtime error: CEL result could not be converted to bool',
+      'error: class broken: selector #0 on device d/p/g0: CEL runtime error: CEL result could not be converted to bool',
     ],
     [
       'a search without end',
@@ -292,3 +294,18 @@ describe('DynamicResources', () => {
     expect(plugin.mayHelp(event, setUp([claim([])], []).info)).toBe(expected);
   });
 });
+
+it.each([
+  [{ device: 'g0' }, 'NoSchedule', [], 'g1'],
+  [{ device: 'g0' }, 'None', [], 'g0'],
+  [{ device: 'g0', pool: 'other' }, 'NoSchedule', [], 'g0'],
+  [undefined, 'NoSchedule', [], 'g0'],
+  [{}, 'NoExecute', [{ key: 'worn', operator: 'Exists' }], 'g0'],
+])(
+  'with a DeviceTaintRule for %j and the effect %s, a claim that tolerates %j gets %s',
+  (deviceSelector, effect, tolerations, device) => {
+    const rule = { spec: { deviceSelector, taint: { key: 'worn', effect } } };
+    const { allocations } = setUp([claim([exactly({ tolerations })])], four, undefined, [rule]);
+    expect(allocations()[0].devices.results).toMatchObject([{ device }]);
+  },
+);

@@ -38,6 +38,7 @@ async function setUp(afterWrite = (_claim) => undefined, beforeWrite = (_claim) 
     [{ metadata: { name: 's' }, spec: { driver: 'd', pool, nodeName: 'n', devices: [{ name: 'g' }] } }],
     '1',
   );
+  caches.devicetaintrules.replace([], '1');
   caches.deviceclasses.replace([{ metadata: { name: 'c' }, spec: {} }], '1');
   catchUp();
   await vi.waitUntil(() => devices.isReady, 60_000);

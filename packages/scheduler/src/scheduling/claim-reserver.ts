@@ -17,7 +17,7 @@ import {
 } from '@wherry/api';
 import { type ApiClient, logPlan } from '@wherry/client';
 import type { Clock, Logger, Scope } from '@wherry/daemon';
-import { jsonEqual, messageOf } from '@wherry/formats';
+import { jsonEqual, messageOf, rfc3339 } from '@wherry/formats';
 import type { Devices } from '../cluster/devices.ts';
 import type { Claim } from '../devices/device-view.ts';
 import type { PodClaimsCache } from '../devices/pod-claims.ts';
@@ -82,13 +82,13 @@ export class ClaimReserver {
 
   /**
    * For a pod that fits nowhere: releases a claim whose devices are on a node that cannot take it.
-   * @returns the message
+   * @returns the message, if it has done so
    */
   deallocate({ pod, key }: PodInfo, { nodeStepsMax }: DeviceLimits): string | undefined {
     const { cache, client, logger, scope } = this.#options;
     if (pod.spec?.resourceClaims === undefined) return undefined;
     const claim = cache.of(pod, nodeStepsMax).deallocatable(pod);
-    if (claim === undefined) return 'still not schedulable';
+    if (claim === undefined) return undefined;
     scope.run('deallocate', async (signal) => {
       try {
         const options = { subresource: 'status', signal };
@@ -138,7 +138,8 @@ export class ClaimReserver {
           pending.claim = await client.update(resources.resourceclaims, kept, { signal });
           this.#log(podKey, cached, pending.claim, 'the claim must stay while it has devices', 'add-finalizer');
         }
-        const status = { ...statusReservedFor(claim, pod), ...(allocation && { allocation }) };
+        const timed = allocation && { ...allocation, allocationTimestamp: rfc3339(clock.now()) };
+        const status = { ...statusReservedFor(claim, pod), ...(timed && { allocation: timed }) };
         const options = { subresource: 'status', signal };
         pending.claim = await client.update(resources.resourceclaims, { ...pending.claim, status }, options);
         this.#log(podKey, cached, pending.claim, `pod ${podKey} needs its devices`);

@@ -25,8 +25,7 @@ import { Preemptor } from './preemptor.ts';
 import { Scheduler, type SchedulerOptions } from './scheduler.ts';
 import { createSchedulerMetrics } from './scheduler-metrics.ts';
 
-const NO_VICTIMS =
-  'no new claims to deallocate, preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.';
+const NO_VICTIMS = 'preemption: 0/1 nodes are available: 1 No preemption victims found for incoming pod.';
 
 async function* text(body: unknown): AsyncGenerator<Uint8Array> {
   yield Buffer.from(JSON.stringify(body));
@@ -510,7 +509,9 @@ describe('Scheduler', () => {
     await clock.advance(10);
     expect(told).toContain('delete lesser');
     expect(told).toContain('event Preempted: Preempted by pod uid-vip on node n');
-    expect(told).toContain('event FailedScheduling: 0/1 nodes are available: 1 Insufficient cpu.');
+    expect(told).toContain(
+      'event FailedScheduling: 0/1 nodes are available: 1 Insufficient cpu. preemption: found a potential placement for pod on node n, preempting 1 victims',
+    );
     expect(told.filter((line) => line.startsWith('bind'))).toEqual([]);
     pods.upsert({ ...vip, status: { nominatedNodeName: 'n' } });
     pods.remove('default/lesser');

@@ -25,7 +25,7 @@ import type { Attempt, CheckAt, Placed, Refused, SchedulingCycle } from '../fram
 import { fitErrorMessage } from '../framework/fit-error.ts';
 import type { Profile } from '../framework/plugin.ts';
 import type { PodInfo } from '../framework/pod-info.ts';
-import { DYNAMIC_RESOURCES_MESSAGE, type Preemption } from '../framework/preemption.ts';
+import type { Preemption } from '../framework/preemption.ts';
 import type { QueuedPod, SchedulingQueue } from '../queue/scheduling-queue.ts';
 import type { Binder, Reservation } from './binder.ts';
 import type { ClaimReserver } from './claim-reserver.ts';
@@ -274,11 +274,15 @@ export class Scheduler {
     metrics.attempted(info.schedulerName, 'unschedulable', durationMs);
     const { devices } = state.cycle.profile;
     const ofClaims = devices && attempt.preFilterMessage === undefined ? claims?.deallocate(info, devices) : undefined;
-    const ofPreemption = preemption?.kind === 'evict' ? undefined : preemption?.message;
-    const message = fitErrorMessage(
-      attempt,
-      ofPreemption?.replace(DYNAMIC_RESOURCES_MESSAGE, ofClaims ?? DYNAMIC_RESOURCES_MESSAGE),
-    );
+    const ofPreemption =
+      preemption?.kind === 'evict'
+        ? `preemption: found a potential placement for pod on node ${preemption.nodeName}, preempting ${preemption.victims.length} victims`
+        : preemption?.message;
+    // Upstream's DynamicResources plugin runs first at PostFilter, so its message precedes that of preemption. It fails
+    // there if an earlier plugin has ended the PreFilter phase, since it finds no state of its own.
+    const lacksState = devices !== undefined && endedPreFilter(attempt);
+    const ofPostFilter = ofClaims && ofPreemption ? `${ofClaims}, ${ofPreemption}` : ofPreemption;
+    const message = fitErrorMessage(attempt, lacksState ? 'not found' : ofPostFilter);
 
     this.#record(state, attempt, {
       message,
@@ -333,4 +337,10 @@ function postFilterStatus(
 ): 'Success' | 'Error' | 'Unschedulable' {
   if (preemption?.kind === 'failed') return 'Error';
   return preemption?.kind === 'evict' ? 'Success' : 'Unschedulable';
+}
+
+function endedPreFilter({ preFilterMessage, defaultRefusal, plugins }: Refused): boolean {
+  return (
+    preFilterMessage !== undefined && defaultRefusal?.resolvable === false && ![...plugins].includes('DynamicResources')
+  );
 }

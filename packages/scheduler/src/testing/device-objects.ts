@@ -1,4 +1,4 @@
-import { type DeviceClass, objectKey, type ResourceSlice, type Stored } from '@wherry/api';
+import { type DeviceClass, type DeviceTaintRule, objectKey, type ResourceSlice, type Stored } from '@wherry/api';
 import { type Claim, type DeviceView, exclusiveDeviceIds, poolIdOf } from '../devices/device-view.ts';
 import { cachingSelect } from '../devices/selectors.ts';
 
@@ -7,6 +7,7 @@ export function devicesOf(
   claims: readonly Claim[] = [],
   slices: readonly Stored<ResourceSlice>[] = [],
   classes: readonly DeviceClass[] = [],
+  taintRules: readonly DeviceTaintRule[] = [],
 ): DeviceView {
   const inUse = new Set(claims.flatMap(exclusiveDeviceIds));
   return {
@@ -17,6 +18,7 @@ export function devicesOf(
     isInUse: (id) => inUse.has(id),
     deviceClass: (name) => classes.find((one) => objectKey(one) === name),
     slicesFor: () => slices,
+    taintRules: () => taintRules,
     slicesOfPool: (id) => slices.filter((slice) => poolIdOf(slice) === id),
     select: cachingSelect(),
   };

@@ -10,6 +10,7 @@ import { invalidUpdates } from './invalid-updates.ts';
 import { lifecycle } from './lifecycle.ts';
 import { namespaceLimits } from './limits.ts';
 import { permissions } from './permissions.ts';
+import { podCertificates } from './pod-certificates.ts';
 import { randomBlanks } from './random-blanks.ts';
 import { requests } from './requests.ts';
 import { stories } from './stories.ts';
@@ -26,6 +27,7 @@ export const suites: Readonly<Record<string, Suite>> = {
   collections,
   admission,
   permissions,
+  'pod-certificates': podCertificates,
   limits: namespaceLimits,
   subresources,
   'subresource-writes': subresourceWrites,

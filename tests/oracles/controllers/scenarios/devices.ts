@@ -93,6 +93,43 @@ export const devices: Record<string, Scenario> = {
       await p.settle(runs('stale'));
     },
   },
+  'devices-taints': {
+    alone: true,
+    async play(p) {
+      const { a, exactly, claim, slice, tryClaim } = await begin(p);
+      const rule = (name: string, device: string, effect: string) =>
+        object('DeviceTaintRule', `${p.name}.${name}`, {
+          spec: { deviceSelector: { driver: DRIVER, device }, taint: { key: 'worn', effect } },
+        });
+      const reported = (name: string, reason: string) =>
+        `DeviceTaintRule ${p.name}.${name}:status.conditions.EvictionInProgress.reason=${reason}`;
+      const on = (index: number, more = {}) => [exactly('r', { ...cel(`${attribute('index')} == ${index}`), ...more })];
+      const tolerating = (more = {}) => ({
+        tolerations: [{ key: 'worn', operator: 'Exists', effect: 'NoExecute', ...more }],
+      });
+      await p.create(slice('a', [0, 1, 2, 3], { nodeName: a }), rule('kept-away', 'gpu-0', 'NoSchedule'));
+      await p.settle(reported('kept-away', 'OtherEffect'));
+      await tryClaim(claim('late', on(0)), waits);
+      await p.delete(`DeviceTaintRule/${p.name}.kept-away`);
+      await p.settle(runs('late'));
+      await tryClaim(claim('tolerant', on(1, tolerating())), runs);
+      await tryClaim(claim('patient', on(2, tolerating({ tolerationSeconds: 3600 }))), runs);
+      await p.create(
+        rule('tried', 'gpu-0', 'None'),
+        rule('tolerated', 'gpu-1', 'NoExecute'),
+        rule('slow', 'gpu-2', 'NoExecute'),
+      );
+      await p.settle(
+        reported('tried', 'NoEffect'),
+        reported('tolerated', 'NotStarted'),
+        reported('slow', 'PodsPendingEviction'),
+      );
+      await p.delete(`DeviceTaintRule/${p.name}.slow`);
+      await p.settle();
+      await p.create(rule('evicting', 'gpu-0', 'NoExecute'));
+      await p.settle('Pod late', reported('evicting', 'Completed'));
+    },
+  },
   'devices-requests': {
     alone: true,
     async play(p) {

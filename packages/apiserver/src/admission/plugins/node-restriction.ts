@@ -21,6 +21,7 @@ import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, isCreate } from '../chain.ts';
 import { checkMirrorPod } from './mirror-pod.ts';
 import { changedLabels } from './node-labels.ts';
+import { podCertificateProblem } from './node-pod-certificates.ts';
 import { tokenProblem } from './node-tokens.ts';
 
 const podStatusSchema = schemaOf(resources.pods).field('status');
@@ -46,7 +47,7 @@ const checks: Readonly<Record<string, Check>> = {
   'storage.k8s.io/csinodes': (attributes, node) => checkOwnName(attributes, node, 'CSINode'),
   'resource.k8s.io/resourceslices': checkSlice,
   'certificates.k8s.io/certificatesigningrequests': checkCsr,
-  'certificates.k8s.io/podcertificaterequests': () => 'PodCertificateRequest feature gate is disabled',
+  'certificates.k8s.io/podcertificaterequests': podCertificateProblem,
 };
 
 /** Limits a kubelet's writes to its own node's objects. It complements the Node authorizer, which cannot see bodies. */

@@ -70,7 +70,7 @@ function audienceProblem(
   const target = { version: 'v1', resource: audience, namespace, name };
   return authorizer.authorize(forResource(user, 'request-serviceaccounts-token-audience', target)).kind === 'allow'
     ? undefined
-    : `audience ${quote(audience)} not found in pod spec volume, ${user.name} is not authorized to request tokens for this audience`;
+    : `${user.name} is not authorized to request tokens for audience ${quote(audience)}`;
 }
 
 function wantsToken(volume: Volume, pod: Pod, audience: string, read: Read): boolean {

@@ -38,7 +38,7 @@ export async function readConfig(
   }
   if (duplicates !== undefined && options.fieldValidation !== 'Ignore') {
     if (options.fieldValidation === 'Strict') {
-      throw badRequest(`error strict decoding YAML: ${duplicates}`);
+      throw badRequest(`error strict decoding patch: ${duplicates}`);
     }
     context.warnings.push(...warningsOf(duplicates));
   }

@@ -454,7 +454,7 @@ describe('server-side apply', () => {
       500,
       'failed to create typed patch object (default/c; /v1, Kind=ConfigMap): .data.a: expected string, got &value.valueUnstructured{Value:1}',
     ],
-    ['keys that stand twice, strictly', yaml, 'fieldValidation=Strict', 400, 'error strict decoding YAML: '],
+    ['keys that stand twice, strictly', yaml, 'fieldValidation=Strict', 400, 'error strict decoding patch: '],
   ])('refuses %s', async (_name, body, query, status, message) => {
     const answer = await apply(`${core}/configmaps/c`, body, query);
     expect([answer.status, answer.json.message]).toEqual([status, expect.stringContaining(message)]);

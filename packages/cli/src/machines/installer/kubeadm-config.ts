@@ -47,11 +47,12 @@ const containerSettings: readonly object[] = [
     kind: 'InitConfiguration',
     nodeRegistration: { ignorePreflightErrors: CHECKS_OF_THE_HOST },
   },
-  // Swap and disk are the host's, and neither an eviction nor a removed image would free much of that disk.
+  // Swap, cgroups and disk are the host's, and neither an eviction nor a removed image would free much of that disk.
   {
     apiVersion: 'kubelet.config.k8s.io/v1beta1',
     kind: 'KubeletConfiguration',
     failSwapOn: false,
+    failCgroupV1: false,
     imageGCHighThresholdPercent: 100,
     evictionHard: { 'memory.available': '100Mi', 'nodefs.available': '200Mi' },
   },

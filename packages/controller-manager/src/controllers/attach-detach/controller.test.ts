@@ -120,9 +120,9 @@ describe('an exclusive disk', () => {
     await addPod('second', 'b', 'twin', within);
     expect(seen()).toBe('attach a, listed a');
     expect(world.events()).toContain(
-      `FailedAttachVolume: Multi-Attach error for volume "twin" Volume is already used by ${users}`,
+      `FailedAttachVolume: Waiting for detach for volume "twin" Volume is already used by ${users}`,
     );
-    const msg = 'Multi-Attach error: volume is already used by pods';
+    const msg = 'Waiting for detach: volume is in use by pods';
     expect(world.lines).toContainEqual({ msg, pod: `${within}/second`, pods: [`${namespace}/first`] });
   });
 
@@ -131,9 +131,7 @@ describe('an exclusive disk', () => {
     await report([DISK]);
     await removePod('first');
     await addPod('second', 'b');
-    expect(world.events().at(-1)).toContain(
-      "already exclusively attached to one node and can't be attached to another",
-    );
+    expect(world.events().at(-1)).toContain('already exclusively attached to one node, waiting on detach');
   });
 
   it('is reported after each attempt that fails, however often its node is looked at', async () => {

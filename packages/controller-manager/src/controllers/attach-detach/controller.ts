@@ -127,8 +127,8 @@ export function startAttachDetach(context: ControllerContext): void {
 
 function multiAttachLine(holders: readonly string[]): string {
   return holders.length === 0
-    ? "Multi-Attach error: volume is already exclusively attached and can't be attached to another node"
-    : 'Multi-Attach error: volume is already used by pods';
+    ? 'Waiting for detach: volume is already exclusively attached, waiting on detach before it can be attached to another node'
+    : 'Waiting for detach: volume is in use by pods';
 }
 
 /** @returns the other nodes that may be waiting for a volume whose state has changed */

@@ -208,14 +208,15 @@ function failure(pod: Pod, message: string): AttachEvent {
 function multiAttachEvents({ volume, pods }: Need, holders: readonly NodeVolume[]): readonly AttachEvent[] {
   const users = holders.flatMap(({ need }) => need?.pods ?? []);
   return pods.map((pod) => ({
-    ...failure(pod, `Multi-Attach error for volume "${volume.metadata.name}" ${describeUsers(users, pod)}`),
+    ...failure(pod, `Waiting for detach for volume "${volume.metadata.name}" ${describeUsers(users, pod)}`),
     holders: users.map(objectKey),
   }));
 }
 
 /** Pods of other namespaces are only counted, since the reader of the event may not see them. */
 function describeUsers(users: readonly Pod[], reader: Pod): string {
-  if (users.length === 0) return "Volume is already exclusively attached to one node and can't be attached to another";
+  if (users.length === 0)
+    return 'Volume is already exclusively attached to one node, waiting on detach before it can be attached to another node';
   const visible = users.filter(({ metadata }) => metadata?.namespace === reader.metadata?.namespace);
   const parts: string[] = [];
   if (visible.length > 0) parts.push(`pod(s) ${visible.map(({ metadata }) => metadata?.name).join(', ')}`);

@@ -14,12 +14,16 @@ import {
   validateUserAnnotations,
 } from '../../validation/fields.ts';
 import { validateNonReservedPath } from '../../validation/paths.ts';
-import { trustBundleName, validateSignerName } from '../../validation/signer-names.ts';
+import {
+  CERTIFICATE_SECONDS_MIN,
+  certificateSecondsMax,
+  trustBundleName,
+  validateSignerName,
+} from '../../validation/signer-names.ts';
 import { validateDownwardFile, validateKeysToPaths, validateMode } from './files.ts';
 
 const TOKEN_SECONDS_MIN = 600;
 const TOKEN_SECONDS_MAX = 2 ** 32;
-const CERTIFICATE_SECONDS_MIN = 3600;
 const keyTypes = ['RSA3072', 'RSA4096', 'ECDSAP256', 'ECDSAP384', 'ECDSAP521', 'ED25519'];
 const CONFLICTING_PATHS = 'conflicting duplicate paths';
 
@@ -126,6 +130,11 @@ function validatePodCertificate(
   const seconds = certificate.maxExpirationSeconds;
   if (seconds !== undefined && seconds < CERTIFICATE_SECONDS_MIN) {
     const detail = `if provided, maxExpirationSeconds must be >= ${CERTIFICATE_SECONDS_MIN}`;
+    errors.push(invalid(`${path}.maxExpirationSeconds`, seconds, detail));
+  }
+  const secondsMax = certificateSecondsMax(certificate.signerName ?? '');
+  if (seconds !== undefined && seconds > secondsMax) {
+    const detail = `if provided, maxExpirationSeconds must be <= ${secondsMax}`;
     errors.push(invalid(`${path}.maxExpirationSeconds`, seconds, detail));
   }
   let count = 0;

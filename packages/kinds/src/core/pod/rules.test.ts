@@ -347,7 +347,7 @@ describe('warnings', () => {
       'an address in an odd form',
       pod({ hostAliases: [{ ip: '010.0.0.1' }, { ip: '2001:DB8:0:0::1' }] }),
       [
-        'spec.hostAliases[0].ip: non-standard IP address "010.0.0.1" will be considered invalid in a future Kubernetes release: use "10.0.0.1"',
+        'spec.hostAliases[0].ip: non-standard IP address "010.0.0.1" is invalid: use "10.0.0.1"',
         'spec.hostAliases[1].ip: IPv6 address "2001:DB8:0:0::1" should be in RFC 5952 canonical format ("2001:db8::1")',
       ],
     ],

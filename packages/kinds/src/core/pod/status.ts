@@ -217,7 +217,7 @@ function unrequestedResourceMessage(name: string, resources: ResourceRequirement
     return name === `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`;
   });
   if (claimed) return undefined;
-  return "must match one of the container's resource claims in a format 'claim:<claimName>/<request>' or 'claim:<claimName>' if request is empty";
+  return "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty";
 }
 
 export function podStatusWarnings({ status }: Pod): readonly string[] {

@@ -31,7 +31,7 @@ export async function run(context: Context, name: string, args: readonly string[
   if (!['Always', 'IfNotPresent', 'Never', undefined].includes(flags.imagePullPolicy))
     throw new CommandError(`invalid image pull policy: ${flags.imagePullPolicy}`);
   if (!/^[\w][\w.:/@+[\]-]*$/.test(flags.image))
-    throw new CommandError(`Invalid image name "${flags.image}": invalid reference format`);
+    throw new CommandError(`invalid image name "${flags.image}": invalid reference format`);
   if (isAttached && flags.dryRun !== 'none')
     throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
   await withSession(context, { ...flags, local: flags.dryRun === 'client' }, async (session) => {

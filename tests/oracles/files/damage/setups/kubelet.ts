@@ -80,7 +80,6 @@ const fixed: Setup = {
     ...pairFiles('tls-cert-file', 'tls-private-key-file', twoPairs('RSA')),
     authorityFile('client-ca-file'),
     ofFlag('resolv-conf', 'nameserver 127.0.0.1\n', 'nameserver 127.0.0.2\n'),
-    ofFlag('boot-id-file', 'first\n', 'second\n'),
     ofFlag('pod-manifest-path', POD, POD.replace('first', 'second')),
   ],
   open: kubelet('/kubeconfig', () => []),
