@@ -12,7 +12,7 @@ fault:
   - until: '! pgrep -x kube-scheduler'
   - run: kubectl -n shop rollout restart deployment web
 signs:
-  - run: kubectl -n shop describe pods
+  - run: kubectl -n shop describe pods --show-events=true
     shows: ^Node:\s+<none>
     means: The pod has no node. A scheduler that found none would have said why, in an event.
   - run: kubectl -n kube-system get pods

@@ -29,7 +29,7 @@ fault:
   - until: grep 'unknown flag' /var/log/pods/*/kube-scheduler/*.log
   - until: kubectl -n shop rollout restart deployment web
 signs:
-  - run: kubectl -n shop describe pods
+  - run: kubectl -n shop describe pods --show-events=true
     shows: ^Node:\s+<none>
     means: The pod has no node, and no event says why.
   - run: kubectl -n kube-system logs kube-scheduler-{{machine}}

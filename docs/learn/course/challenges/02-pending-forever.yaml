@@ -35,7 +35,7 @@ check:
       - run: delete pods -n blog -l app=blog --timeout 30s
       - { until: { pods: app=blog, namespace: blog, ready: 3 }, within: 15s }
 hints:
-  - Run "wherry describe pods -n blog". A pod that fits on no node has a FailedScheduling event. Do the Pending ones?
+  - Run "wherry describe pods -n blog --show-events=true". A pod that fits on no node has a FailedScheduling event. Do the Pending ones?
   - No event means that nothing has tried to place the pod. Which component does that, and what does "wherry status" say about it?
   - The scheduler's process is gone, and nothing restarts a daemon that was killed. See "wherry daemon --help".
 solution:

@@ -44,7 +44,7 @@ check:
       - until: { object: deployments/orders/database, contains: { status: { updatedReplicas: 1, readyReplicas: 1 } } }
         within: 30s
 hints:
-  - Read the events in "wherry describe pods -n orders". What is the scheduler waiting for?
+  - Read the events in "wherry describe pods -n orders --show-events=true". What is the scheduler waiting for?
   - Describe the claim, and compare it with "wherry get storageclasses".
   - >-
     The claim names the StorageClass "ssd", which this cluster does not have. That field cannot be changed: create the class,

@@ -26,8 +26,8 @@ import { beginScript, endScript, halting, killing, type Outage, pausing } from '
 import type { Roster } from './roster.ts';
 
 const POLL_MS = 200;
-/** How long `start` waits for a process. A kubelet backs off if the program has ended before. */
-const START_MS_MAX = 120_000;
+/** How long `start` waits for a process. A kubelet backs off for up to five minutes, and acts up to half as much later. */
+const START_MS_MAX = 480_000;
 /** For a fault's choice of a leader, which is worth more patience than a sample. */
 const LEADER_SECONDS = 5;
 /** On a host, what a command such as `daemon kill` has done ends after this long, since no fault says when. */

@@ -6,13 +6,16 @@ import { HOLLOW_HEALTH_PORT, isUpstreamProgram, listeners, type MachineProgram }
 const CURL = `curl --silent --show-error --fail --insecure --noproxy '*'`;
 
 /**
- * Prints the metrics at `$1`, within `$2` seconds. The API server's certificate for kubelets is in the group of
- * administrators. Only a control plane has it.
+ * Defines `metrics URL SECONDS`, which prints them. It asks as kubeadm's administrator, whose kubeconfig only a control
+ * plane has. The key reaches curl through a descriptor, so that no copy of it stays.
  */
 const METRICS = `
-identity=/etc/kubernetes/pki/apiserver-kubelet-client
-[ ! -e $identity.key ] || options="--cert $identity.crt --key $identity.key"
-${CURL} $options --max-time "$2" "$1"`;
+admin=/etc/kubernetes/admin.conf
+embedded() { sed -n "s/^ *client-$1-data: *//p" $admin | head -n 1 | base64 -d; }
+metrics() {
+  [ -e $admin ] || { ${CURL} --max-time "$2" "$1"; return; }
+  embedded certificate | { embedded key | ${CURL} --cert /dev/fd/3 --key /dev/stdin --max-time "$2" "$1"; } 3<&0
+}`;
 
 const HEALTH_SECONDS = 3;
 const METRICS_SECONDS = 10;
@@ -39,7 +42,7 @@ export async function leads(host: Host, { program, state }: ProgramMember, secon
   if (line === undefined || state !== 'running') {
     return false;
   }
-  return succeeds(host, `${METRICS} | grep -Fx "$3"`, [metricsUrls[program] ?? '', String(seconds), line]);
+  return succeeds(host, `${METRICS}\nmetrics "$1" "$2" | grep -Fx "$3"`, [metricsUrls[program] ?? '', String(seconds), line]);
 }
 
 export async function isHealthy(host: Host, { program, state }: ProgramMember): Promise<boolean> {
@@ -65,5 +68,5 @@ export function metricsOf(host: Host, { program }: ProgramMember, controlPlane: 
   if (url === undefined) {
     throw new Error(`${program} serves no metrics`);
   }
-  return (program === 'kubelet' ? controlPlane : host).shells.text(METRICS, [url, String(METRICS_SECONDS)]);
+  return (program === 'kubelet' ? controlPlane : host).shells.text(`${METRICS}\nmetrics "$1" "$2"`, [url, String(METRICS_SECONDS)]);
 }

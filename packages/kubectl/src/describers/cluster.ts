@@ -44,7 +44,8 @@ export const describeService: Describer<Service> = async (service, outline, { cl
     const { name = '<unset>', protocol = 'TCP', nodePort } = port;
     outline
       .row('Port:', name, `${port.port}/${protocol}`)
-      .field('TargetPort', `${port.targetPort ?? port.port}/${protocol}`);
+      .field('TargetPort', `${port.targetPort ?? port.port}/${protocol}`)
+      .field('AppProtocol', port.appProtocol);
     if (nodePort !== undefined) outline.row('NodePort:', name, `${nodePort}/${protocol}`);
     outline.field('Endpoints', endpointsText(slices instanceof StatusError ? [] : slices, port.name ?? ''));
   }
@@ -116,26 +117,9 @@ export const describeSecret: Describer<Secret> = (secret, outline) => {
   }
 };
 
-export const describeServiceAccount: Describer<ServiceAccount> = async (account, outline, { client }) => {
-  const { metadata } = account;
-  const list = await orRefusal(client.list(resources.secrets, { namespace: metadata?.namespace ?? '' }));
-  const secrets = list instanceof StatusError ? undefined : list.items;
-  const isMissing = (name: string): boolean => secrets?.every((secret) => secret.metadata.name !== name) === true;
-  const names = (references: ServiceAccount['secrets'] = []) =>
-    references.map(({ name = '' }) => (isMissing(name) ? `${name} (not found)` : name));
-  const tokens = (secrets ?? []).filter(
-    ({ type, metadata: { annotations = {} } }) =>
-      type === TOKEN_TYPE &&
-      annotations['kubernetes.io/service-account.name'] === metadata?.name &&
-      annotations['kubernetes.io/service-account.uid'] === metadata?.uid,
-  );
-  describeMetadata(outline, account)
-    .list('Image pull secrets', names(account.imagePullSecrets))
-    .list('Mountable secrets', names(account.secrets))
-    .list(
-      'Tokens',
-      tokens.map((token) => token.metadata.name),
-    );
+export const describeServiceAccount: Describer<ServiceAccount> = (account, outline) => {
+  const names = (account.imagePullSecrets ?? []).map(({ name = '' }) => name);
+  describeMetadata(outline, account).list('Image pull secrets', names);
 };
 
 export const describeNamespace: Describer<Namespace> = async (namespace, outline, { client }) => {

@@ -11,7 +11,7 @@ const skipped = new Set([
   '.metadata.labels',
   '.metadata.annotations',
 ]);
-const acronyms = new Set(['API', 'URL', 'UID', 'OSB', 'GUID']);
+const acronyms = new Set(['API', 'URL', 'UID', 'GUID']);
 
 /** For kinds without their own describer: prints every field, under a label derived from its name. */
 export const describeGeneric: Describer = (object, outline) => {
@@ -37,10 +37,10 @@ function describeFields(outline: Outline, fields: Readonly<Record<string, unknow
   }
 }
 
-/** `creationTimestamp` → `Creation Timestamp`. */
+/** `creationTimestamp` → `Creation Timestamp`. An abbreviation stays joined to the next word, as in `HTTPServer`. */
 export function labelOf(field: string): string {
   if (/[^\p{L}-]/u.test(field)) return field;
-  const parts = field.match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|-/gu) ?? [field];
+  const parts = field.match(/\p{Lu}{3,}\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|-/gu) ?? [field];
   return parts
     .map((part) =>
       acronyms.has(part.toUpperCase()) ? part.toUpperCase() : part.charAt(0).toUpperCase() + part.slice(1),

@@ -1,9 +1,17 @@
-import { isPodTerminal, type Lease, type Node, type Pod, resources, StatusError } from '@wherry/api';
+import {
+  isPodTerminal,
+  type Lease,
+  type Node,
+  type Pod,
+  type ResourceSlice,
+  resources,
+  StatusError,
+} from '@wherry/api';
 import { byBytes, humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
 import { describeAmounts } from './container.ts';
 import { type Describer, describeLabels, orRefusal } from './describer.ts';
-import type { Outline } from './outline.ts';
+import { type Outline, sortedEntries } from './outline.ts';
 import { timeOrZeroText, timeText } from './times.ts';
 
 const ROLE = 'node-role.kubernetes.io/';
@@ -42,6 +50,8 @@ export const describeNode: Describer<Node> = async (node, outline, { client, now
   });
   describeAmounts(outline, 'Capacity', status?.capacity);
   describeAmounts(outline, 'Allocatable', status?.allocatable);
+  const slices = await orRefusal(client.list(resources.resourceslices, { fieldSelector: `spec.nodeName=${name}` }));
+  describePools(outline, slices instanceof StatusError ? [] : slices.items);
   describeSystem(outline, node);
   const pods = await orRefusal(client.list(resources.pods, { fieldSelector: `spec.nodeName=${name}` }));
   if (pods instanceof StatusError) {
@@ -69,6 +79,23 @@ function describeLease(outline: Outline, lease: Lease | StatusError): void {
       .field('AcquireTime', timeText(lease.spec?.acquireTime) ?? '<unset>')
       .field('RenewTime', timeText(lease.spec?.renewTime) ?? '<unset>');
   });
+}
+
+const POOLS_SHOWN_MAX = 10;
+
+function describePools(outline: Outline, slices: readonly ResourceSlice[]): void {
+  const pools = sortedEntries(Object.groupBy(slices, ({ spec }) => `${spec.driver}/${spec.pool.name}`));
+  if (pools.length === 0) {
+    return;
+  }
+  const rows = pools.slice(0, POOLS_SHOWN_MAX).map(([, own = []]) => {
+    const deviceCount = own.flatMap(({ spec }) => spec.devices ?? []).length;
+    return [own[0]?.spec.driver ?? '', own[0]?.spec.pool.name ?? '', own.length, deviceCount];
+  });
+  outline.table('Node-Local ResourceSlices', ['Driver', 'Pool', 'Slices', 'Devices'], rows);
+  if (pools.length > POOLS_SHOWN_MAX) {
+    outline.inner().row(`...and ${pools.length - POOLS_SHOWN_MAX} more pools`);
+  }
 }
 
 function describeSystem(outline: Outline, { spec, status }: Node): void {

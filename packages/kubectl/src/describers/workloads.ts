@@ -128,10 +128,18 @@ export const describeStatefulSet: Describer<StatefulSet> = async (statefulSet, o
     .field('CreationTimestamp', timeText(metadata?.creationTimestamp))
     .field('Selector', selectorOrNone(spec?.selector));
   describeLabels(outline, statefulSet)
+    .field('Service Name', spec?.serviceName || undefined)
+    .field('Pod Management Policy', spec?.podManagementPolicy)
     .field('Replicas', `${spec?.replicas ?? 1} desired | ${status?.replicas ?? 0} total`)
     .field('Update Strategy', spec?.updateStrategy?.type);
   const { partition, maxUnavailable } = spec?.updateStrategy?.rollingUpdate ?? {};
   outline.inner().field('Partition', partition).field('MaxUnavailable', maxUnavailable);
+  const retention = spec?.persistentVolumeClaimRetentionPolicy;
+  if (retention !== undefined) {
+    outline.block('Persistent Volume Claim Retention Policy', (inner) => {
+      inner.field('WhenDeleted', retention.whenDeleted).field('WhenScaled', retention.whenScaled);
+    });
+  }
   outline.field('Pods Status', await podsStatus(client, metadata, spec?.selector));
   describeTemplate(outline, spec?.template);
   const claims = spec?.volumeClaimTemplates ?? [];
@@ -183,6 +191,7 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
     .field('Schedule', spec?.schedule)
     .field('Concurrency Policy', spec?.concurrencyPolicy)
     .field('Suspend', spec?.suspend === true ? 'True' : 'False')
+    .field('Time Zone', spec?.timeZone ?? '<unset>')
     .field('Successful Job History Limit', spec?.successfulJobsHistoryLimit ?? '<unset>')
     .field('Failed Job History Limit', spec?.failedJobsHistoryLimit ?? '<unset>')
     .field(

@@ -29,7 +29,7 @@ export const debugCommand: CommandDefinition = (parent, context) => {
     .option('--no-attach', 'do not attach, even with --stdin')
     .option('-q, --quiet', 'print only the container’s output')
     .option('--target <container>', 'share the processes of this container')
-    .option('--profile <name>', 'legacy, general, baseline, restricted, netadmin or sysadmin', 'legacy')
+    .option('--profile <name>', 'general, baseline, restricted, netadmin, sysadmin or legacy', 'general')
     .option('--custom <file>', 'a partial container to merge into the debug container')
     .option('--copy-to <name>', 'debug a copy of the pod with this name')
     .option('--set-image <name=image>', 'in the copy: change images; * means all containers', collect)

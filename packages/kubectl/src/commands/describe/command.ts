@@ -4,7 +4,7 @@ import { type ObjectFlags, objectCommand, targetAction } from '../../command-lin
 export interface DescribeFlags extends ObjectFlags {
   readonly selector?: string;
   readonly allNamespaces?: boolean;
-  readonly showEvents: string | boolean;
+  readonly showEvents?: string | boolean;
 }
 
 export const describeCommand: CommandDefinition = (parent, context) => {
@@ -14,6 +14,6 @@ export const describeCommand: CommandDefinition = (parent, context) => {
     .argument('[names...]', 'names or name prefixes')
     .option('-l, --selector <labels>', 'label selector')
     .option('-A, --all-namespaces', 'across all namespaces')
-    .option('--show-events <boolean>', 'include events', 'true')
+    .option('--show-events <boolean>', 'include events; by default only for a single object')
     .action(targetAction(context, async () => (await import('./describe.ts')).describeAll));
 };

@@ -25,12 +25,16 @@ export function describeAll(context: Context, args: readonly string[], flags: De
     let described = 0;
     let failed = 0;
     // A type without names selects all objects of that type.
-    for (const target of await resolveTargets(session, args, { ...flags, impliesAll: true })) {
+    const targets = await resolveTargets(session, args, { ...flags, impliesAll: true });
+    for (const target of targets) {
       const text = await errors.attempt(async () => {
         const objects = await findObjects(session, target);
-        const texts = await Promise.all(objects.map((object) => describe(session, target.resource, object, flags)));
-        // kubectl ends the description of each object that it found by a prefix with an empty line.
         const isByPrefix = objects[0]?.metadata?.name !== target.name;
+        const showsEvents = String(flags.showEvents ?? (targets.length === 1 && !isByPrefix)) === 'true';
+        const texts = await Promise.all(
+          objects.map((object) => describe(session, target.resource, object, showsEvents)),
+        );
+        // kubectl ends the description of each object that it found by a prefix with an empty line.
         return texts.map((each) => (isByPrefix ? `${each}\n` : each)).join('');
       });
       if (text === undefined) failed++;
@@ -61,13 +65,13 @@ async function describe(
   session: Session,
   resource: DiscoveredResource,
   object: ApiObject,
-  flags: DescribeFlags,
+  showsEvents: boolean,
 ): Promise<string> {
   const outline = new Outline();
   const context = { client: session.client, nowMs: session.clock.now() };
   const key = qualified(resource);
   const describer = describers[key] ?? describeGeneric;
   await describer(object, outline, context);
-  if (String(flags.showEvents) === 'true' && !withoutEvents.has(key)) await describeEvents(object, outline, context);
+  if (showsEvents && !withoutEvents.has(key)) await describeEvents(object, outline, context);
   return outline.text();
 }

@@ -5,6 +5,7 @@ import { type MergeFlags, withMerge } from '../apply/command.ts';
 
 export interface DiffFlags extends MergeFlags {
   readonly showManagedFields?: boolean;
+  readonly showSecrets?: boolean;
 }
 
 export const diffCommand: CommandDefinition = (parent, context) => {
@@ -12,6 +13,7 @@ export const diffCommand: CommandDefinition = (parent, context) => {
     .description('Show what apply would change; exits with 0 for nothing, 1 for differences, 2 for an error')
     .option('--field-manager <name>', 'name of the field manager')
     .option('--show-managed-fields', 'compare metadata.managedFields too')
+    .option('--show-secrets', 'show the values of Secrets')
     // A wrong flag must not look like a difference.
     .exitOverride(({ exitCode }) => {
       throw new Exit(exitCode === 0 ? 0 : 2);

@@ -55,9 +55,9 @@ async function compare(context: Context, flags: DiffFlags): Promise<readonly Com
     const comparisons: Comparison[] = [];
     const add = ({ resource, namespace = '', object }: MappedObject, versions: Versions): void => {
       const { group, version, kind } = resource;
-      const [live = '', merged = ''] = (group === '' && kind === 'Secret' ? masked(versions) : versions).map(
-        (one) => one && toYaml(flags.showManagedFields === true ? one : withoutManagedFields(one)),
-      );
+      const [live = '', merged = ''] = (
+        group === '' && kind === 'Secret' && flags.showSecrets !== true ? masked(versions) : versions
+      ).map((one) => one && toYaml(flags.showManagedFields === true ? one : withoutManagedFields(one)));
       const name = [...(group === '' ? [] : [group]), version, kind, namespace, nameOf(object)].join('.');
       comparisons.push({ name, live, merged });
     };

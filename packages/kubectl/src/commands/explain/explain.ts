@@ -1,6 +1,7 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/explain/explain.go.
 import { ownValue } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
+import { parseInteger } from '../../command-line/integers.ts';
 import { sortedEntries } from '../../describers/outline.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import type { DiscoveredResource } from '../../session/discovery.ts';
@@ -13,6 +14,10 @@ import { OpenApi, type OpenApiSchema } from './open-api.ts';
 const WIDTH = 80;
 
 export function explain(context: Context, text: string, flags: ExplainFlags): Promise<void> {
+  const depthMax = parseInteger('--max-depth', flags.maxDepth);
+  if (depthMax < 0) throw new CommandError('--max-depth must be non-negative');
+  if (depthMax > 0 && flags.recursive !== true) throw new CommandError('--max-depth requires --recursive');
+  const levels = flags.recursive === true ? depthMax || Number.POSITIVE_INFINITY : undefined;
   return withSession(context, flags, async (session) => {
     // The type may have its group, as in `deployments.apps.spec`.
     const groups = (await session.discovery.all()).map(({ group }) => group).sort((a, b) => b.length - a.length);
@@ -35,7 +40,7 @@ export function explain(context: Context, text: string, flags: ExplainFlags): Pr
     ];
     context.terminal.out(lines.join('\n'));
     const { schema, last } = lookUpField(api, root, fields);
-    context.terminal.out(formatSchema(api, schema, last, flags.recursive === true).join('\n'));
+    context.terminal.out(formatSchema(api, schema, last, levels).join('\n'));
   });
 }
 
@@ -71,11 +76,12 @@ function lookUpField(
   return { schema, last: fields.at(-1) };
 }
 
+/** @param levels of nested fields to list; undefined describes the schema's own */
 function formatSchema(
   api: OpenApi,
   schema: OpenApiSchema,
   field: string | undefined,
-  isRecursive: boolean,
+  levels: number | undefined,
 ): readonly string[] {
   const inner = api.inner(schema);
   const lines: string[] = [];
@@ -96,7 +102,8 @@ function formatSchema(
   );
   if (inner.schema.properties !== undefined) {
     lines.push('FIELDS:');
-    if (isRecursive) lines.push(...formatFieldsRecursively(api, inner.schema, '  ', new Set([inner.name])));
+    if (levels !== undefined)
+      lines.push(...formatFieldsRecursively(api, inner.schema, '  ', new Set([inner.name]), levels));
     else lines.push(...formatFields(api, inner.schema));
   }
   return [...lines, ''];
@@ -120,6 +127,7 @@ function formatFieldsRecursively(
   { properties = {}, required = [] }: OpenApiSchema,
   indent: string,
   seen: ReadonlySet<string | undefined>,
+  levels: number,
 ): readonly string[] {
   return sortedEntries(properties).flatMap(([name, schema]) => {
     const inner = api.inner(schema);
@@ -127,7 +135,9 @@ function formatFieldsRecursively(
     return [
       fieldLine(api, name, schema, required, indent),
       ...enumLine(schema, indent),
-      ...(isRecursion ? [] : formatFieldsRecursively(api, inner.schema, `${indent}  `, new Set([...seen, inner.name]))),
+      ...(isRecursion || levels === 1
+        ? []
+        : formatFieldsRecursively(api, inner.schema, `${indent}  `, new Set([...seen, inner.name]), levels - 1)),
     ];
   });
 }

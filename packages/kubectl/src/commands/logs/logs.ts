@@ -1,5 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/logs/logs.go.
-import { isNotFound, type Pod, resources } from '@wherry/api';
+import { isNotFound, type Pod, resources, StatusError } from '@wherry/api';
 import { lines, objectPath } from '@wherry/client';
 import type { Context } from '../../command-line/context.ts';
 import { durationMs } from '../../command-line/durations.ts';
@@ -15,6 +15,7 @@ import type { LogFlags } from './command.ts';
 
 /** The default of --tail with a selector. */
 const SELECTED_TAIL = '10';
+const RETRY_MS = 1_000;
 const NEWLINE = Uint8Array.of(0x0a);
 
 interface Source {
@@ -89,7 +90,23 @@ async function copyAll(session: Session, sources: readonly Source[], flags: LogF
       `you are attempting to follow ${sources.length} log streams, but maximum allowed concurrency is ${requestsMax}, use --max-log-requests to increase the limit`,
     );
   }
-  await Promise.all(sources.map(copy));
+  await Promise.all(sources.map((source) => untilServed(session, () => copy(source), flags)));
+}
+
+/** A container that has not started yet has no log, so `--follow` tries again each second. */
+async function untilServed(session: Session, copy: () => Promise<void>, flags: LogFlags): Promise<void> {
+  const { clock, signal, terminal } = session;
+  const untilMs = clock.monotonicMs() + durationMs('--pod-running-timeout', flags.podRunningTimeout);
+  for (;;) {
+    try {
+      return await copy();
+    } catch (error) {
+      if (!(error instanceof StatusError)) throw error;
+      terminal.err(error.message);
+    }
+    if (clock.monotonicMs() + RETRY_MS > untilMs) throw new CommandError('context deadline exceeded');
+    await clock.sleep(RETRY_MS, signal);
+  }
 }
 
 function logSources(context: Context, pod: Pod, flags: LogFlags): readonly Source[] {

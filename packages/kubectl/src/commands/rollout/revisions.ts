@@ -14,6 +14,7 @@ import { Outline } from '../../describers/outline.ts';
 import { describeTemplate } from '../../describers/pod-template.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { distinctKind } from '../../objects/kinds.ts';
+import { LAST_APPLIED } from '../../objects/last-applied.ts';
 import { patchLocally, typed } from '../../objects/patches.ts';
 import { report } from '../../objects/report.ts';
 import { fetchTarget, type Target } from '../../objects/targets.ts';
@@ -106,6 +107,11 @@ export async function undo(session: Session, target: Target, flags: RolloutFlags
     throw new CommandError(`no rollbacker has been implemented for "${resource.kind}"`);
   }
   const owner = await fetchTarget<Deployment>(session, target);
+  if (owner.metadata?.annotations?.[LAST_APPLIED] !== undefined) {
+    session.terminal.err(
+      `Warning: resource ${resource.resource}/${name} was previously managed with 'wherry apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'wherry apply' operations. Consider using 'wherry apply' with your previous configuration file instead.`,
+    );
+  }
   if (owner.spec?.paused === true) {
     throw new CommandError(
       `you cannot rollback a paused deployment; resume it first with 'wherry rollout resume' and try again`,

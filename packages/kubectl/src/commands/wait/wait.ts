@@ -54,7 +54,8 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
             progress.advance(state),
           );
         }
-        await printMet(session, target, progress.lastSeen, flags);
+        // kubectl prints the object once for each condition.
+        for (const _ of conditions) await printMet(session, target, progress.lastSeen, flags);
       });
     }
   });
