@@ -11,6 +11,8 @@ const SHAPE_SCORE_MAX = 10;
 /** One resource of all nodes. `used` includes the incoming pod. */
 interface Column {
   readonly weight: number;
+  /** What the incoming pod requests. */
+  readonly own: number;
   total(row: number): number;
   used(row: number): number;
 }
@@ -76,7 +78,10 @@ function interpolate(shape: readonly UtilizationPoint[], utilization: number): n
   return left.score + Math.trunc(rise / (right.utilization - left.utilization));
 }
 
-/** Prefers nodes whose resources are evenly utilized. Skipped for pods that request none of them. */
+/**
+ * Prefers nodes whose resources the pod would make more evenly utilized. The score is between 50 and 100, and 75 where
+ * the pod changes nothing. Skipped for pods that request none of the resources.
+ */
 export function balancedAllocation({
   resources = CPU_AND_MEMORY,
 }: PluginArguments['NodeResourcesBalancedAllocation'] = {}): ScorePlugin {
@@ -86,16 +91,16 @@ export function balancedAllocation({
       if (resources.every(({ name }) => requestOf(pod, name) === 0)) return undefined;
       const columns = columnsOf(pod, table, resources, false);
       const shares = new Float64Array(columns.length);
-      return {
-        score(row) {
-          let count = 0;
-          for (const { total, used } of columns) {
-            const all = total(row);
-            if (all > 0) shares[count++] = Math.min(1, used(row) / all);
-          }
-          return Math.floor((1 - deviation(shares, count)) * SCORE_MAX);
-        },
+      const balance = (row: number, hasPod: boolean): number => {
+        let count = 0;
+        for (const { total, used, own } of columns) {
+          const all = total(row);
+          if (all > 0) shares[count++] = Math.min(1, (used(row) - (hasPod ? 0 : own)) / all);
+        }
+        return Math.floor((1 - deviation(shares, count)) * SCORE_MAX);
       };
+      const half = SCORE_MAX / 2;
+      return { score: (row) => half + Math.trunc((half + balance(row, true) - balance(row, false)) / 2) };
     },
   };
 }
@@ -121,6 +126,7 @@ function columnsOf(
     const weight = given || 1;
     const column = (totals: Float64Array, used: Float64Array, own: number): Column => ({
       weight,
+      own,
       total: (row) => totals[row] ?? 0,
       used: (row) => (used[row] ?? 0) + own,
     });

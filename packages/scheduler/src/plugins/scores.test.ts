@@ -59,12 +59,12 @@ describe('scores', () => {
     expect(scores(resourceScore(strategy), subject, view)).toEqual(expected);
   });
 
-  it('balanced allocation: prefers equal shares, is skipped for pods without requests', () => {
+  it('balanced allocation: prefers a move towards equal shares, is skipped for pods without requests', () => {
     const view = viewOf([
       node('n', { allocatable: { cpu: '4', memory: '10000' } }),
       node('m', { allocatable: { cpu: '6', memory: '10000' } }),
     ]);
-    expect(scores(balancedAllocation(), pod('p', { requests: { cpu: '3', memory: '5000' } }), view)).toEqual([87, 100]);
+    expect(scores(balancedAllocation(), pod('p', { requests: { cpu: '3', memory: '5000' } }), view)).toEqual([68, 75]);
     expect(scores(balancedAllocation(), pod('p'), view)).toEqual([0, 0]);
   });
 
