@@ -10,7 +10,12 @@ const program = await composeProgram();
 const home = mkdtempSync(join(tmpdir(), 'wherry-compose-lab-'));
 const options = {
   timeoutMs: 600_000,
-  environment: { WHERRY_HOME: home, PATH: `${dirname(program ?? '')}:${process.env['PATH']}` },
+  // A user may have exported the folder of the official programs, which must not fail a step "up".
+  environment: {
+    WHERRY_HOME: home,
+    WHERRY_OFFICIAL_DIR: home,
+    PATH: `${dirname(program ?? '')}:${process.env['PATH']}`,
+  },
 };
 const wherry = (...words: readonly string[]) => run('sh', [join(repository, 'wherry'), ...words], options);
 

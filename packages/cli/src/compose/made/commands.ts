@@ -16,7 +16,8 @@ import { down, remove, stopDaemon, up } from './up.ts';
 
 /** If the daemons do not work with the new flags, they get their previous ones. */
 export async function runUp(context: Context, layout: ClusterLayout, flags: UpFlags): Promise<void> {
-  const [other] = Object.keys(omit(flags, 'yes', ...extraFlagOptions.map(({ key }) => key)));
+  // The folder of the official programs may come from the environment, and such a project takes nothing from it.
+  const [other] = Object.keys(omit(flags, 'yes', 'officialDir', ...extraFlagOptions.map(({ key }) => key)));
   if (other !== undefined) {
     const option = other.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     throw new Failure(
