@@ -1,9 +1,10 @@
 // The rights that a request needs besides the verb, resource and namespace of its own path.
-import { podRequestSpec } from '../testing/pod-request.ts';
+
 import { silentLogger, systemClock } from '@wherry/daemon';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { runCrdController } from '../controllers/crd-controller.ts';
 import { encodeContinue } from '../registry/continue-token.ts';
+import { podRequestSpec } from '../testing/pod-request.ts';
 import { allApis, startTestServer } from '../testing/test-server.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';

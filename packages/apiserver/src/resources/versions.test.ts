@@ -1,5 +1,5 @@
-import { podRequestSpec } from '../testing/pod-request.ts';
 import { expect, it } from 'vitest';
+import { podRequestSpec } from '../testing/pod-request.ts';
 import { allApis, startTestServer } from '../testing/test-server.ts';
 
 const migrations = (version: string) => `/apis/storagemigration.k8s.io/${version}/storageversionmigrations`;

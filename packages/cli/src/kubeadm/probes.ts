@@ -42,7 +42,11 @@ export async function leads(host: Host, { program, state }: ProgramMember, secon
   if (line === undefined || state !== 'running') {
     return false;
   }
-  return succeeds(host, `${METRICS}\nmetrics "$1" "$2" | grep -Fx "$3"`, [metricsUrls[program] ?? '', String(seconds), line]);
+  return succeeds(host, `${METRICS}\nmetrics "$1" "$2" | grep -Fx "$3"`, [
+    metricsUrls[program] ?? '',
+    String(seconds),
+    line,
+  ]);
 }
 
 export async function isHealthy(host: Host, { program, state }: ProgramMember): Promise<boolean> {
@@ -68,5 +72,8 @@ export function metricsOf(host: Host, { program }: ProgramMember, controlPlane: 
   if (url === undefined) {
     throw new Error(`${program} serves no metrics`);
   }
-  return (program === 'kubelet' ? controlPlane : host).shells.text(`${METRICS}\nmetrics "$1" "$2"`, [url, String(METRICS_SECONDS)]);
+  return (program === 'kubelet' ? controlPlane : host).shells.text(`${METRICS}\nmetrics "$1" "$2"`, [
+    url,
+    String(METRICS_SECONDS),
+  ]);
 }

@@ -152,6 +152,7 @@ function columnsOf(
         return [
           {
             weight,
+            own,
             total: (row) => table.extendedAllocatable[row]?.get(name) ?? 0,
             used: (row) => (table.extendedRequested[row]?.get(name) ?? 0) + own,
           },
