@@ -60,8 +60,13 @@ export const canInstall = async (): Promise<boolean> =>
 export async function install(names: readonly string[]): Promise<void> {
   const say = (what: string) => process.stdout.write(`Installing with apt-get, with their dependencies: ${what}\n`);
   const options = { environment: { DEBIAN_FRONTEND: 'noninteractive' }, timeoutMs: 900_000 };
+  // `apt-get update` does not wait for its lock, and two tests may install at once.
   const apt = (...args: readonly string[]) =>
-    succeed('apt-get', ['-q', '-o', 'DPkg::Lock::Timeout=300', ...args], options);
+    succeed(
+      'flock',
+      ['/var/lock/wherry-tests-apt', 'apt-get', '-q', '-o', 'DPkg::Lock::Timeout=300', ...args],
+      options,
+    );
   const add = (packages: readonly string[]) =>
     apt('-y', '--no-remove', '--no-install-recommends', 'install', ...packages);
   say(names.join(', '));
