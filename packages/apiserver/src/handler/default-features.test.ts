@@ -119,3 +119,37 @@ it('a bound claim may change its VolumeAttributesClass', async () => {
   const { json } = await patch(path, { spec: { volumeAttributesClassName: 'gold' } });
   expect(json.spec.volumeAttributesClassName).toBe('gold');
 });
+
+it('an init container is resized only on a node that declares the feature', async () => {
+  const init = (cpu) => [{ name: 'init', image: 'i', resources: { requests: { cpu } } }];
+  await create('/api/v1/nodes', 'older', { status: { allocatable: { cpu: '4' } } });
+  await create(`${core}/pods`, 'resized', { spec: { nodeName: 'older', containers, initContainers: init('1') } });
+  const resize = async () => {
+    const body = { spec: { initContainers: init('2') } };
+    const contentType = 'application/strategic-merge-patch+json';
+    return (await api.request('PATCH', `${core}/pods/resized/resize`, { body, contentType })).json;
+  };
+  const feature = 'InPlacePodVerticalScalingInitContainers';
+  expect((await resize()).message).toBe(
+    `pods "resized" is forbidden: pod update requires features ${feature} which are not available on node "older"`,
+  );
+  await patch('/api/v1/nodes/older/status', { status: { declaredFeatures: [feature] } });
+  expect((await resize()).spec.initContainers[0].resources.requests.cpu).toBe('2');
+});
+
+it('a table marks each default IngressClass, and the one StorageClass that claims get', async () => {
+  const names = async (path) => {
+    const headers = { accept: 'application/json;as=Table;g=meta.k8s.io;v=v1' };
+    return (await api.request('GET', path, { headers })).json.rows.map(({ cells }) => cells[0]);
+  };
+  const marked = (kind, name) => ({ name, annotations: { [`${kind}.kubernetes.io/is-default-class`]: 'true' } });
+  const [storage, ingress] = ['/apis/storage.k8s.io/v1/storageclasses', '/apis/networking.k8s.io/v1/ingressclasses'];
+  // The second is the newer one, and also the first by name.
+  for (const name of ['b', 'a']) {
+    await create(storage, name, { metadata: marked('storageclass', name), provisioner: 'example.com/p' });
+    await create(ingress, name, { metadata: marked('ingressclass', name), spec: { controller: 'example.com/c' } });
+  }
+  expect(await names(storage)).toEqual(['a (default)', 'b']);
+  expect(await names(`${storage}/a`)).toEqual(['a']);
+  expect(await names(ingress)).toEqual(['a (default)', 'b (default)']);
+});

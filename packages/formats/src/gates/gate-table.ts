@@ -409,8 +409,9 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
   InPlacePodVerticalScalingExclusiveCPUs: { state: 'absent' },
   InPlacePodVerticalScalingExclusiveMemory: { state: 'absent' },
   InPlacePodVerticalScalingInitContainers: {
-    state: 'absent',
-    notice: 'The resize of an init container that is no sidecar is refused',
+    state: 'works',
+    test: 'kubelet/src/pods/pod-lifecycle.test.ts: resizes an init container while it runs',
+    refusedIn: [API_SERVER, KUBELET],
   },
   InPlacePodVerticalScalingMemoryBackedVolumes: { state: 'absent' },
   InPlacePodVerticalScalingSchedulerPreemption: { state: 'absent', fields: ['NodeSpec.podPreemptionPolicy'] },
@@ -540,10 +541,9 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
       'The node lifecycle controller believes its cache of Leases, and marks healthy nodes NotReady while that is stale',
   },
   NodeDeclaredFeatures: {
-    state: 'absent',
+    state: 'works',
+    test: 'scheduler/src/plugins/filters.test.ts: needs a node that declares the features of the pod',
     fields: ['NodeStatus.declaredFeatures'],
-    isStored: true,
-    notice: 'A node declares no features, and the scheduler does not look at them',
   },
   NodeInclusionPolicyInPodTopologySpread: {
     state: 'works',
@@ -677,8 +677,9 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     fields: ['ResourceHealth.message'],
   },
   RestartAllContainersOnContainerExits: {
-    state: 'absent',
-    notice: 'The kubelet rejects a pod with the action `RestartAllContainers`, with the reason `PodFeatureUnsupported`',
+    state: 'works',
+    test: 'kubelet/src/pods/pod-lifecycle.test.ts: restarts all containers',
+    refusedIn: [API_SERVER, KUBELET],
   },
   RotateKubeletServerCertificate: {
     state: 'works',

@@ -49,7 +49,13 @@ export const nodeStrategy = defineStrategy<Node>({
     wide(text('Internal-IP', (node) => address(node, 'InternalIP'))),
     wide(text('External-IP', (node) => address(node, 'ExternalIP'))),
     wide(text('OS-Image', (node) => node.status?.nodeInfo?.osImage || '<unknown>')),
-    wide(text('Kernel-Version', (node) => node.status?.nodeInfo?.kernelVersion || '<unknown>')),
+    wide(
+      text('Kernel-Version', ({ status }) => {
+        const version = status?.nodeInfo?.kernelVersion || '<unknown>';
+        const architecture = status?.nodeInfo?.architecture;
+        return architecture ? `${version} (${architecture})` : version;
+      }),
+    ),
     wide(text('Container-Runtime', (node) => node.status?.nodeInfo?.containerRuntimeVersion || '<unknown>')),
   ],
 });

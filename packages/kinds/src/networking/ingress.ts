@@ -6,6 +6,7 @@ import {
   type IngressClass,
   type IngressRule,
   type IngressSpec,
+  isMarkedDefault,
   resources,
 } from '@wherry/api';
 import { parseIp } from '@wherry/formats';
@@ -79,7 +80,13 @@ export const ingressClassStrategy = defineStrategy<IngressClass>({
     );
   },
   columns: [
-    nameColumn,
+    {
+      ...nameColumn,
+      cell: (ingressClass) => {
+        const name = ingressClass.metadata?.name ?? '';
+        return isMarkedDefault('IngressClass', ingressClass) ? `${name} (default)` : name;
+      },
+    },
     text('Controller', (ingressClass) => ingressClass.spec?.controller ?? ''),
     text('Parameters', ({ spec }) => {
       if (spec?.parameters === undefined) return NONE;

@@ -1,6 +1,7 @@
 // Upstream: pkg/apis/storage/validation/validation.go, ValidateStorageClass, ValidateVolumeAttachment.
 
 import {
+  defaultClassName,
   resources,
   type StorageClass,
   type TopologySelectorTerm,
@@ -32,10 +33,6 @@ const PARAMETERS_MAX = 512;
 const PARAMETERS_SIZE_BYTES_MAX = 256 * 1024;
 const ERROR_CODE_MAX = 2_147_483_647;
 const ERROR_LENGTH_MAX = 1024;
-const defaultClassAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
 
 export const storageClassStrategy = defineStrategy<StorageClass>({
   validateObject: (errors, storageClass) => {
@@ -66,7 +63,12 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
       }),
     ),
   columns: [
-    nameColumnWithDefault(defaultClassAnnotations),
+    {
+      ...nameColumn,
+      // As upstream, only a list marks the default, since that depends on the other classes.
+      cell: ({ metadata: { name = '' } = {} }, _nowMs, listed = []) =>
+        name === defaultClassName('StorageClass', listed) ? `${name} (default)` : name,
+    },
     text('Provisioner', (storageClass) => storageClass.provisioner),
     text('ReclaimPolicy', (storageClass) => storageClass.reclaimPolicy ?? 'Delete'),
     text('VolumeBindingMode', (storageClass) => storageClass.volumeBindingMode ?? 'Immediate'),
@@ -132,16 +134,6 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
     ageColumn,
   ],
 });
-
-function nameColumnWithDefault(annotations: readonly string[]): typeof nameColumn {
-  return {
-    ...nameColumn,
-    cell: ({ metadata }) => {
-      const isDefault = annotations.some((annotation) => metadata?.annotations?.[annotation] === 'true');
-      return isDefault ? `${metadata?.name ?? ''} (default)` : (metadata?.name ?? '');
-    },
-  };
-}
 
 function validateProvisioner(errors: ErrorList, name: string, path: string): void {
   if (!validateRequired(errors, name, path)) return;

@@ -145,6 +145,6 @@ export interface Column<T extends ApiObject = ApiObject> {
    * @default 0
    */
   readonly priority?: number;
-  /** `nowMs` is the wall clock, for ages such as "5m". */
-  cell(object: T, nowMs: number): CellValue;
+  /** `nowMs` is the wall clock, for ages such as "5m". `listed` has all objects of the table, if it answers a list. */
+  cell(object: T, nowMs: number, listed?: readonly T[]): CellValue;
 }

@@ -58,5 +58,5 @@ export function subresourceErrors<T extends ApiObject>(
 /** The cells of an object's Table row, by column name. */
 export function row<T extends ApiObject>(strategy: Strategy<T>, object: T): Readonly<Record<string, unknown>> {
   const columns = strategy.columns ?? [];
-  return Object.fromEntries(columns.map((column) => [column.name, column.cell(object, testContext.nowMs)]));
+  return Object.fromEntries(columns.map((column) => [column.name, column.cell(object, testContext.nowMs, [object])]));
 }

@@ -1,5 +1,6 @@
 import {
   type CSINode,
+  isMarkedDefault,
   type ObjectMeta,
   type PersistentVolume,
   type PersistentVolumeClaim,
@@ -16,10 +17,6 @@ import { timeOrZeroText, timeText } from './times.ts';
 import { describeSource } from './volume-sources.ts';
 
 const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
-const defaultClassAnnotations = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
 const shortModes = { ReadWriteOnce: 'RWO', ReadOnlyMany: 'ROX', ReadWriteMany: 'RWX', ReadWriteOncePod: 'RWOP' };
 
 function modesText(modes: readonly string[] = []): string {
@@ -133,7 +130,7 @@ function describeTerms(outline: Outline, label: string, terms: readonly (readonl
 
 export const describeStorageClass: Describer<StorageClass> = (storageClass, outline) => {
   const { metadata, mountOptions = [], allowedTopologies } = storageClass;
-  const isDefault = defaultClassAnnotations.some((key) => metadata?.annotations?.[key] === 'true');
+  const isDefault = isMarkedDefault('StorageClass', { metadata: metadata ?? {} });
   outline
     .field('Name', metadata?.name)
     .field('IsDefaultClass', isDefault ? 'Yes' : 'No')

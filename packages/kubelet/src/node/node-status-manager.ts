@@ -8,6 +8,7 @@ import {
   isAlreadyExists,
   isForbidden,
   isNotFound,
+  KUBELET_FEATURES,
   type Node,
   type NodeCondition,
   type NodeStatus,
@@ -300,6 +301,7 @@ export class NodeStatusManager {
     return {
       ...withDevices(this.#base, this.#options.devices?.() ?? {}),
       features: { supplementalGroupsPolicy: this.#options.runtime.hasGroupsPolicy ?? true },
+      declaredFeatures: KUBELET_FEATURES,
       conditions: nodeConditions(this.node?.status?.conditions ?? this.#conditions, await health(), nowMs),
       images: images.map(({ names, sizeBytes }) => ({ names: names.slice(0, 5), sizeBytes })),
       ...this.#volumesInUse(),

@@ -20,6 +20,7 @@ import { identityOf, RuntimeError } from '../runtime/runtime.ts';
 import type { HostVolumes } from '../volumes/mount/host-volume.ts';
 import { type ImageVolumesOutcome, withImageVolumes } from './image-volumes.ts';
 import { runHook } from './lifecycle-hooks.ts';
+import { RESTARTING_ALL } from './plan/restart-all.ts';
 import { podGraceSeconds } from './plan/termination.ts';
 import { orAborted, type PodEnvironment, type PodState } from './pod-environment.ts';
 import { killContainer } from './pod-termination.ts';
@@ -185,7 +186,9 @@ async function firstAttempt(pod: BoundPod, name: string, { logs }: PodEnvironmen
   const known = everyStatus(pod).find((status) => status.name === name);
   // The status has already counted the restart of a container that was lost while it ran, and has dropped its ID.
   const lastId = known?.containerID ?? known?.lastState?.terminated?.containerID;
-  const byStatus = (known?.restartCount ?? 0) + (lastId === undefined ? 0 : 1);
+  // It has also counted that of a container which was removed for a restart of all.
+  const isCounted = lastId === undefined || known?.state?.waiting?.reason === RESTARTING_ALL;
+  const byStatus = (known?.restartCount ?? 0) + (isCounted ? 0 : 1);
   const byLogs = (await logs?.runCount(identityOf(pod), name)) ?? 0;
   return Math.max(byStatus, byLogs);
 }

@@ -234,3 +234,58 @@ it('a pod fails if its node has no room to attach its volume', async () => {
   );
   expect(statusOf(api, 'a').reason).toBe('VolumeAttachmentLimitExceeded');
 });
+
+it('a restart rule restarts all containers in the same sandbox, beginning with the init containers', async () => {
+  const rule = { action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } };
+  const { api, advanceUntil, timeline, reasons } = await run({
+    annotations: {
+      'hollow.wherry.io/run-time.c': '30s',
+      'hollow.wherry.io/exit-code.c': '42',
+      'hollow.wherry.io/run-time.other': '1h',
+    },
+    spec: {
+      restartPolicy: 'Never',
+      initContainers: [{ name: 'init', image: 'x:1' }],
+      containers: [
+        { name: 'c', image: 'x:1', restartPolicy: 'Never', restartPolicyRules: [rule] },
+        { name: 'other', image: 'x:1', lifecycle: preStop('other') },
+      ],
+    },
+  });
+  await advanceUntil(() => containerOf(api, 'a')?.ready);
+  const { podIP } = statusOf(api, 'a');
+  await advanceUntil(() => statusOf(api, 'a').containerStatuses.every((each) => each.restartCount > 0 && each.ready));
+
+  const status = statusOf(api, 'a');
+  const all = [...status.initContainerStatuses, ...status.containerStatuses];
+  expect(all.map(({ name, restartCount, lastState }) => [name, restartCount, lastState.terminated.reason])).toEqual([
+    ['init', 1, 'RestartingAllContainers'],
+    ['c', 1, 'RestartingAllContainers'],
+    ['other', 1, 'RestartingAllContainers'],
+  ]);
+  expect(status).toMatchObject({ phase: 'Running', podIP });
+  expect(status.conditions.find(({ type }) => type === 'AllContainersRestarting').status).toBe('False');
+  expect(timeline()).toEqual(['0s stop other']);
+  expect(reasons()).not.toContain('SandboxChanged');
+});
+
+it('resizes an init container while it runs', async () => {
+  const init = (memory) => [{ name: 'init', image: 'x:1', resources: { requests: { memory }, limits: { memory } } }];
+  const { api, advanceUntil, runtime } = await run({
+    annotations: { 'hollow.wherry.io/run-time.init': '1h' },
+    spec: { initContainers: init('32Mi') },
+  });
+  const initStatus = () => statusOf(api, 'a')?.initContainerStatuses?.[0];
+  await advanceUntil(() => initStatus()?.state.running);
+  // A hollow container has limits only once they are set.
+  const id = initStatus().containerID.replace('hollow://', '');
+  await runtime.updateContainer(id, { cpuShares: 2, cpuQuotaMicros: 0, memoryBytes: 32 * 2 ** 20 });
+  const { metadata, spec, ...rest } = podOf(api, 'a');
+  api.put('pods', {
+    ...rest,
+    metadata: { ...metadata, generation: 2 },
+    spec: { ...spec, initContainers: init('64Mi') },
+  });
+  await advanceUntil(() => initStatus().resources.limits.memory === '64Mi');
+  expect((await runtime.list())[0].containers).toMatchObject([{ attempt: 0, cgroup: { memoryBytes: 64 * 2 ** 20 } }]);
+});

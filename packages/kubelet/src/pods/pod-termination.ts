@@ -8,7 +8,7 @@ import { formatDuration } from '@wherry/formats';
 import { waitAtMost } from '../concurrency/deadline.ts';
 import { containerNamed } from '../podspec/pod-containers.ts';
 import { isStaticPod } from '../podspec/pod-kind.ts';
-import type { RuntimePod } from '../runtime/plan/runtime-state.ts';
+import type { RuntimeContainer, RuntimePod } from '../runtime/plan/runtime-state.ts';
 import { runHook } from './lifecycle-hooks.ts';
 import { allocatedPod } from './plan/resize.ts';
 import {
@@ -130,6 +130,23 @@ export async function readRuntimeState(state: PodState, environment: PodEnvironm
   const found = await cache.refresh(state.identity);
   logExits(state, environment, found);
   return withTerminationMessages(state, found, runtime, files);
+}
+
+/** Stops and removes containers for a restart of all of them. No preStop hook runs, and their logs stay. */
+export async function resetContainers(
+  state: PodState,
+  pod: BoundPod,
+  containers: readonly RuntimeContainer[],
+  environment: PodEnvironment,
+  signal: AbortSignal,
+): Promise<void> {
+  for (const { id, name, phase } of containers) {
+    if (phase !== 'exited') {
+      const kill = { id, name, message: 'killing', graceMs: 0, runPreStop: false };
+      await killContainer(state, pod, kill, environment, signal);
+    }
+    await environment.runtime.remove(id);
+  }
 }
 
 /** The pod's current grace period. */

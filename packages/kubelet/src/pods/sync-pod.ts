@@ -31,7 +31,7 @@ import { withReported } from './plan/pod-status.ts';
 import { allocatedPod, memoryLimitError, resizeMessage } from './plan/resize.ts';
 import { podGraceSeconds, probeGraceSeconds } from './plan/termination.ts';
 import { computeStatus, type PodEnvironment, type PodState } from './pod-environment.ts';
-import { killContainer, readRuntimeState, stopAllContainers } from './pod-termination.ts';
+import { killContainer, readRuntimeState, resetContainers, stopAllContainers } from './pod-termination.ts';
 import { logPodDifference, logPodWait } from './pod-waits.ts';
 import { beginSandbox, networkProblemOf, type SandboxInUse } from './sandbox.ts';
 import { syncVolumes, volumeRetryMs } from './sync-volumes.ts';
@@ -150,6 +150,7 @@ function isEmpty(actions: PodActions): boolean {
     !actions.killPod &&
     !actions.createSandbox &&
     actions.kill.length === 0 &&
+    actions.reset === undefined &&
     actions.update.length === 0 &&
     actions.podResize === undefined &&
     containersToStart(actions).length === 0
@@ -173,6 +174,7 @@ function logActions(state: PodState, pod: BoundPod, actions: PodActions, environ
       ...(actions.killPod ? [{ verb: 'kill-pod', key }] : []),
       ...(actions.createSandbox ? [{ verb: 'create-sandbox', key }] : []),
       ...actions.kill.map((kill) => ({ verb: 'kill-container', key: `${key}/${kill.name}` })),
+      ...(actions.reset ?? []).map(({ name }) => ({ verb: 'remove-container', key: `${key}/${name}` })),
       ...(actions.podResize === undefined ? [] : [{ verb: 'resize-pod', key }]),
       ...actions.update.map(({ name }) => ({ verb: 'resize-container', key: `${key}/${name}` })),
       ...containersToStart(actions).map((container) => ({ verb: 'start-container', key: `${key}/${container}` })),
@@ -191,6 +193,10 @@ async function executeActions(
 ): Promise<number> {
   // Step 4: Kill the pod if its sandbox has changed or nothing is left to run, and else the containers that must not
   // stay.
+  if (actions.reset !== undefined) {
+    await resetContainers(state, pod, actions.reset, environment, signal);
+    return 0;
+  }
   if (actions.createSandbox && runtime.sandboxes.length > 0) {
     environment.events.pod(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
     // The probes' target address is gone with the sandbox.

@@ -253,6 +253,7 @@ function isSameNode(left: Stored<Node>, right: Stored<Node>): boolean {
     spec,
     status?.allocatable,
     status?.images,
+    status?.declaredFeatures,
   ];
   return jsonEqual(fields(left), fields(right));
 }

@@ -40,12 +40,16 @@ function projectVolumes(volumes: readonly Volume[] = []): PodSpec['volumes'] {
 }
 
 function projectContainer(container: Container): Container {
-  return pick(container, 'name', 'image', 'resources', 'ports', 'restartPolicy');
+  return pick(container, 'name', 'image', 'resources', 'ports', 'restartPolicy', 'restartPolicyRules');
 }
 
 export function projectNode(node: Node): Node {
   const metadata = omit(node.metadata ?? {}, 'annotations');
-  return { metadata, ...pick(node, 'spec'), status: pick(node.status ?? {}, 'allocatable', 'images') };
+  return {
+    metadata,
+    ...pick(node, 'spec'),
+    status: pick(node.status ?? {}, 'allocatable', 'images', 'declaredFeatures'),
+  };
 }
 
 export function projectService(service: Service): Service {

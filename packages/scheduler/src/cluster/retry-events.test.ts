@@ -164,7 +164,19 @@ const generated = deviceClaim(
   { ownerReferences: [{ kind: 'Pod', name: 'p', uid: 'uid-p', controller: true }] },
 );
 
+const restartsAll = {
+  containers: [{ name: 'c', restartPolicyRules: [{ action: 'RestartAllContainers', exitCodes: { operator: 'In' } }] }],
+};
+const declaring = ([resource, { status, ...rest }]) => [
+  resource,
+  { ...rest, status: { ...status, declaredFeatures: ['RestartAllContainersOnContainerExits'] } },
+];
+
 const rows = {
+  NodeDeclaredFeatures: [
+    ['Node Add', [a, waiting(restartsAll)], declaring(b)],
+    ['Node UpdateNodeDeclaredFeature', [a, waiting(restartsAll)], declaring(a)],
+  ],
   NodeUnschedulable: [
     ['Node Add', [cordoned, waiting()], b],
     ['Node UpdateNodeTaint', [cordoned, waiting()], a],

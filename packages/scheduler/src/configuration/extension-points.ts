@@ -7,9 +7,9 @@ const scores = ['preScore', 'score'] as const;
 const pointsByPlugin = new Map<string, readonly ExtensionPoint[]>([
   ['SchedulingGates', ['preEnqueue']],
   ['PrioritySort', ['queueSort']],
-  ['NodeUnschedulable', ['filter']],
-  ['NodeName', ['filter']],
-  ['TaintToleration', ['filter', ...scores]],
+  ['NodeName', filters],
+  ['NodeUnschedulable', filters],
+  ['TaintToleration', [...filters, ...scores]],
   ['NodeAffinity', [...filters, ...scores]],
   ['NodePorts', filters],
   ['NodeResourcesFit', [...filters, ...scores]],
@@ -24,6 +24,7 @@ const pointsByPlugin = new Map<string, readonly ExtensionPoint[]>([
   ['NodeResourcesBalancedAllocation', scores],
   ['ImageLocality', ['score']],
   ['DefaultBinder', ['bind']],
+  ['NodeDeclaredFeatures', filters],
 ]);
 
 export function extendsPoint(plugin: string, point: ExtensionPoint | 'multiPoint'): boolean {

@@ -7,8 +7,8 @@ const scoresOf = (...args: Parameters<typeof makeProfile>) =>
 describe('makeProfile', () => {
   it('has upstream’s plugins and weights', () => {
     expect(defaultProfile.filters.map(({ name }) => name)).toEqual([
-      'NodeUnschedulable',
       'NodeName',
+      'NodeUnschedulable',
       'TaintToleration',
       'NodeAffinity',
       'NodePorts',
@@ -20,6 +20,7 @@ describe('makeProfile', () => {
       'PodTopologySpread',
       'InterPodAffinity',
       'DynamicResources',
+      'NodeDeclaredFeatures',
     ]);
     expect(scoresOf()).toEqual([
       'TaintToleration 3',

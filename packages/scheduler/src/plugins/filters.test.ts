@@ -1,5 +1,6 @@
 import type { Affinity, Node, Pod, Stored } from '@wherry/api';
 import { describe, expect, it } from 'vitest';
+import { projectNode, projectPod } from '../cluster/projections.ts';
 import { defaultProfile } from '../configuration/profiles.ts';
 import { SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
@@ -302,4 +303,16 @@ describe('the queueing hint of InterPodAffinity', () => {
       expect(interPodAffinity.mayHelp({ kind, pod: other }, info('web', affinity))).toBe(helps);
     },
   );
+});
+
+it('a pod needs a node that declares the features of the pod', () => {
+  const restartPolicyRules = [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [1] } }];
+  const ruled = projectPod(pod('p', { spec: { containers: [{ name: 'c', restartPolicyRules }] } }));
+  const [old, current] = [node('old'), node('current')];
+  const declaredFeatures = ['RestartAllContainersOnContainerExits'];
+  const declaring = projectNode({ ...current, status: { ...current.status, declaredFeatures } });
+  expect(outcome(ruled, viewOf([old]))).toBe(
+    "0/1 nodes are available: 1 node(s) didn't match Pod's required features.",
+  );
+  expect(outcome(ruled, viewOf([old, declaring]))).toBe('current');
 });

@@ -7,6 +7,7 @@ import { dynamicResources, dynamicResourcesScore } from './dynamic-resources.ts'
 import { imageLocality } from './image-locality.ts';
 import { interPodAffinity, interPodAffinityScore } from './inter-pod-affinity.ts';
 import { nodeAffinity, nodeAffinityScore } from './node-affinity.ts';
+import { nodeDeclaredFeatures } from './node-declared-features.ts';
 import { nodeName } from './node-name.ts';
 import { nodePorts } from './node-ports.ts';
 import { nodeResourcesFit } from './node-resources-fit.ts';
@@ -66,8 +67,8 @@ const fixed: RegisteredPlugin = { weight: 0, isFixed: true, make: () => ({}) };
 export const registry: ReadonlyMap<string, RegisteredPlugin> = new Map([
   ['SchedulingGates', fixed],
   ['PrioritySort', fixed],
-  ['NodeUnschedulable', plain(0, { filter: nodeUnschedulable })],
   ['NodeName', plain(0, { filter: nodeName })],
+  ['NodeUnschedulable', plain(0, { filter: nodeUnschedulable })],
   ['TaintToleration', plain(3, { filter: taintToleration, score: taintTolerationScore })],
   [
     'NodeAffinity',
@@ -123,4 +124,5 @@ export const registry: ReadonlyMap<string, RegisteredPlugin> = new Map([
   ],
   ['ImageLocality', plain(1, { score: imageLocality })],
   ['DefaultBinder', fixed],
+  ['NodeDeclaredFeatures', plain(0, { filter: nodeDeclaredFeatures })],
 ]);

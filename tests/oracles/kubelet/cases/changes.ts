@@ -223,6 +223,12 @@ const resizes: Cases = {
     useImage('main', 'plain'),
     ended,
   ]),
+  'change-resize-of-init': pod(serve, {}, { initContainers: [container('init', serve, { resources: burstable })] }, [
+    { status: '"running":' },
+    resize('init', { requests: { cpu: '20m' }, limits: { memory: '64Mi' } }),
+    { status: '"limits":\\{"cpu":"300m","memory":"64Mi"' },
+    { kubectl: ['exec', 'POD', '-c', 'init', '--', 'sh', '-c', limits] },
+  ]),
   'change-resize-of-completed': changing(
     {
       restartPolicy: 'OnFailure',

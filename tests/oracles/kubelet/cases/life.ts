@@ -40,6 +40,10 @@ const rule = (operator: string, ...values: number[]) => ({
   restartPolicy: 'Never',
   restartPolicyRules: [{ action: 'Restart', exitCodes: { operator, values } }],
 });
+const restartsAll = {
+  restartPolicy: 'Never',
+  restartPolicyRules: [{ action: 'RestartAllContainers', exitCodes: { operator: 'In', values: [42] } }],
+};
 const fallback = { terminationMessagePolicy: 'FallbackToLogsOnError' };
 
 export const exits: Cases = {
@@ -81,6 +85,22 @@ export const exits: Cases = {
 };
 
 export const restarts: Cases = {
+  'restart-all-with-init': pod(
+    '',
+    {},
+    {
+      volumes,
+      initContainers: [container('first', 'echo x >>/v/inits; cat /v/inits', { volumeMounts })],
+      containers: [
+        container('main', `[ -e /v/ran ] || { sleep 3; : >/v/ran; exit 42; }; ${serve}`, {
+          volumeMounts,
+          ...restartsAll,
+        }),
+        container('other', serve),
+      ],
+    },
+    [{ status: '("restartCount":1,"started":true.*){2}' }, up, ready],
+  ),
   ...table<readonly [string, string, Fields, ...Step[]]>(
     'restart',
     {
@@ -93,6 +113,7 @@ export const restarts: Cases = {
       'container-always': ['Never', once(0, serve), { restartPolicy: 'Always' }, restarted, up],
       'rule-in': ['Never', once(42, 'exit 1'), rule('In', 42), ended],
       'rule-not-in': ['Never', once(3, 'true'), rule('NotIn', 0), ended],
+      'rule-all': ['Never', once(42, 'true'), restartsAll, ended],
       'rule-unmatched': ['Always', 'exit 1', rule('In', 42), ended],
       'back-off': ['OnFailure', `[ -e /v/twice ] && exit; ${once(1, ': >/v/twice; exit 2')}`, {}, ended],
     },

@@ -48,6 +48,7 @@ import { claimStatusAccess } from './claim-status-access.ts';
 import { deviceAdminAccess } from './device-admin-access.ts';
 import { limitRanger } from './limit-ranger.ts';
 import { namespaceLifecycle } from './namespace-lifecycle.ts';
+import { nodeDeclaredFeatureValidator } from './node-declared-features.ts';
 import { nodeRestriction } from './node-restriction.ts';
 import { ownerReferencesPermissionEnforcement } from './owner-permissions.ts';
 import { parameterAccess } from './parameter-access.ts';
@@ -222,8 +223,7 @@ function allPlugins(dependencies: AdmissionDependencies): readonly (AdmissionPlu
     parameterAccess(dependencies),
     podCertificateSigning(authorizer),
     escalationCheck(rbac, authorizer, reader),
-    // Wherry lacks the feature NodeDeclaredFeatures.
-    { name: 'NodeDeclaredFeatureValidator' },
+    nodeDeclaredFeatureValidator(reader),
     podResizeValidator(reader),
     isGateOn(dependencies, 'MutatingAdmissionPolicy')
       ? mutatingAdmissionPolicy(policyDependencies, new PolicyMetrics(metrics, 'mutating'))

@@ -2,21 +2,16 @@
 import {
   claimClass,
   compareQuantities,
+  defaultClassName,
   forbidden,
   hasClaimClass,
   type Ingress,
   type PersistentVolumeClaim,
   resources,
-  type Stored,
 } from '@wherry/api';
-import { byBytes, ownValue } from '@wherry/formats';
+import { ownValue } from '@wherry/formats';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionPlugin, isCreate } from '../chain.ts';
-
-const DEFAULT_CLASS_ANNOTATIONS = [
-  'storageclass.kubernetes.io/is-default-class',
-  'storageclass.beta.kubernetes.io/is-default-class',
-];
 
 /** Gives the default StorageClass to claims that name none. */
 export function defaultStorageClass(reader: ObjectReader): AdmissionPlugin {
@@ -28,7 +23,7 @@ export function defaultStorageClass(reader: ObjectReader): AdmissionPlugin {
       if (!isCreate(attributes) || hasClaimClass(claim)) {
         return claim;
       }
-      const found = newestDefault(reader.all(resources.storageclasses), DEFAULT_CLASS_ANNOTATIONS);
+      const found = defaultClassName('StorageClass', reader.all(resources.storageclasses));
       return found === undefined ? claim : { ...claim, spec: { ...claim.spec, storageClassName: found } };
     },
   };
@@ -45,20 +40,10 @@ export function defaultIngressClass(reader: ObjectReader): AdmissionPlugin {
       if (!isCreate(attributes) || isSet !== undefined) {
         return ingress;
       }
-      const found = newestDefault(reader.all(resources.ingressclasses), [
-        'ingressclass.kubernetes.io/is-default-class',
-      ]);
+      const found = defaultClassName('IngressClass', reader.all(resources.ingressclasses));
       return found === undefined ? ingress : { ...ingress, spec: { ...ingress.spec, ingressClassName: found } };
     },
   };
-}
-
-/** Of several defaults the newest wins, then the first by name. */
-function newestDefault(classes: Iterable<Stored>, annotations: readonly string[]): string | undefined {
-  const defaults = [...classes]
-    .map(({ metadata }) => metadata)
-    .filter((meta) => annotations.some((key) => meta.annotations?.[key] === 'true'));
-  return defaults.sort((a, b) => byBytes(b.creationTimestamp, a.creationTimestamp) || byBytes(a.name, b.name))[0]?.name;
 }
 
 const protections: Readonly<Record<string, string>> = {

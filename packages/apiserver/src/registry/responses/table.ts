@@ -34,13 +34,14 @@ interface Row {
 }
 
 export function table(
-  { registry, query, representation }: RequestContext,
+  { registry, query, representation, info }: RequestContext,
   { columns = defaultColumns, rowConditions }: Strategy,
   rows: readonly Row[],
   metadata: Table['metadata'],
 ): AnyTable {
   const nowMs = registry.clock.now();
   const include = includeObject(query);
+  const listed = info.verb === 'list' ? rows.map(({ object }) => object) : undefined;
   return {
     kind: 'Table',
     apiVersion: metaApiVersion(representation),
@@ -49,7 +50,7 @@ export function table(
     rows: rows.map(({ object, served = object }) => {
       const conditions = rowConditions?.(object) ?? [];
       return {
-        cells: columns.map((column) => column.cell(object, nowMs)),
+        cells: columns.map((column) => column.cell(object, nowMs, listed)),
         ...(conditions.length === 0 ? {} : { conditions }),
         ...(include === 'None' ? {} : { object: include === 'Object' ? served : partialOf(served, representation) }),
       };

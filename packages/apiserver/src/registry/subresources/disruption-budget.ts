@@ -5,7 +5,7 @@ import {
   getCondition,
   type PodDisruptionBudget,
   type PodDisruptionBudgetStatus,
-  type StatusError,
+  StatusError,
   setCondition,
   tooManyRequests,
 } from '@wherry/api';
@@ -42,7 +42,12 @@ export function decremented(budget: PodDisruptionBudget, podName: string, now: s
   }
   if (Object.keys(status.disruptedPods ?? {}).length > DISRUPTED_PODS_MAX) {
     const detail = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller';
-    throw forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, detail);
+    const { status: refusal } = forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, detail);
+    const message = `The disruption budget ${name} does not allow evicting pods currently: too many pending evictions not confirmed by PDB controller`;
+    throw new StatusError({
+      ...refusal,
+      details: { ...refusal.details, causes: [{ reason: 'DisruptionBudget', message }] },
+    });
   }
   if (status.disruptionsAllowed <= 0) throw violation(`The disruption budget ${name} ${whyNoneIsLeft(status)}`);
   const next = {

@@ -3,6 +3,7 @@
 import {
   type ApiObject,
   claimClass,
+  defaultClassName,
   ignoreErrors,
   isConflict,
   isNotFound,
@@ -29,7 +30,6 @@ import {
   provisionerAnnotations,
   unboundStatus,
 } from './claim-plan.ts';
-import { newestDefaultClass } from './default-class.ts';
 import { claimedVolume, planVolume, unclaimedVolume, type VolumePhase } from './volume-plan.ts';
 import { RELATED_CHANGE, RESYNC } from './waits.ts';
 
@@ -136,7 +136,7 @@ class PvBinder {
       volumes: this.#volumes.list(),
       taken: this.#taken,
       storageClass: (name) => caches.of(resources.storageclasses).get(name),
-      defaultClass: () => newestDefaultClass(caches.of(resources.storageclasses).list()),
+      defaultClass: () => defaultClassName('StorageClass', caches.of(resources.storageclasses).list()),
       waitingPods: () =>
         caches.pods
           .byIndex(BY_CLAIM, key)

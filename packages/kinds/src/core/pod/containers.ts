@@ -69,6 +69,11 @@ export function validateInitContainers(errors: ErrorList, scope: PodScope, path:
     for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
       if (container[field] !== undefined) errors.push(forbidden(`${at}.${field}`, ONLY_SIDECARS));
     }
+    for (const [place, { restartPolicy }] of (container.resizePolicy ?? []).entries()) {
+      if (restartPolicy !== 'RestartContainer') continue;
+      const detail = "must not be set to 'RestartContainer' for non-sidecar initContainers";
+      errors.push(invalid(`${at}.resizePolicy[${place}].restartPolicy`, restartPolicy, detail));
+    }
   }
 }
 

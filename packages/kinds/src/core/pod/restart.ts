@@ -37,13 +37,3 @@ function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: strin
   const count = exitCodes.values?.length ?? 0;
   if (count > EXIT_CODES_MAX) errors.push(tooMany(`${path}.exitCodes.values`, count, EXIT_CODES_MAX));
 }
-
-/** Upstream: pkg/api/v1/pod/util.go, ContainerShouldRestart. */
-export function mayRestart(container: Container | undefined, podPolicy: string | undefined, exitCode: number): boolean {
-  const hasMatchingRule = (container?.restartPolicyRules ?? []).some(({ exitCodes }) => {
-    const isListed = exitCodes?.values?.includes(exitCode) === true;
-    return isListed ? exitCodes?.operator === 'In' : exitCodes?.operator === 'NotIn';
-  });
-  const policy = container?.restartPolicy ?? podPolicy;
-  return hasMatchingRule || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
-}

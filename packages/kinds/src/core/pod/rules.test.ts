@@ -272,6 +272,13 @@ describe('changing a pod', () => {
     ]);
   });
 
+  it('an init container that is no sidecar cannot be restarted for a resize', () => {
+    const resizePolicy = [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }];
+    expect(createErrors(podStrategy, pod({ initContainers: [{ ...container, name: 'init', resizePolicy }] }))).toEqual([
+      `spec.initContainers[0].resizePolicy[0].restartPolicy: Invalid value: "RestartContainer": must not be set to 'RestartContainer' for non-sidecar initContainers`,
+    ]);
+  });
+
   it('cannot resize into other containers or another order', () => {
     const pod = (...names: string[]) => ({
       metadata: { name: 'p', namespace: 'n' },

@@ -1,7 +1,9 @@
 // Upstream: pkg/apis/core/validation/validation.go, ValidatePodStatusUpdate.
 
 import {
+  allContainersCouldRestart,
   type ContainerStatus,
+  containerShouldRestart,
   type Pod,
   type PodCondition,
   type PodSpec,
@@ -24,7 +26,6 @@ import {
 import { validateIp } from '../../validation/ip.ts';
 import { ipWarnings } from '../../validation/ip-format.ts';
 import { dns1123Label } from '../../validation/names.ts';
-import { mayRestart } from './restart.ts';
 import { ID_MAX } from './security.ts';
 import { validateAnnotationUpdates } from './update.ts';
 
@@ -138,11 +139,13 @@ function validateTransitions(
   field: StatusField,
 ): void {
   // The kubelet never restarts ephemeral containers.
-  const podPolicy = field === 'ephemeralContainerStatuses' ? 'Never' : spec.restartPolicy;
+  const isEphemeral = field === 'ephemeralContainerStatuses';
+  if (!isEphemeral && allContainersCouldRestart(spec)) return;
+  const podPolicy = isEphemeral ? 'Never' : spec.restartPolicy;
   for (const [index, before] of (old ?? []).entries()) {
     const terminated = before.state?.terminated;
     if (terminated === undefined) continue;
-    if (mayRestart(findContainer(spec, field, before.name), podPolicy, terminated.exitCode)) continue;
+    if (containerShouldRestart(findContainer(spec, field, before.name), podPolicy, terminated.exitCode)) continue;
     const after = (next ?? []).find((status) => status.name === before.name);
     if (after !== undefined && after.state?.terminated === undefined) {
       const detail = 'may not be transitioned to non-terminated state';

@@ -62,10 +62,11 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
     }
     if (!nodeSupportsResize(old)) errors.push(forbidden('spec', 'Pod running on node without support for resize'));
     if (!validateSameContainers(errors, next, old)) return;
-    const sidecars = validateResized(errors, next, old, 'initContainers');
+    validateNothingRemoved(errors, next, old);
     const containers = validateResized(errors, next, old, 'containers');
+    const initContainers = validateResized(errors, next, old, 'initContainers');
     if (errors.length > 0) return;
-    const rest = { ...next.spec, containers, ...(sidecars.length === 0 ? {} : { initContainers: sidecars }) };
+    const rest = { ...next.spec, containers, ...(initContainers.length === 0 ? {} : { initContainers }) };
     if (!specSchema.equal(rest, old.spec)) errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
   },
 };
@@ -112,25 +113,38 @@ function validateResized(errors: ErrorList, next: Pod, old: Pod, field: 'contain
   return (next.spec?.[field] ?? []).map((container, index) => {
     const previous = before[index];
     if (previous === undefined) return container;
-    const isPlainInit = field === 'initContainers' && !isSidecar(container);
-    if (!isPlainInit) validateNothingRemoved(errors, container, previous, `spec.${field}[${index}].resources`);
-    const rest = isPlainInit ? container : withOldComputeResources(container, previous);
-    if (!containerSchema.equal(rest, previous)) errors.push(forbidden('spec', immutableMessage(field, isPlainInit)));
+    const rest = withOldComputeResources(container, previous);
+    const changesMore = !containerSchema.equal(rest, previous);
+    if (field === 'containers') {
+      if (changesMore) errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+      return rest;
+    }
+
+    const at = `spec.initContainers[${index}]`;
+    if (changesMore) {
+      errors.push(forbidden(at, 'only cpu and memory resources for init or sidecar containers are mutable'));
+    }
+    if (isSidecar(container) || containerSchema.equal(container, previous)) return rest;
+    for (const { restartPolicy } of container.resizePolicy ?? []) {
+      if (restartPolicy !== 'RestartContainer') continue;
+      errors.push(
+        forbidden(at, 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized'),
+      );
+    }
     return rest;
   });
 }
 
-function immutableMessage(field: 'containers' | 'initContainers', isPlainInit: boolean): string {
-  if (isPlainInit) return 'resources for non-sidecar init containers are immutable';
-  const qualifier = field === 'containers' ? '' : ' for sidecar containers';
-  return `only cpu and memory resources${qualifier} are mutable`;
-}
-
-function validateNothingRemoved(errors: ErrorList, next: Container, old: Container, path: string): void {
-  for (const part of ['requests', 'limits'] as const) {
-    const names = Object.keys(old.resources?.[part] ?? {});
-    if (names.every((name) => ownValue(next.resources?.[part], name) !== undefined)) continue;
-    errors.push(forbidden(`${path}.${part}`, `resource ${part} cannot be removed`));
+function validateNothingRemoved(errors: ErrorList, next: Pod, old: Pod): void {
+  for (const field of ['initContainers', 'containers'] as const) {
+    for (const [index, before] of (old.spec?.[field] ?? []).entries()) {
+      const after = next.spec?.[field]?.[index];
+      for (const part of ['requests', 'limits'] as const) {
+        const names = Object.keys(before.resources?.[part] ?? {});
+        if (names.every((name) => ownValue(after?.resources?.[part], name) !== undefined)) continue;
+        errors.push(forbidden(`spec.${field}[${index}].resources.${part}`, `resource ${part} cannot be removed`));
+      }
+    }
   }
 }
 

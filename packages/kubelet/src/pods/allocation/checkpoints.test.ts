@@ -30,12 +30,12 @@ it('records a resize as allocated at once, and as actuated when it is done', asy
   const checkpoints = new AllocationCheckpoints(allocated, actuated);
   await checkpoints.record(podWith('u', '1'), true);
   await checkpoints.record(podWith('u', '2'), false);
-  expect(entriesOf(allocated)).toEqual({ u: { ContainerResources: { c: { requests: { cpu: '2' } } } } });
+  expect(entriesOf(allocated)).toEqual({ u: { ContainerResources: { init: {}, c: { requests: { cpu: '2' } } } } });
   expect(entriesOf(actuated)).toEqual({ u: { ContainerResources: { init: {}, c: { requests: { cpu: '1' } } } } });
 
   const next = new AllocationCheckpoints(allocated, actuated);
   await next.start();
-  expect(next.allocated('u')).toEqual(new Map([['c', { requests: { cpu: '2' } }]]));
+  expect(next.allocated('u')).toEqual(new Map(Object.entries({ init: {}, c: { requests: { cpu: '2' } } })));
   next.forget('u');
   await next.record(podWith('v', '1'), true);
   expect([allocated, actuated].map((file) => Object.keys(entriesOf(file)))).toEqual([['v'], ['v']]);

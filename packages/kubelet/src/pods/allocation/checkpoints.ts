@@ -4,11 +4,12 @@
 // Upstream: pkg/kubelet/allocation/state/state_checkpoint.go.
 
 import type { BoundPod, Container, ResourceRequirements } from '@wherry/api';
+import { allContainers } from '@wherry/api';
 import { KeyedMutex } from '@wherry/daemon';
 import { jsonEqual, messageOf } from '@wherry/formats';
 import { CORRUPT_CHECKPOINT, checksumOf } from '../../host/checksum.ts';
 import type { StateFile } from '../../host/state-file.ts';
-import { everyContainer, longRunningContainers } from '../../podspec/pod-containers.ts';
+import { everyContainer } from '../../podspec/pod-containers.ts';
 import type { Allocation } from '../plan/resize.ts';
 
 interface PodEntry {
@@ -43,7 +44,7 @@ export class AllocationCheckpoints {
    * @param isActuated false while a resize is in progress
    */
   async record(pod: BoundPod, isActuated: boolean): Promise<void> {
-    await this.#allocated.set(pod.metadata.uid, longRunningContainers(pod));
+    await this.#allocated.set(pod.metadata.uid, allContainers(pod.spec));
     if (isActuated) await this.#actuated.set(pod.metadata.uid, everyContainer(pod));
   }
 

@@ -144,12 +144,3 @@ describe('admissionRejection', () => {
     if (message !== undefined) expect(rejection?.message).toBe(message);
   });
 });
-
-it.each([
-  ['Restart', undefined],
-  ['RestartAllContainers', 'PodFeatureUnsupported'],
-])('a pod with a restart rule of the action %s is rejected with %s', (action, reason) => {
-  const ruled = pod({}, { restartPolicy: 'Never', restartPolicyRules: [{ action, exitCodes: { operator: 'In' } }] });
-  const context = { node, others: [], allowedUnsafeSysctls: [], hasAppArmor: false, pressures: [] };
-  expect(admissionRejection(ruled, reservationOf(ruled), context)?.reason).toBe(reason);
-});

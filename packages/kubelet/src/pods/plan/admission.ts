@@ -133,11 +133,6 @@ function unsupported(pod: Pod, { node, hasAppArmor, allowedUnsafeSysctls }: Admi
     const message = 'SupplementalGroupsPolicy=Strict is not supported in this node';
     return { reason: 'SupplementalGroupsPolicyNotSupported', message };
   }
-  const rules = everyContainer(pod).flatMap((container) => container.restartPolicyRules ?? []);
-  if (rules.some(({ action }) => action === 'RestartAllContainers')) {
-    const message = 'Pod requires node features that are not available: RestartAllContainersOnContainerExits';
-    return { reason: 'PodFeatureUnsupported', message };
-  }
   return undefined;
 }
 

@@ -13,6 +13,7 @@ import {
 } from '../../runtime/plan/runtime-state.ts';
 import { containerResize } from './resize.ts';
 import { initContainerRestartsAfter, shouldContainerBeStarted } from './restart.ts';
+import { RESTARTING_ALL } from './restart-all.ts';
 
 export interface StatusInputs {
   /** Scheme of container ids: `docker`, `hollow`. */
@@ -23,6 +24,8 @@ export interface StatusInputs {
   readonly startFailures: ReadonlyMap<string, StartFailure>;
   /** Whether all init containers have completed and all sidecars have started. */
   readonly initialized: boolean;
+  /** Whether a restart rule restarts all containers. */
+  readonly isRestarting: boolean;
 }
 
 export const notLocated = {
@@ -60,6 +63,8 @@ const lost = {
   message: 'The container could not be located when the pod was deleted.  The container used to be Running',
 };
 
+const removed = { reason: RESTARTING_ALL, message: 'The container is removed because RestartAllContainers in place' };
+
 function mountStatuses({ volumeMounts }: Container): Pick<ContainerStatus, 'volumeMounts'> {
   if (volumeMounts === undefined) return {};
   return {
@@ -90,6 +95,11 @@ function absentStatus(
     ...(old?.lastState !== undefined && { lastState: old.lastState }),
     ...mountStatuses(container),
   };
+  if (inputs.isRestarting && old !== undefined && old.state?.waiting === undefined) {
+    const kept = old.state?.terminated === undefined ? base : old;
+    const lastState = { terminated: { ...removed, exitCode: 137 } };
+    return { ...kept, restartCount: old.restartCount + 1, state: { waiting: removed }, lastState };
+  }
   if (old?.state?.terminated !== undefined) return { ...old, ready: old.ready && isInit };
   if (isInit && inputs.initialized && !isSidecar(container)) {
     const message =
@@ -117,6 +127,13 @@ function withReportedOomKill(container: RuntimeContainer, old: ContainerStatus |
   return known?.reason === 'OOMKilled' ? { ...container, reason: known.reason } : container;
 }
 
+/** How the run before this one ended, if the runtime no longer has it. */
+function reportedLastState(old: ContainerStatus | undefined, containerID: string): ContainerState {
+  const ended = old?.containerID === containerID ? undefined : old?.state?.terminated;
+  const terminated = ended ?? old?.lastState?.terminated;
+  return terminated === undefined ? {} : { terminated };
+}
+
 function presentStatus(
   pod: Pod,
   container: Container,
@@ -129,12 +146,16 @@ function presentStatus(
   const isResizing = latest.phase === 'running' && containerResize(pod, container, latest) !== undefined;
   // Until a resize is actuated, the status keeps the previous resources.
   const resources = isResizing ? (old?.resources ?? container.resources) : container.resources;
-  const previousState = previous === undefined ? {} : containerState(withReportedOomKill(previous, old), runtimeName);
+  const containerID = `${runtimeName}://${latest.id}`;
+  const previousState =
+    previous === undefined
+      ? reportedLastState(old, containerID)
+      : containerState(withReportedOomKill(previous, old), runtimeName);
   return {
     name: container.name,
     image: latest.image,
     imageID: latest.imageId,
-    containerID: `${runtimeName}://${latest.id}`,
+    containerID,
     ready: false,
     restartCount: latest.attempt,
     state: containerState(withReportedOomKill(latest, old), runtimeName),

@@ -59,9 +59,12 @@ function stepInitContainer(pod: Pod, container: Container, status: RuntimeContai
   switch (status.phase) {
     case 'created':
       return { startSelf: true, why: `init container ${name} was created but never started` };
-    case 'running':
+    case 'running': {
       if (restartable) return stepRunningSidecar(pod, container, status, probes);
-      return { why: `init container ${name} is running` };
+      const why = `init container ${name} is running`;
+      const resize = containerResize(pod, container, status);
+      return resize === undefined ? { why } : { why, update: { id: status.id, name, cgroup: resize.cgroup } };
+    }
     case 'exited': {
       const exitCode = status.exitCode ?? 1;
       if (restartable) return { startSelf: true, why: `sidecar ${name} exited` };

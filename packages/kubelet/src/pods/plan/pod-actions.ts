@@ -19,11 +19,17 @@ import { type PodResize, podCgroup, podResize } from '../../cgroups/plan/pod-cgr
 import { isHashOf } from '../../podspec/container-hash.ts';
 import { ephemeralContainers } from '../../podspec/pod-containers.ts';
 import type { ProbeStatuses } from '../../probes/plan/probe-status.ts';
-import { KILLED_EXIT_CODE, latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
+import {
+  KILLED_EXIT_CODE,
+  latestContainer,
+  type RuntimeContainer,
+  type RuntimePod,
+} from '../../runtime/plan/runtime-state.ts';
 import { type ContainerKill, type ContainerUpdate, containerKill, type KillReason } from './container-actions.ts';
 import { computeInitActions } from './init-actions.ts';
 import { containerResize } from './resize.ts';
 import { restartsAfterExit, shouldContainerBeStarted, shouldRestartOnFailure } from './restart.ts';
+import { containersToReset, isMarkedRestarting } from './restart-all.ts';
 
 export interface PodActions {
   /** One sentence for the plan's log line. */
@@ -35,6 +41,8 @@ export interface PodActions {
   readonly attempt: number;
   readonly sandboxId?: string;
   readonly kill: readonly ContainerKill[];
+  /** Containers to stop and remove, one after another, before all start again. A plan with these has nothing else. */
+  readonly reset?: readonly RuntimeContainer[];
   readonly update: readonly ContainerUpdate[];
   /** New limits for the pod's cgroup. */
   readonly podResize?: PodResize;
@@ -84,11 +92,11 @@ function containersForNewSandbox(pod: Pod, runtime: RuntimePod): readonly string
     .map((container) => container.name);
 }
 
-function planNewSandbox(pod: Pod, runtime: RuntimePod, sandbox: SandboxDecision): PodActions {
-  const base: PodActions = {
+function emptyPlan(sandbox: SandboxDecision): PodActions {
+  return {
     why: sandbox.why,
-    killPod: true,
-    createSandbox: true,
+    killPod: false,
+    createSandbox: false,
     attempt: sandbox.attempt,
     ...(sandbox.sandboxId !== undefined && { sandboxId: sandbox.sandboxId }),
     kill: [],
@@ -97,7 +105,10 @@ function planNewSandbox(pod: Pod, runtime: RuntimePod, sandbox: SandboxDecision)
     start: [],
     startEphemeral: [],
   };
+}
 
+function planNewSandbox(pod: Pod, runtime: RuntimePod, sandbox: SandboxDecision): PodActions {
+  const base = { ...emptyPlan(sandbox), killPod: true, createSandbox: true };
   if (!mayRunAgain(pod, runtime) && sandbox.attempt !== 0 && runtime.containers.length > 0) {
     return { ...base, createSandbox: false, why: `${sandbox.why}; restartPolicy Never forbids another run` };
   }
@@ -146,6 +157,13 @@ function decideContainer(
 /** The plan for a pod that is meant to run. */
 export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeStatuses): PodActions {
   const sandbox = decideSandbox(pod, runtime);
+  if (isMarkedRestarting(pod)) {
+    return {
+      ...emptyPlan(sandbox),
+      why: 'a restart rule restarts all containers',
+      reset: containersToReset(pod, runtime),
+    };
+  }
   if (sandbox.create) return planNewSandbox(pod, runtime, sandbox);
 
   const group = runtime.sandboxes[0]?.cgroup;

@@ -1,6 +1,13 @@
 // The pod conditions that the kubelet owns.
 // Upstream: pkg/kubelet/status/generate.go.
-import { type ContainerStatus, getCondition, isSidecar, type Pod, type PodCondition } from '@wherry/api';
+import {
+  allContainersCouldRestart,
+  type ContainerStatus,
+  getCondition,
+  isSidecar,
+  type Pod,
+  type PodCondition,
+} from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import type { PodPhase } from './pod-phase.ts';
 
@@ -12,6 +19,8 @@ export interface ConditionInputs {
   /** PodResizePending and PodResizeInProgress, where they apply. */
   readonly resize: readonly ConditionState[];
   readonly disruption: { readonly reason: string; readonly message: string } | undefined;
+  /** Whether a restart rule restarts all containers, and some have yet to be removed. */
+  readonly isResetting: boolean;
   readonly nowMs: number;
 }
 
@@ -68,7 +77,8 @@ function podInitialized(pod: Pod, inputs: ConditionInputs): ConditionState {
   const begun = inputs.regular.some(
     (status) => status.state?.running !== undefined || status.state?.terminated !== undefined,
   );
-  if (begun) return { type, status: 'True' };
+  // It also stays so while its init containers run again, in a new sandbox or after a restart of all containers.
+  if (begun || getCondition(pod.status?.conditions, type)?.status === 'True') return { type, status: 'True' };
   const incomplete = containers
     .filter((container) => {
       const status = inputs.init.find((candidate) => candidate.name === container.name);
@@ -87,6 +97,15 @@ function readyToStartContainers({ sandbox }: ConditionInputs): ConditionState {
   return { type, status: 'False', reason: 'PodSandboxNotReady', message };
 }
 
+function allContainersRestarting({ phase, isResetting }: ConditionInputs): ConditionState {
+  const type = 'AllContainersRestarting';
+  const terminal = terminalCondition(type, phase);
+  if (terminal !== undefined) return terminal;
+  if (!isResetting) return { type, status: 'False' };
+  const message = 'container exited with restart policy rule';
+  return { type, status: 'True', reason: 'RestartAllContainersStarted', message };
+}
+
 /** The kubelet's conditions; `lastTransitionTime` is kept where the status did not change. */
 export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCondition[] {
   const containers = containersReady(pod, inputs);
@@ -96,6 +115,7 @@ export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCo
     podReady(pod, containers),
     containers,
     { type: 'PodScheduled', status: 'True' },
+    ...(allContainersCouldRestart(pod.spec) ? [allContainersRestarting(inputs)] : []),
     ...inputs.resize,
     ...(inputs.disruption === undefined ? [] : [{ type: 'DisruptionTarget', status: 'True', ...inputs.disruption }]),
   ];
@@ -107,7 +127,7 @@ export function podConditions(pod: Pod, inputs: ConditionInputs): readonly PodCo
     const unchanged = old?.status === state.status && (!isResize || old.reason === state.reason);
     const lastTransitionTime = (unchanged ? old.lastTransitionTime : undefined) ?? rfc3339(inputs.nowMs);
     return {
-      ...(generation !== undefined && { observedGeneration: generation }),
+      ...(generation !== undefined && state.type !== 'AllContainersRestarting' && { observedGeneration: generation }),
       ...state,
       lastTransitionTime,
       ...(isResize && { lastProbeTime: lastTransitionTime }),

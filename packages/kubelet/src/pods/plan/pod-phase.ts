@@ -1,7 +1,8 @@
 // Computes a pod's phase from its container statuses.
 // Upstream: pkg/kubelet/kubelet_pods.go, getPhase.
-import { type Container, type ContainerStatus, isSidecar, type Pod } from '@wherry/api';
+import { type Container, type ContainerStateTerminated, type ContainerStatus, isSidecar, type Pod } from '@wherry/api';
 import { restartsAfterExit } from './restart.ts';
+import { RESTARTING_ALL } from './restart-all.ts';
 
 export type PodPhase = 'Pending' | 'Running' | 'Succeeded' | 'Failed';
 
@@ -14,8 +15,12 @@ export interface PhaseInputs {
   readonly initialized: boolean;
 }
 
-function isFinalFailure(pod: Pod, container: Container, exitCode: number): boolean {
-  return exitCode !== 0 && !restartsAfterExit(pod, container, exitCode);
+function runsAgain(pod: Pod, container: Container, end: ContainerStateTerminated): boolean {
+  return end.reason === RESTARTING_ALL || restartsAfterExit(pod, container, end.exitCode);
+}
+
+function isFinalFailure(pod: Pod, container: Container, end: ContainerStateTerminated): boolean {
+  return end.exitCode !== 0 && !runsAgain(pod, container, end);
 }
 
 function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]) {
@@ -41,9 +46,9 @@ function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]) {
       continue;
     }
     if (state?.terminated !== undefined) {
-      if (isFinalFailure(pod, container, state.terminated.exitCode)) tally.failed++;
+      if (isFinalFailure(pod, container, state.terminated)) tally.failed++;
     } else if (state?.waiting !== undefined && last !== undefined) {
-      if (isFinalFailure(pod, container, last.exitCode)) tally.failed++;
+      if (isFinalFailure(pod, container, last)) tally.failed++;
     } else {
       tally.pending++;
     }
@@ -60,13 +65,13 @@ function tallyRegular(pod: Pod, statuses: readonly ContainerStatus[]) {
     else if (state?.terminated !== undefined) {
       tally.stopped++;
       if (state.terminated.exitCode === 0) tally.succeeded++;
-      if (restartsAfterExit(pod, container, state.terminated.exitCode)) tally.restarting++;
+      if (runsAgain(pod, container, state.terminated)) tally.restarting++;
     } else if (state?.waiting !== undefined) {
       const last = status?.lastState?.terminated;
       if (last === undefined) tally.waiting++;
       else {
         tally.stopped++;
-        if (restartsAfterExit(pod, container, last.exitCode)) tally.restarting++;
+        if (runsAgain(pod, container, last)) tally.restarting++;
       }
     } else tally.unknown++;
   }

@@ -11,6 +11,7 @@ import { type ContainerStatuses, containerStatuses, notLocated, type StatusInput
 import { type ConditionState, podConditions } from './pod-conditions.ts';
 import { type PodPhase, podPhase } from './pod-phase.ts';
 import { containerResize, type PendingResize, type ResizeInProgress } from './resize.ts';
+import { containersToReset, shouldRestartAll } from './restart-all.ts';
 
 /** Why the kubelet terminates a pod on its own initiative. */
 export interface TerminationReason {
@@ -22,7 +23,7 @@ export interface TerminationReason {
   readonly disruption?: { readonly reason: string; readonly message: string };
 }
 
-export interface PodStatusInputs extends Omit<StatusInputs, 'initialized'> {
+export interface PodStatusInputs extends Omit<StatusInputs, 'initialized' | 'isRestarting'> {
   /** Set once the pod will never start a container again. */
   readonly terminal: boolean;
   readonly termination?: TerminationReason | undefined;
@@ -97,7 +98,8 @@ function withTerminalStates(statuses: ContainerStatuses, initialized: boolean): 
 export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
   const { runtime, nowMs } = inputs;
   const initialized = initDone(pod, runtime);
-  const found = containerStatuses(pod, { ...inputs, initialized });
+  const isRestarting = shouldRestartAll(pod, runtime);
+  const found = containerStatuses(pod, { ...inputs, initialized, isRestarting });
   const statuses = inputs.terminal ? withTerminalStates(found, initialized) : found;
   // A terminal phase never changes.
   const phase =
@@ -107,7 +109,16 @@ export function podStatus(pod: Pod, inputs: PodStatusInputs): PodStatus {
   const { disruption } = inputs.termination ?? {};
   const resize = phase === 'Failed' || phase === 'Succeeded' ? [] : resizeConditions(pod, inputs);
   const sandboxState = sandbox !== undefined ? 'ready' : runtime.sandboxes.length > 0 ? 'not ready' : 'none';
-  const conditions = podConditions(pod, { phase, ...found, sandbox: sandboxState, resize, disruption, nowMs });
+  const isResetting = isRestarting && containersToReset(pod, runtime).length > 0;
+  const conditions = podConditions(pod, {
+    phase,
+    ...found,
+    sandbox: sandboxState,
+    resize,
+    disruption,
+    isResetting,
+    nowMs,
+  });
   const hostNetwork = pod.spec?.hostNetwork === true;
   const ips = hostNetwork ? inputs.hostIps : sandbox?.ips;
   // A pod keeps showing the last addresses it had.

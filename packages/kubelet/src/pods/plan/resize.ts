@@ -3,6 +3,7 @@
 // Upstream: pkg/kubelet/allocation/allocation_manager.go.
 
 import {
+  allContainers,
   amounts,
   type Container,
   type Node,
@@ -13,7 +14,7 @@ import {
 } from '@wherry/api';
 import { goEscaped, jsonEqual, withSortedKeys } from '@wherry/formats';
 import { type CgroupSettings, cgroupSettings, isSameQuota } from '../../cgroups/plan/container-cgroup.ts';
-import { everyStatus, longRunningContainers } from '../../podspec/pod-containers.ts';
+import { everyStatus } from '../../podspec/pod-containers.ts';
 import type { RuntimeContainer } from '../../runtime/plan/runtime-state.ts';
 import { findShortages, type Reservation, reservationOf, shortageMessage } from './admission.ts';
 
@@ -48,7 +49,7 @@ export interface ResizeOutcome {
 }
 
 function desiredAllocation(pod: Pod): Allocation {
-  return new Map(longRunningContainers(pod).map(({ name, resources }) => [name, resources ?? {}]));
+  return new Map(allContainers(pod.spec).map(({ name, resources }) => [name, resources ?? {}]));
 }
 
 /**
@@ -58,7 +59,7 @@ function desiredAllocation(pod: Pod): Allocation {
 export function knownAllocation(pod: Pod, checkpoint?: Allocation): Allocation {
   const statuses = everyStatus(pod);
   return new Map(
-    longRunningContainers(pod).map(({ name, resources }) => {
+    allContainers(pod.spec).map(({ name, resources }) => {
       const status = statuses.find((candidate) => candidate.name === name);
       const shown = status?.state?.running === undefined ? undefined : status.resources;
       return [name, shown ?? checkpoint?.get(name) ?? resources ?? {}];
@@ -74,7 +75,7 @@ export function isSameResources(left: ResourceRequirements = {}, right: Resource
 
 /** The pod with its allocated resources in place of the desired ones. */
 export function allocatedPod<P extends Pod>(pod: P, allocation: Allocation): P {
-  const isAllocated = longRunningContainers(pod).every(({ name, resources }) =>
+  const isAllocated = allContainers(pod.spec).every(({ name, resources }) =>
     isSameResources(allocation.get(name), resources),
   );
   if (isAllocated || pod.spec === undefined) return pod;

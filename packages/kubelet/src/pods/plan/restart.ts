@@ -1,27 +1,14 @@
 // Whether a container that is not running must be started or restarted.
 // Upstream: pkg/kubelet/container/helpers.go, ShouldContainerBeRestarted.
-import type { Container, ContainerRestartRule, Pod } from '@wherry/api';
+import { type Container, containerShouldRestart, type Pod } from '@wherry/api';
 import { latestContainer, type RuntimePod } from '../../runtime/plan/runtime-state.ts';
 
 export function shouldRestartOnFailure(pod: Pod): boolean {
   return pod.spec?.restartPolicy !== 'Never';
 }
 
-function ruleMatches(rule: ContainerRestartRule, exitCode: number): boolean {
-  const values = rule.exitCodes?.values ?? [];
-  if (rule.exitCodes?.operator === 'In') return values.includes(exitCode);
-  if (rule.exitCodes?.operator === 'NotIn') return !values.includes(exitCode);
-  return false;
-}
-
-/** Restart policy of one container: its own rules first, then its own policy, then the pod's (KEP-5307). */
 export function restartsAfterExit(pod: Pod, container: Container, exitCode: number): boolean {
-  for (const rule of container.restartPolicyRules ?? []) {
-    if (ruleMatches(rule, exitCode)) return rule.action === 'Restart';
-  }
-  const policy = container.restartPolicy ?? pod.spec?.restartPolicy ?? 'Always';
-  if (policy === 'Never') return false;
-  return policy === 'Always' || exitCode !== 0;
+  return containerShouldRestart(container, pod.spec?.restartPolicy, exitCode);
 }
 
 /** True if the container was never started, is in no known state, or its restart policy asks for another run. */
