@@ -173,7 +173,7 @@ const refused: readonly Refused[] = [
     container: { volumeMounts: [{ name: 'v', mountPath: '/busybox' }] },
     event: 'Failed',
     words: 'not a directory',
-    waiting: 'CrashLoopBackOff',
+    waiting: 'RunContainerError',
   },
   {
     name: 'a folder that the node has not',

@@ -55,6 +55,7 @@ export const session: readonly (readonly [line: string, code?: number])[] = [
   ['auth can-i --list && auth whoami && certificate approve missing', 1],
   ['delete pod --all --wait=false'],
   ['get pods -w', 130],
+  ['node kill node-2 && node start node-2'],
   ['status && daemon list && daemon logs scheduler --tail 2 && store status && store hashkv'],
   ['store snapshot save backup.db && store member list'],
   [

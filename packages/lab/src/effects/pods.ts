@@ -1,5 +1,12 @@
 // What befell the pods of a workload: evictions, restarts, and the states in which they were not ready.
-import { type ContainerStatus, getCondition, type Job, type Pod } from '@wherry/api';
+import {
+  allContainers,
+  type ContainerStatus,
+  containerShouldRestart,
+  getCondition,
+  type Job,
+  type Pod,
+} from '@wherry/api';
 import { unschedulableReason } from '../steps/obstacles.ts';
 import { counted, enumerated, isWithin, type Period } from '../story/statement.ts';
 import { type Finding, keyOf, overlapMs, totalMs, type Version, withoutDefault } from './finding.ts';
@@ -53,7 +60,19 @@ function unreadyState(pod: Pod): string {
     // The kubelet goes back and forth between the two.
     return `a container waited in ${waiting === 'ErrImagePull' ? 'ImagePullBackOff' : waiting}`;
   }
+  // During most of this back-off, the status shows how the container has ended.
+  if (containers.some((status) => awaitsRestart(pod, status))) {
+    return 'a container waited in CrashLoopBackOff';
+  }
   return containers.some(({ state, ready }) => state?.running && !ready) ? 'a container ran, and was not ready' : '';
+}
+
+/** The first restart comes at once, and each later one after a back-off. */
+function awaitsRestart({ spec }: Pod, { name, state, ready, restartCount }: ContainerStatus): boolean {
+  const container = allContainers(spec).find((each) => each.name === name);
+  const exitCode = state?.terminated?.exitCode;
+  if (exitCode === undefined || ready || restartCount === 0) return false;
+  return containerShouldRestart(container, spec?.restartPolicy, exitCode);
 }
 
 export function disruptionsOf({ label, kind, pods }: Workload, main: Period): readonly Finding[] {

@@ -49,7 +49,8 @@ test.each(['upstream', 'mitigated'])(
     expect(Math.abs(Date.parse(cheap.job.completionTime) - Date.parse(plain.job.completionTime))).toBeLessThanOrEqual(
       failures === 'upstream' ? 2_000 : 1_000,
     );
-    expect(cheap.leaseAgeMs).toBeLessThanOrEqual(10_000);
+    // Upstream's lease controller adds up to 4 % to its period of 10 s.
+    expect(cheap.leaseAgeMs).toBeLessThanOrEqual(10_400);
     expect(cheap.ready).toBe('Unknown');
     expect(cheap.events).toEqual(plain.events);
     expect(cheap.revision).toBeLessThan(plain.revision - 400);

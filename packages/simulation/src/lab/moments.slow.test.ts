@@ -120,9 +120,10 @@ test('the step after the end of a fault reaches what that has restarted', async 
     { fault: 'pause', target: 'store', name: 'paused' },
     { fault: 'kill', target: 'apiserver', name: 'hindered' },
     { stop: 'hindered', name: 'at-once' },
+    { wait: '15s' },
     { stop: 'paused' },
     { apply: [configMap('after-both')] },
-    // These outages have cost the scheduler its Lease.
+    // This outage has cost the scheduler its Lease.
     { until: { fact: 'scheduler exited' } },
     { until: { daemon: 'scheduler-1', state: 'running' } },
     { fault: 'pause', target: 'scheduler', for: '1s', name: 'short' },

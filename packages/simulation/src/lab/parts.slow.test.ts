@@ -435,11 +435,16 @@ test.each([
     steps: [
       {
         apply: [
-          workload('Deployment', {
-            replicas: 2,
-            minReadySeconds: 4,
-            strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
-          }),
+          workload(
+            'Deployment',
+            {
+              replicas: 2,
+              minReadySeconds: 4,
+              strategy: { rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } },
+              // Without a wait between them, the two pods' waits would be told as one.
+            },
+            { initContainers: [shell('sleep 1', { name: 'init' })], containers: [idle()] },
+          ),
         ],
       },
       { until: status('deployments/a', { availableReplicas: 2 }) },
