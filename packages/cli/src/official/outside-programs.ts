@@ -35,8 +35,7 @@ const kubernetesPatches: Readonly<Record<Series, number>> = { current: 3, previo
 const COREDNS = '1.14.6';
 const ETCD = '3.7.5';
 const CRICTL = '1.36.0';
-/** Exercises use flags that Helm 4 has removed. */
-const HELM = '3.19.0';
+const HELM = '4.2.0';
 
 const kubernetesPackages: Readonly<Partial<Record<OutsideProgram, string>>> = {
   kubeadm: 'kubernetes-node',

@@ -1,12 +1,13 @@
 import { dirname, resolve } from 'node:path';
 import { type Logger, readBytes, readText } from '@wherry/daemon';
 import { explaining, parseBundle } from '@wherry/formats';
+import { followAuthority } from '../credentials/authority-file.ts';
 import { readCredentials } from '../credentials/credentials.ts';
 import { type CredentialsHost, followCredentials } from '../credentials/follow-credentials.ts';
 import type { ClientCredentials, ServerConnection } from '../transport/undici-transport.ts';
 import { fileWarnings } from '../yaml/typed-file.ts';
 import { connectionOf, selectContext } from './kubeconfig.ts';
-import { decodeKubeconfig, type KubeconfigUser } from './kubeconfig-file.ts';
+import { decodeKubeconfig, type KubeconfigCluster, type KubeconfigUser } from './kubeconfig-file.ts';
 
 /**
  * The connection of a kubeconfig file's current context, with the credentials that it has now.
@@ -18,11 +19,17 @@ export function readConnection(kubeconfig: string, logger?: Pick<Logger, 'warn'>
 }
 
 /**
- * The same for a daemon. As in client-go, the kubeconfig and its CA are read once, and the credentials are followed.
+ * The same for a daemon. As in client-go, the kubeconfig is read once, and the files that it names are followed.
  * @throws as `readConnection`
  */
 export function followConnection(kubeconfig: string, host: CredentialsHost): ServerConnection {
-  return load(kubeconfig, host.logger, (user) => followCredentials(user, dirname(kubeconfig), host));
+  const folder = dirname(kubeconfig);
+  return load(kubeconfig, host.logger, (user, cluster) => {
+    const credentials = followCredentials(user, folder, host);
+    const name = cluster['certificate-authority'];
+    if (!name) return credentials;
+    return { ...credentials, caSource: followAuthority(resolve(folder, name), readBeside(kubeconfig, name), host) };
+  });
 }
 
 function readBeside(kubeconfig: string, path: string): string {
@@ -32,12 +39,12 @@ function readBeside(kubeconfig: string, path: string): string {
 function load(
   kubeconfig: string,
   logger: Pick<Logger, 'warn'> | undefined,
-  credentialsOf: (user: KubeconfigUser) => ClientCredentials,
+  credentialsOf: (user: KubeconfigUser, cluster: KubeconfigCluster) => ClientCredentials,
 ): ServerConnection {
   return explaining(`error loading config file "${kubeconfig}"`, () => {
     const source = readBytes(kubeconfig);
     const { cluster, user } = selectContext(decodeKubeconfig(source, fileWarnings(logger, kubeconfig)));
-    const connection = connectionOf(cluster, credentialsOf(user), (path) => readBeside(kubeconfig, path));
+    const connection = connectionOf(cluster, credentialsOf(user, cluster), (path) => readBeside(kubeconfig, path));
     const headers = headersOf(user, connection);
     const { ca } = connection;
     // Otherwise the first connection would report this, without the file's name. An empty file means the machine's CAs.

@@ -15,6 +15,8 @@ export interface ClientCredentials {
   readonly certificateSource?: CertificateSource;
   /** Gives the token for each request. */
   readonly tokenSource?: () => string;
+  /** Gives the CAs that are trusted now, in the place of `ca`. */
+  readonly caSource?: () => string;
 }
 
 export interface ServerConnection extends ClientCredentials {
@@ -79,8 +81,25 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     headersTimeoutMs: responseTimeoutMs,
   };
   const proxyHeaders = isForwarded ? proxy.headers : undefined;
+  const closeIdleConnections = (): void => {
+    void shared?.then((connections) => connections.closeIdle());
+    const old = agent;
+    if (old === undefined || isClosed) return;
+    agent = undefined;
+    retired.add(old);
+    // It fails only if the transport is closed meanwhile.
+    const forget = () => retired.delete(old);
+    old.then((pool) => pool.close()).then(forget, forget);
+  };
+  let trusted = connection.ca;
   return {
     async request(request) {
+      const ca = connection.caSource?.() ?? trusted;
+      if (ca !== trusted) {
+        // The next connection is verified with the new CAs.
+        trusted = ca;
+        closeIdleConnections();
+      }
       const { method, body, signal } = request;
       const path = (isForwarded ? origin : '') + prefix + request.path;
       const headers = Object.assign(headersOf(connection), proxyHeaders, request.headers);
@@ -117,16 +136,7 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       // The server may close a kept connection just as it is used again. undici does not tell whether it was kept.
       return send().catch((error: unknown) => (isClosedByPeer(error) && !isClosed ? send() : Promise.reject(error)));
     },
-    closeIdleConnections() {
-      void shared?.then((connections) => connections.closeIdle());
-      const old = agent;
-      if (old === undefined || isClosed) return;
-      agent = undefined;
-      retired.add(old);
-      // It fails only if the transport is closed meanwhile.
-      const forget = () => retired.delete(old);
-      old.then((pool) => pool.close()).then(forget, forget);
-    },
+    closeIdleConnections,
     async close() {
       isClosed = true;
       (await shared)?.close();

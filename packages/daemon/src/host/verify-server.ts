@@ -13,6 +13,8 @@ import { systemClock } from './system-clock.ts';
 export interface TlsSettings extends OwnCertificate {
   /** Without it, the machine's CAs are trusted. */
   readonly ca?: string | undefined;
+  /** In the place of `ca`, for CAs that may change from one connection to the next. */
+  readonly caSource?: (() => string) | undefined;
   /** The name that the server's certificate must have, in place of the host's. */
   readonly tlsServerName?: string | undefined;
   readonly insecureSkipTlsVerify?: boolean | undefined;
@@ -111,9 +113,9 @@ export class TlsClient {
     return this.verify(socket, host);
   }
 
-  /** Whether a session may be resumed. One that is resumed keeps the client certificate with which it began. */
+  /** Whether a session may be resumed. One that is resumed keeps the certificates with which it began. */
   get mayResume(): boolean {
-    return this.#settings.certificateSource === undefined;
+    return this.#settings.certificateSource === undefined && this.#settings.caSource === undefined;
   }
 
   /**
@@ -174,9 +176,9 @@ export class TlsClient {
   }
 
   #verdict(socket: TLSSocket, host: string): { readonly expiresAtMs: number } | { readonly problem: string } {
-    const { ca = '', tlsServerName } = this.#settings;
+    const { ca = '', caSource, tlsServerName } = this.#settings;
     try {
-      const chain = verifyPeer(socket, ca, tlsServerName || host, systemClock.now());
+      const chain = verifyPeer(socket, caSource?.() ?? ca, tlsServerName || host, systemClock.now());
       if (chain === undefined) return { problem: 'tls: received empty certificates message' };
       return { expiresAtMs: expiryOf(chain) };
     } catch (error) {

@@ -71,7 +71,10 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     state: 'works',
     test: 'apiserver/src/handler/default-features.test.ts: a binding clears the nominated node',
   },
-  ClientsAllowCARotation: { state: 'absent', notice: 'A daemon reads the CA of its kubeconfig once, at its start' },
+  ClientsAllowCARotation: {
+    state: 'works',
+    test: 'client/src/kubeconfig/read-connection.test.ts: trusts the CAs that the file has five minutes later',
+  },
   ClientsAllowCBOR: { state: 'absent' },
   ClientsAllowTLSCacheGC: { state: 'inapplicable' },
   ClientsPreferCBOR: { state: 'absent' },

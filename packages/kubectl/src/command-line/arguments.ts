@@ -20,6 +20,7 @@ const globalFlags = new Set([
   '--client-certificate',
   '--client-key',
   '--tls-server-name',
+  '--proxy-url',
   '--cache-dir',
   '--request-timeout',
   '-o',

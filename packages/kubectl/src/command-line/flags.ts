@@ -19,6 +19,7 @@ export interface ConnectionFlags {
   readonly clientCertificate?: string;
   readonly clientKey?: string;
   readonly tlsServerName?: string;
+  readonly proxyUrl?: string;
   readonly insecureSkipTlsVerify?: boolean;
   readonly warningsAsErrors?: boolean;
   /** Contact no server, and read no kubeconfig. */
@@ -39,6 +40,7 @@ const rareConnectionFlags = [
   '--client-certificate <file>',
   '--client-key <file>',
   '--tls-server-name <name>',
+  '--proxy-url <url>',
   '--insecure-skip-tls-verify',
   '--warnings-as-errors',
   // There is no cache to put there.

@@ -82,6 +82,8 @@ export interface StreamRequest {
   readonly stdin: boolean;
   readonly tty: boolean;
   readonly quiet: boolean;
+  /** The keys that end an `attach` in a terminal. */
+  readonly detachKeys?: string | undefined;
 }
 
 /** An object as YAML, as it is and as `apply` would leave it. */

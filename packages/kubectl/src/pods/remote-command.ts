@@ -1,8 +1,10 @@
 // Upstream: k8s.io/client-go/tools/remotecommand/websocket.go.
+import { Readable } from 'node:stream';
 import type { Status } from '@wherry/api';
 import { WebSocket } from 'ws';
 import { CommandError } from '../errors/command-error.ts';
 import type { Session } from '../session/session.ts';
+import { parseDetachKeys, untilDetached } from './detach-keys.ts';
 import { onSocketError, openSocket, sendInput, writeOutput } from './websocket.ts';
 
 type Remote = Pick<Session, 'authenticate' | 'signal'>;
@@ -10,12 +12,16 @@ type Remote = Pick<Session, 'authenticate' | 'signal'>;
 export interface RemoteOptions {
   readonly stdin: boolean;
   readonly tty: boolean;
+  /** Typed in a terminal, they end the session. */
+  readonly detachKeys?: string | undefined;
 }
 
 /** The local ends of a remote command's streams. Its standard error always goes to this process's. */
 export interface RemoteStreams {
   readonly stdin: NodeJS.ReadableStream | undefined;
   readonly stdout: NodeJS.WritableStream;
+  /** Ends the session with this exit code, although the command goes on. */
+  readonly detached?: Promise<number>;
 }
 
 /** Channel numbers, the first byte of each message in the channel.k8s.io protocols. */
@@ -34,12 +40,23 @@ const V5 = 'v5.channel.k8s.io';
  */
 export async function runRemote(session: Remote, path: string, options: RemoteOptions): Promise<number> {
   const isRaw = options.tty && options.stdin && process.stdin.isTTY === true;
-  const streams = { stdin: options.stdin ? process.stdin : undefined, stdout: process.stdout };
+  const detached = Promise.withResolvers<number>();
+  let stdin: NodeJS.ReadableStream | undefined = options.stdin ? process.stdin : undefined;
+  if (isRaw && options.detachKeys !== undefined) {
+    const typed = process.stdin.iterator({ destroyOnReturn: false });
+    stdin = Readable.from(untilDetached(typed, parseDetachKeys(options.detachKeys), () => detached.resolve(0)));
+    stdin.on('error', detached.reject);
+  }
   try {
-    return await runWithStreams(session, path, streams, (socket) => {
-      if (isRaw) process.stdin.setRawMode(true);
-      if (options.tty) forwardTerminalSize(socket);
-    });
+    return await runWithStreams(
+      session,
+      path,
+      { stdin, stdout: process.stdout, detached: detached.promise },
+      (socket) => {
+        if (isRaw) process.stdin.setRawMode(true);
+        if (options.tty) forwardTerminalSize(socket);
+      },
+    );
   } finally {
     if (isRaw) process.stdin.setRawMode(false);
     process.stdin.destroy();
@@ -61,6 +78,7 @@ export async function runWithStreams(
     let code: number | undefined;
     session.signal.addEventListener('abort', () => socket.terminate());
     onSocketError(socket, reject);
+    streams.detached?.then(resolve, reject);
     socket.on('open', () => {
       onOpen(socket);
       if (streams.stdin !== undefined) pumpInput(socket, streams.stdin);

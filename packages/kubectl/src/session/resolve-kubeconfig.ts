@@ -91,6 +91,7 @@ export function resolveKubeconfig(context: Place, flags: ConnectionFlags): Resol
 function clusterOverrides({
   server,
   tlsServerName,
+  proxyUrl,
   insecureSkipTlsVerify,
   certificateAuthority,
 }: ConnectionFlags): Fields {
@@ -102,6 +103,7 @@ function clusterOverrides({
     ...withoutUndefined({
       server: server || undefined,
       'tls-server-name': tlsServerName,
+      'proxy-url': proxyUrl || undefined,
       'insecure-skip-tls-verify': insecureSkipTlsVerify,
     }),
   };

@@ -28,7 +28,7 @@ import { seriesOf } from './suitable-versions.ts';
 
 const KUBEADM = '/dl.k8s.io/release/v1.37.3/bin/linux/arm64/kubeadm';
 const COREDNS = '/github.com/coredns/coredns/releases/download/v1.14.6/coredns_1.14.6_linux_arm64.tgz';
-const HELM = '/get.helm.sh/helm-v3.19.0-linux-arm64.tar.gz';
+const HELM = '/get.helm.sh/helm-v4.2.0-linux-arm64.tar.gz';
 const ETCD = '/github.com/etcd-io/etcd/releases/download/v3.7.5';
 
 let folder: string;
@@ -123,10 +123,10 @@ test('a wanted program that cannot be had is reported once, and tried again afte
   expect(await find(['kubeadm'], ['helm'])).toEqual(['released']);
   expect(await find(['kubeadm'], ['helm'], DAY_MS)).toEqual(['released']);
   expect(messages.filter((line) => line.includes('continuing without helm'))).toHaveLength(1);
-  expect(readFileSync(join(folder, 'cache/wherry/official/helm-v3.19.0-linux-arm64.failed'), 'utf8')).toContain('404');
+  expect(readFileSync(join(folder, 'cache/wherry/official/helm-v4.2.0-linux-arm64.failed'), 'utf8')).toContain('404');
 
   files[HELM] = archive('linux-arm64/helm', elf('helm'));
-  files[`${HELM}.sha256sum`] = `${sha256(files[HELM])}  helm-v3.19.0-linux-arm64.tar.gz\n`;
+  files[`${HELM}.sha256sum`] = `${sha256(files[HELM])}  helm-v4.2.0-linux-arm64.tar.gz\n`;
   expect(await find(['kubeadm'], ['helm'])).toEqual(['released']);
   expect(await find(['kubeadm'], ['helm'], DAY_MS)).toEqual(['released', 'helm']);
 });
@@ -171,8 +171,8 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
     ['kubectl', 'Client Version: v1.38.2', 'official', 'cache'],
     ['kubectl', 'Client Version: v1.39.0', 'wherry', 'cache'],
     ['kubectl', 'Client Version: v1.32.4-dispatcher', 'wherry', 'cache'],
-    ['helm', 'v3.19.0+g3d8990f', 'wherry', 'bin'],
-    ['helm', 'v4.0.1+g12500dd', 'wherry', 'cache'],
+    ['helm', 'v3.19.0+g3d8990f', 'wherry', 'cache'],
+    ['helm', 'v4.0.1+g12500dd', 'wherry', 'bin'],
     ['helm', '', 'wherry', 'cache'],
     ['kubeadm', 'v1.37.1', 'wherry', 'bin'],
     ['kubeadm', 'v1.37.1', 'upgradable', 'cache'],
@@ -201,9 +201,9 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
   });
 
   test('a version in --official-dir that does not suit is named, and taken', async () => {
-    putProgram('named/helm', 'v4.0.1');
+    putProgram('named/helm', 'v3.19.0');
     expect(await origin('helm', { officialDir: join(folder, 'named') })).toBe('named');
-    expect(messages.join()).toContain('named/helm is 4.0.1, and machines need 3. It is used');
+    expect(messages.join()).toContain('named/helm is 3.19.0, and machines need 4. It is used');
   });
 
   describe('a fetched etcd', () => {

@@ -34,8 +34,8 @@ export function unsuitability(
 }
 
 function suitableSeries(program: OutsideProgram, controlPlane: ControlPlane): readonly string[] {
-  // Exercises use flags that Helm 4 has removed.
-  if (program === 'helm' || isOfEtcd(program)) return ['3'];
+  if (program === 'helm') return ['4'];
+  if (isOfEtcd(program)) return ['3'];
   if (program === 'coredns' || program === 'crictl') return ['1'];
   if (nextPrograms.some((next) => next === program)) return [CURRENT];
   if (program === 'kubeadm' || program === 'kubectl') return toolMinors[controlPlane];

@@ -25,6 +25,7 @@ export interface SetContextFlags extends ConfigFlags {
 export interface SetEntryFlags extends ConfigFlags {
   readonly server?: string;
   readonly tlsServerName?: string;
+  readonly proxyUrl?: string;
   readonly certificateAuthority?: string;
   readonly clientCertificate?: string;
   readonly clientKey?: string;
@@ -95,6 +96,7 @@ export const configCommand: CommandDefinition = (parent, context) => {
     .option('--certificate-authority <file>', 'certificate of its CA')
     .option('--embed-certs', 'store the content of the file, not its path')
     .option('--tls-server-name <name>', 'name to expect in its certificate')
+    .option('--proxy-url <url>', 'proxy through which it is reached')
     .option('--insecure-skip-tls-verify <boolean>', 'trust any certificate')
     .action(async (name: string, flags: SetEntryFlags) =>
       locked(flags, async () => (await entries()).setCluster(context, name, flags)),

@@ -37,7 +37,7 @@ const PROPERTIES: Readonly<Record<Section, readonly string[]>> = {
 };
 
 export async function setCluster(context: Context, name: string, flags: SetEntryFlags): Promise<void> {
-  const { server, tlsServerName, certificateAuthority, insecureSkipTlsVerify } = flags;
+  const { server, tlsServerName, proxyUrl, certificateAuthority, insecureSkipTlsVerify } = flags;
   const isInsecure = insecureSkipTlsVerify === 'true';
   if (isInsecure && certificateAuthority)
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
@@ -45,7 +45,7 @@ export async function setCluster(context: Context, name: string, flags: SetEntry
   await changeEntry(context, flags, 'clusters', name, (fields, folder) => ({
     ...fields,
     ...(server === undefined ? {} : { server, 'tls-server-name': undefined }),
-    ...withoutUndefined({ 'tls-server-name': tlsServerName }),
+    ...withoutUndefined({ 'tls-server-name': tlsServerName, 'proxy-url': proxyUrl }),
     ...(changesTrust && { 'insecure-skip-tls-verify': isInsecure }),
     ...pemField('certificate-authority', isInsecure ? '' : certificateAuthority, folder, flags),
   }));

@@ -7,6 +7,7 @@ export interface ExecFlags extends ConnectionFlags {
   readonly stdin?: boolean;
   readonly tty?: boolean;
   readonly quiet?: boolean;
+  readonly detachKeys?: string;
 }
 
 export interface TargetedExecFlags extends ExecFlags, FileFlags {
@@ -37,6 +38,10 @@ export const attachCommand: CommandDefinition = (parent, context) => {
     .option('-i, --stdin', 'pass standard input to the container')
     .option('-t, --tty', 'use the container’s TTY')
     .option('-q, --quiet', 'print only the container’s output')
+    .option(
+      '--detach-keys <keys>',
+      'keys that end the session and leave the container running (default: ctrl-p,ctrl-q)',
+    )
     .action(async (target: string, name: string | undefined, flags: TargetedExecFlags) =>
       (await import('./exec.ts')).attach(context, name === undefined ? [target] : [target, name], flags),
     );

@@ -82,10 +82,19 @@ async function streamSession(
   flags: ExecFlags,
   command: readonly string[],
 ): Promise<void> {
-  const { container = '', stdin = false, tty = false, quiet = false } = flags;
+  const { container = '', stdin = false, tty = false, quiet = false, detachKeys } = flags;
   if (session.machine.streamContainer === undefined)
     throw new CommandError(`${kind} cannot reach a container from here`);
-  const code = await session.machine.streamContainer(session, { kind, pod, container, command, stdin, tty, quiet });
+  const code = await session.machine.streamContainer(session, {
+    kind,
+    pod,
+    container,
+    command,
+    stdin,
+    tty,
+    quiet,
+    detachKeys,
+  });
   if (code !== 0) {
     if (flags.quiet !== true) session.terminal.err(`command terminated with exit code ${code}`);
     outcomeOf(session).exitCode = code;

@@ -51,6 +51,10 @@ export const runCommand: CommandDefinition = (parent, context) => {
     .option('--expose', 'also create a service for --port')
     .option('-i, --stdin', 'pass standard input to the container')
     .option('-t, --tty', 'allocate a TTY')
+    .option(
+      '--detach-keys <keys>',
+      'keys that end the session and leave the container running (default: ctrl-p,ctrl-q)',
+    )
     .option('--attach', 'wait for the pod and attach to it (default with -i)')
     .option('--no-attach', 'do not attach, even with --stdin')
     .option('--leave-stdin-open', 'keep the container’s standard input open after the first attach')
