@@ -160,6 +160,7 @@ export class StoreProcesses {
   /** @param identity a certificate of the folder's `pki/` */
   async client(identity = 'apiserver-etcd-client', requestTimeoutMs = 10_000): Promise<StoreClient> {
     const client = createStoreClient({
+      balancing: 'leaderOnly',
       endpoints: this.members.map((member) => member.clientUrl),
       connector: networkConnector(await this.tls(identity)),
       clock: systemClock,

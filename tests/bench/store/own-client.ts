@@ -15,6 +15,7 @@ export async function tlsOf({ folder }: Members): Promise<{ ca: string; cert: st
 /** The store's client as the API server uses it, over the framed protocol. */
 export async function ownClient(members: Members): Promise<StoreClient> {
   return createStoreClient({
+    balancing: 'leaderOnly',
     endpoints: members.places.map(({ client }) => `https://127.0.0.1:${client}`),
     connector: networkConnector(await tlsOf(members)),
     clock: systemClock,

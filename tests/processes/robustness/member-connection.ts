@@ -39,6 +39,7 @@ type Tls = Awaited<ReturnType<StoreProcesses['tls']>>;
 
 function framedConnection(name: string, endpoint: string, tls: Tls): MemberConnection {
   const client = createStoreClient({
+    balancing: 'leaderOnly',
     endpoints: [endpoint],
     connector: networkConnector(tls),
     clock: systemClock,

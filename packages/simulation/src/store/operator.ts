@@ -27,7 +27,7 @@ export class SimulatedOperator implements OperatorMachine {
   client: OperatorMachine['client'] = async ({ endpoints }) => {
     const { clock, random } = this.#world;
     const connector = simulatedConnector({ life: clock, machine: 'outside', world: this.#world });
-    return createStoreClient({ endpoints, connector, clock, random, logger: silentLogger });
+    return createStoreClient({ endpoints, connector, balancing: 'leaderOnly', clock, random, logger: silentLogger });
   };
 
   openFile: OperatorMachine['openFile'] = async (path) => {

@@ -11,6 +11,7 @@ function startStore(stores, more = {}) {
   const members = [...cluster.processes.values()].filter(({ spec }) => spec.kind === 'store');
   for (const member of members) member.start();
   const client = createStoreClient({
+    balancing: 'leaderOnly',
     endpoints: storeEndpoints(cluster.settings),
     connector: simulatedConnector({ ...cluster.outside, world }),
     clock: world.clock,

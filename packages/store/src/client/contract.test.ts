@@ -20,6 +20,7 @@ type Protocol = Dialed['protocol'];
 
 function clientOf(member: Member, protocol: Protocol, requestTimeoutMs = 5000): StoreClient {
   const client = createStoreClient({
+    balancing: 'leaderOnly',
     endpoints: ['http://member'],
     connector: async () => ({ stream: member.connect(protocol), protocol, Connection: EtcdConnection }),
     clock: stallFreeClock,

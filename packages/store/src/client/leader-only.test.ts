@@ -20,6 +20,7 @@ describe('a store client with several endpoints', () => {
 
   function connectTo(streams: Readonly<Record<string, () => Duplex>>, more = {}): StoreClient {
     client = createStoreClient({
+      balancing: 'leaderOnly',
       endpoints: Object.keys(streams),
       connector: async (endpoint) => {
         const stream = streams[endpoint]?.();

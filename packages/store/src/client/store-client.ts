@@ -32,7 +32,8 @@ export interface StoreClientOptions extends Pick<EndpointsParts, 'firstBackoffMs
   readonly requestTimeoutMs?: number;
   /**
    * `roundRobin` sends requests to all members in turn, and retries what etcd's client retries.
-   * @default 'leaderOnly'
+   * `leaderOnly` is the mitigation `leader-only`.
+   * @default 'roundRobin'
    */
   readonly balancing?: 'roundRobin' | 'leaderOnly';
 }
@@ -52,7 +53,7 @@ class RemoteStore implements StoreClient {
     if (options.endpoints.length === 0) throw new Error('Cannot make a store client without endpoints');
     this.#options = options;
     this.#warn = limitedWarnings(options);
-    this.#endpoints = options.balancing === 'roundRobin' ? new RoundRobin(options) : new LeaderOnly(options);
+    this.#endpoints = options.balancing === 'leaderOnly' ? new LeaderOnly(options) : new RoundRobin(options);
   }
 
   range(request: RangeRequest, options?: CallOptions) {

@@ -23,7 +23,16 @@ export const nodeMachine: OperatorMachine = {
   async client(connection) {
     const { endpoints } = connection;
     const connector = networkConnector(await readTls(connection));
-    return createStoreClient({ endpoints, connector, clock: systemClock, random: systemRandom, logger: silentLogger });
+    // It reads the history that explains a failure, so it must not wait for a member that is frozen or cut off.
+    const balancing = 'leaderOnly';
+    return createStoreClient({
+      endpoints,
+      connector,
+      balancing,
+      clock: systemClock,
+      random: systemRandom,
+      logger: silentLogger,
+    });
   },
   async openFile(path) {
     const handle = await open(path, 'r');

@@ -16,6 +16,7 @@ export const earlyElections: Elections = {
   configured: campaignIfSoleVoter,
   tick,
   connectionChanged,
+  hasLiveLeader: hasConnectedLeader,
   onVoteRequest: answerVoteRequest,
   // Its sender may just have noticed the leader's death first.
   preVoteIgnored(state, message) {
@@ -29,6 +30,11 @@ function campaignIfSoleVoter(state: RaftState): void {
   if (isSoleVoter(state) && state.role === 'follower' && state.leader === NO_MEMBER) campaign(state, 'election');
 }
 
+/** A leader to which the connection is lost does not count as alive. */
+function hasConnectedLeader(state: RaftState): boolean {
+  return hasLiveLeader(state) && state.lostLeader === NO_MEMBER;
+}
+
 function tick(state: RaftState): void {
   state.electionElapsed++;
   // Learners never campaign.
@@ -37,7 +43,7 @@ function tick(state: RaftState): void {
   state.deferredTicks++;
   if (state.deferredTicks > DEFERRED_TICKS_MAX) {
     state.deferredPreVote = undefined;
-  } else if (deferred !== undefined && !hasLiveLeader(state)) {
+  } else if (deferred !== undefined && !hasConnectedLeader(state)) {
     // The leader has timed out here too, and the other member's timer was slightly faster. Answering its PreVote avoids
     // a competing campaign.
     state.deferredPreVote = undefined;
@@ -109,7 +115,7 @@ function answerVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'req
   onVoteRequest(state, message);
   if (!isPreVote || state.log.isUpToDate(message.lastIndex, message.lastTerm)) return;
   // The candidate's log is too old to win, and ours is newer. If there is no leader, do not wait for the timer.
-  const isLeaderless = state.role === 'follower' && isVoter(state) && !hasLiveLeader(state);
+  const isLeaderless = state.role === 'follower' && isVoter(state) && !hasConnectedLeader(state);
   if (isLeaderless && mayCampaignEarly(state)) campaign(state, 'preVote');
 }
 

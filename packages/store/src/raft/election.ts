@@ -18,6 +18,8 @@ export interface Elections {
   tick(state: RaftState): void;
   /** A connection of a member that is not the leader came up, or broke and could not be re-established at once. */
   connectionChanged(state: RaftState, peer: NodeId, up: boolean): void;
+  /** While this holds, vote requests are ignored, so that a partitioned member cannot disrupt the cluster. */
+  hasLiveLeader(state: RaftState): boolean;
   onVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): void;
   /** A PreVote was not answered, because the leader seems alive. */
   preVoteIgnored(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): void;
@@ -49,6 +51,7 @@ export const timedElections: Elections = {
     // Two ticks remain, in which the heartbeat of an existing leader can arrive.
     state.electionElapsed += state.config.electionTicks - 2;
   },
+  hasLiveLeader,
   onVoteRequest,
   preVoteIgnored() {},
 };
@@ -78,9 +81,7 @@ export function campaign(state: RaftState, type: 'preVote' | 'election' | 'trans
   const isPreVote = type === 'preVote';
   const { id } = state.config;
   if (isPreVote) {
-    const { lostLeader } = state;
     reset(state, 'preCandidate', state.term, NO_MEMBER);
-    state.lostLeader = lostLeader;
   } else {
     reset(state, 'candidate', (state.term + 1) as Term, NO_MEMBER);
     state.vote = id;
@@ -119,7 +120,12 @@ export function countOwnVote(state: RaftState): void {
   if (state.persistedTerm === state.term && !state.votes.has(id)) recordVote(state, id, true);
 }
 
-/** Handles RequestVote or PreVote. The caller has already adopted a higher term where that is required. */
+/**
+ * Handles RequestVote or PreVote. The caller has already adopted a higher term where that is required.
+ *
+ * A learner votes too. It may have been promoted without knowing it yet, and its vote may then be needed for a quorum.
+ * A candidate asks only the members that it knows as voters.
+ */
 export function onVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'requestVote'>): void {
   const isPreVote = message.kind === 'preVote';
   // Allowed: a repeat of the vote already cast, the first vote in a term without a leader, or a PreVote for a future
@@ -162,15 +168,10 @@ export function onTimeoutNow(state: RaftState): void {
   if (isVoter(state) && state.role !== 'leader') campaign(state, 'transfer');
 }
 
-/**
- * Whether this member has heard from a leader within the election timeout and is still connected to it. Vote requests
- * are then ignored, so that a partitioned member cannot disrupt the cluster (thesis §4.2.3 and §9.6).
- */
+/** Whether this member leads, or has heard from a leader within the election timeout (thesis §4.2.3 and §9.6). */
 export function hasLiveLeader(state: RaftState): boolean {
   if (state.role === 'leader') return true;
-  return (
-    state.leader !== NO_MEMBER && state.lostLeader === NO_MEMBER && state.electionElapsed < state.config.electionTicks
-  );
+  return state.leader !== NO_MEMBER && state.electionElapsed < state.config.electionTicks;
 }
 
 function recordVote(state: RaftState, from: NodeId, granted: boolean): VoteResult {

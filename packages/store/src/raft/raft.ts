@@ -21,7 +21,6 @@ import {
   checkQuorum,
   countOwnVote,
   type Elections,
-  hasLiveLeader,
   onTimeoutNow,
   onVoteReply,
   rejectStaleLeader,
@@ -304,7 +303,7 @@ export class Raft {
       const isVoteRequest = message.kind === 'preVote' || message.kind === 'requestVote';
       // Leader stickiness (thesis §4.2.3): while the leader is alive, neither adopt the term nor answer, unless the
       // leader itself ordered the election.
-      if (isVoteRequest && !message.transfer && state.config.checkQuorum && hasLiveLeader(state)) {
+      if (isVoteRequest && !message.transfer && state.config.checkQuorum && this.#elections.hasLiveLeader(state)) {
         if (message.kind === 'preVote') this.#elections.preVoteIgnored(state, message);
         return;
       }

@@ -8,6 +8,7 @@ import { inDefault, scenario } from './scenario.ts';
 function storeOf(cluster) {
   const { world } = cluster;
   return createStoreClient({
+    balancing: 'leaderOnly',
     endpoints: storeEndpoints(cluster.settings),
     connector: simulatedConnector({ ...cluster.outside, world }),
     clock: world.clock,
