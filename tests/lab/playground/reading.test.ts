@@ -1,4 +1,5 @@
 // The words that matter can be read: none is cut off, and no page scrolls sideways.
+import { roughly } from '@wherry/formats';
 import { compareRuns, readExperiment, renderComparison, renderReport, stepMs } from '@wherry/lab';
 import { simulate } from '@wherry/simulation/lab';
 import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -69,8 +70,7 @@ steps:
 
   await page.setContent(renderReport(results[0], pageAssets(context, 'report.js')));
   const shown = await page.locator('.steps > li > :last-child').nth(1).textContent();
-  const shownMs = Number.parseFloat(shown) * (shown.endsWith('ms') ? 1 : 1000);
-  expect(Math.abs(shownMs - stepMs(results[0].steps[1]))).toBeLessThanOrEqual(5);
+  expect(shown).toBe(roughly(stepMs(results[0].steps[1])));
 
   await page.reload();
   await page.setContent(renderComparison(compareRuns(runs), results, pageAssets(context, 'compare.js')));

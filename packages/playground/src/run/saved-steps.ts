@@ -94,7 +94,7 @@ class StepWriter {
     this.steps.push(...steps);
     const takesItsTime = change.kind === 'run' && change.command.end?.outcome === 'succeeded' && !isOverlapped;
     if (takesItsTime) this.#lastMs = endMs;
-    if (change.kind !== 'run' || change.command.writes.length === 0) {
+    if (change.kind !== 'run' || !needsApi(change.command)) {
       this.#disturbances.push({ atMs, step });
     }
   }
@@ -135,7 +135,7 @@ class StepWriter {
   }
 
   #commandSteps(command: ChangingCommand, { atMs, objects }: Entry, isOverlapped: boolean): readonly Step[] {
-    const usesApi = command.writes.length > 0 || command.args[0] === 'delete';
+    const usesApi = needsApi(command);
     const steps = savedCommands(command).flatMap((saved): readonly Step[] => {
       if ('apply' in saved) {
         const json = JSON.stringify(saved);
@@ -173,6 +173,11 @@ class StepWriter {
       { fault: request.kind, target, name: `fault-${id}`, ...optionsOf(request), ...mayMiss },
     ];
   }
+}
+
+/** An `apply` or a `delete` needs it also if it finds nothing to change. */
+function needsApi({ writes, args }: ChangingCommand): boolean {
+  return writes.length > 0 || args[0] === 'apply' || args[0] === 'delete';
 }
 
 /** A role has no member during an election. */
