@@ -252,15 +252,21 @@ describe('kubelet', () => {
   });
 
   it.runIf(process.platform === 'linux')(
-    'reports missing pull secrets and resolver settings beyond the limits',
+    'reports missing pull secrets after a failed pull, and resolver settings beyond the limits',
     async () => {
       const warnings: string[] = [];
       const logger = { ...silentLogger, warn: (_: unknown, message: string) => warnings.push(message) };
-      const { api, rootDirectory, stop } = await start({ runtime: newRuntime(), hasDisk: true, logger });
+      const runtime = newRuntime();
+      const { api, rootDirectory, stop } = await start({ runtime, hasDisk: true, logger });
       const nameservers = ['192.0.2.1', '192.0.2.2', '192.0.2.3', '192.0.2.4'];
       const spec = { imagePullSecrets: [{ name: 'later' }], dnsConfig: { nameservers } };
       putPod(api, { name: 'a', spec, container: { imagePullPolicy: 'Always' } });
       await until('the pod is ready', () => isReady(api, 'a'));
+      const isReported = () => api.list('events').some(({ reason }) => reason === 'FailedToRetrieveImagePullSecret');
+      expect(isReported()).toBe(false);
+      vi.spyOn(runtime, 'pullImage').mockRejectedValue(new Error('denied'));
+      putPod(api, { name: 'b', spec, container: { imagePullPolicy: 'Always' } });
+      await until('the secret is reported', isReported);
       const words = api.list('events').map(({ reason, message }) => `${String(reason)}: ${String(message)}`);
       expect(words).toContain(
         'FailedToRetrieveImagePullSecret: Unable to retrieve some image pull secrets (later); attempting to pull the image may not succeed.',

@@ -30,10 +30,10 @@ export function chooseContainer(pod: Pod, requested: string | undefined, notify:
   return first;
 }
 
-function annotatedNames({ spec }: Pod): readonly string[] {
+export function annotatedNames({ spec }: Pod): readonly string[] {
   return [
     ...(spec?.containers ?? []).map(({ name }) => name),
-    ...(spec?.initContainers ?? []).map(({ name }) => `${name} (init)`),
     ...(spec?.ephemeralContainers ?? []).map(({ name }) => `${name} (ephem)`),
+    ...(spec?.initContainers ?? []).map(({ name }) => `${name} (init)`),
   ];
 }

@@ -72,8 +72,10 @@ export class Discovery {
   async find(name: string): Promise<DiscoveredResource> {
     const lowerCase = name.toLowerCase();
     const found = (await this.all()).find((resource) => names(resource).includes(lowerCase));
-    if (found === undefined) throw new CommandError(`the server doesn't have a resource type "${name}"`);
-    return found;
+    if (found !== undefined) return found;
+    const [resource, ...group] = name.split('.');
+    const where = group.join('.') === '' ? '' : ` in group "${group.join('.')}"`;
+    throw new CommandError(`the server doesn't have a resource type "${resource}"${where}`);
   }
 
   /** The resources of a category such as `all`; empty for an unknown category. */

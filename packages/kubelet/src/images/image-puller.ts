@@ -106,7 +106,7 @@ export class ImagePuller {
     if (!needsVerification(verification, reference, allowed !== undefined)) return true;
     if (allowed === undefined) return false;
     if (allowed.length === 0) return true;
-    const own = (await this.#credentials(pod, reference)).flatMap(({ keys }) => keys);
+    const own = (await this.#credentials(pod, reference)).credentials.flatMap(({ keys }) => keys);
     return own.some((key) => allowed.includes(key));
   }
 
@@ -128,10 +128,13 @@ export class ImagePuller {
     }
     this.#recordEvent(pod, request, 'Normal', 'Pulling', `Pulling image "${name}"`);
     const askedAtMs = clock.monotonicMs();
+    let missingSecrets: readonly string[] = [];
     try {
       const ofNode = lookUp((await this.#options.nodeCredentials?.()) ?? [], reference);
+      const ofPod = await this.#credentials(pod, reference);
+      missingSecrets = ofPod.missing;
       const candidates = [
-        ...(await this.#credentials(pod, reference)),
+        ...ofPod.credentials,
         ...ofNode.map((found) => ({ auth: authOf(found, reference), keys: [] })),
       ];
       const { keys, pullMs } = await this.#queue.run(async () => {
@@ -153,6 +156,10 @@ export class ImagePuller {
     } catch (error) {
       signal.throwIfAborted();
       const outcome = this.#failed(pod, request, key, error);
+      if (missingSecrets.length > 0) {
+        const text = `Unable to retrieve some image pull secrets (${missingSecrets.join(', ')}); attempting to pull the image may not succeed.`;
+        this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);
+      }
       await this.#advise(pod, request, reference);
       return outcome;
     }
@@ -195,10 +202,16 @@ export class ImagePuller {
     else events.container(pod, container, type, reason, message);
   }
 
-  /** Credentials of the pod's pull secrets that match the image, in the order in which they are tried. */
-  async #credentials(pod: BoundPod, reference: ImageReference): Promise<readonly Credentials[]> {
+  /**
+   * The credentials of the pod's pull secrets that match the image, in the order in which they are tried, and the names
+   * of the secrets that are missing.
+   */
+  async #credentials(
+    pod: BoundPod,
+    reference: ImageReference,
+  ): Promise<{ readonly credentials: readonly Credentials[]; readonly missing: readonly string[] }> {
     const names = (pod.spec?.imagePullSecrets ?? []).map((secret) => secret.name ?? '').filter((name) => name !== '');
-    if (names.length === 0) return [];
+    if (names.length === 0) return { credentials: [], missing: [] };
     const { namespace } = pod.metadata;
     const fromMs = this.#options.clock.monotonicMs();
     const secrets = await Promise.all(names.map((name) => this.#options.references.secret(namespace, name, fromMs)));
@@ -206,10 +219,6 @@ export class ImagePuller {
     for (const secret of missing) {
       const fields = { pod: objectKey(pod), secret, err: `secret "${secret}" not found` };
       this.#options.logger?.info(fields, 'Unable to retrieve pull secret, the image pull may not succeed.');
-    }
-    if (missing.length > 0) {
-      const text = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
-      this.#options.events.pod(pod, 'Warning', 'FailedToRetrieveImagePullSecret', text);
     }
     const all = secrets.flatMap((secret, index) => {
       if (secret === undefined) return [];
@@ -220,10 +229,11 @@ export class ImagePuller {
       }
       return credentials.map((credential) => ({ ...credential, secret }));
     });
-    return lookUp(all, reference).map((found) => ({
+    const credentials = lookUp(all, reference).map((found) => ({
       auth: authOf(found, reference),
       keys: accessKeys(found.secret, found),
     }));
+    return { credentials, missing };
   }
 }
 

@@ -30,9 +30,10 @@ export function projectPod(pod: Pod): Pod {
   };
 }
 
-/** Only volumes with a claim affect scheduling. */
+/** Only volumes with a claim or an image affect scheduling. */
 function projectVolumes(volumes: readonly Volume[] = []): PodSpec['volumes'] {
-  const claimed = volumes.flatMap(({ name, persistentVolumeClaim, ephemeral }): Volume[] => {
+  const claimed = volumes.flatMap(({ name, persistentVolumeClaim, ephemeral, image }): Volume[] => {
+    if (image !== undefined) return [{ name, image }];
     if (persistentVolumeClaim !== undefined) return [{ name, persistentVolumeClaim }];
     return ephemeral === undefined ? [] : [{ name, ephemeral: {} }];
   });

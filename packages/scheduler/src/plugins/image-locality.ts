@@ -1,4 +1,5 @@
 // Upstream: pkg/scheduler/framework/plugins/imagelocality/image_locality.go.
+import { allContainers } from '@wherry/api';
 import type { ScorePlugin } from '../framework/plugin.ts';
 import { SCORE_MAX } from '../framework/plugin.ts';
 import { imageName } from '../framework/pod-info.ts';
@@ -15,7 +16,8 @@ const CONTAINER_BYTES_MAX = 1000 * MIB;
 export const imageLocality: ScorePlugin = {
   name: 'ImageLocality',
   prepare({ pod: { spec } }, { table }) {
-    const wanted = [...(spec?.initContainers ?? []), ...(spec?.containers ?? [])].map(({ image }) => imageName(image));
+    const ofVolumes = (spec?.volumes ?? []).flatMap(({ image }) => image?.reference ?? []);
+    const wanted = [...allContainers(spec).map(({ image }) => image), ...ofVolumes].map(imageName);
     const known = wanted.flatMap((image) => table.images.get(image) ?? []);
     if (known.length === 0) return undefined;
     const totalNodes = table.order.length;

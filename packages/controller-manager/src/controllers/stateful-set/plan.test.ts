@@ -144,16 +144,31 @@ describe('planStatefulSet, update', () => {
     expect(told(plan(setOf({ image: 'v2', ...spec }, status), pods, [v1, v2]))).toEqual(expected);
   });
 
+  it('with OnDelete, the update is complete once all pods are at its revision', () => {
+    const set = setOf({ image: 'v2', updateStrategy: { type: 'OnDelete' } }, status);
+    const updated = [0, 1, 2].map((ordinal) => podOf(ordinal, 'ready', v2));
+    expect(plan(set, updated, [v1, v2]).status).toMatchObject({
+      currentRevision: v2.metadata?.name,
+      currentReplicas: 3,
+    });
+  });
+
   it.each([
     ['two at once', unavailable(2), all, ['-db-2', '-db-1']],
+    [
+      'in parallel, the broken ones outside the budget',
+      parallel,
+      [podOf(0, 'starting'), podOf(1, 'starting'), podOf(2)],
+      ['-db-1', '-db-0'],
+    ],
     ['a share of them, rounded down', unavailable('50%'), all, ['-db-2']],
     [
-      'fewer while one is broken',
+      'fewer available ones while one is broken',
       { ...parallel, ...unavailable(2) },
       [podOf(0, 'starting'), podOf(1), podOf(2)],
-      ['-db-2'],
+      ['-db-0', '-db-2'],
     ],
-    ['none while too many are', parallel, [podOf(0, 'starting'), podOf(1), podOf(2)], []],
+    ['none while too many new ones are', parallel, [podOf(0), podOf(1), podOf(2, 'starting', v2)], []],
   ])('with MaxUnavailableStatefulSet: %s', (_, spec, pods, expected) => {
     expect(told(plan(setOf({ image: 'v2', ...spec }, status), pods, [v1, v2], [], true))).toEqual(expected);
   });

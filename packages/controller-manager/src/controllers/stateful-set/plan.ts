@@ -204,7 +204,12 @@ function rollingUpdate(view: View): Steps {
     const configured = scaledValue(strategy?.rollingUpdate?.maxUnavailable ?? 1, view.replicas, 'down') ?? 1;
     const unavailableMax = Math.max(1, configured);
     const unavailable = members.filter(([, pod]) => !isAvailable(view, pod)).length;
-    replaced = candidates.filter(isOutdated).slice(0, Math.max(0, unavailableMax - unavailable));
+    const outdated = candidates.filter(isOutdated);
+    // With the policy Parallel, a pod that is not available anyway is replaced outside the budget. So a rollout of a
+    // revision that never becomes ready can be followed by one that repairs it.
+    const free = view.ordered ? [] : outdated.filter((pod) => !isAvailable(view, pod));
+    const others = outdated.filter((pod) => !free.includes(pod));
+    replaced = [...free, ...others.slice(0, Math.max(0, unavailableMax - unavailable))];
   } else {
     // One at a time, and only when all pods above it are updated and available.
     const next = candidates.find((pod) => isOutdated(pod) || !isAvailable(view, pod));
@@ -267,8 +272,7 @@ function computeStatus(view: View, deleted: readonly Stored<Pod>[]): StatefulSet
   const updateName = update.metadata?.name ?? '';
   const ofRevision = (name: string) => alive.filter((pod) => revisionOf(pod) === name).length;
   const updated = ofRevision(updateName);
-  const rolling = (set.spec?.updateStrategy?.type ?? 'RollingUpdate') === 'RollingUpdate';
-  const complete = rolling && updated === replicas && running.length === replicas && pods.length === replicas;
+  const complete = updated === replicas && running.length === replicas && pods.length === replicas;
   const { collisionCount, conditions } = set.status ?? {};
   return {
     observedGeneration: set.metadata?.generation ?? 0,

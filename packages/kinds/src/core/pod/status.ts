@@ -81,7 +81,9 @@ function validateClaimStatuses(errors: ErrorList, status: PodStatus, spec: PodSp
     }
     if (seen.has(name)) errors.push(duplicate(at, name));
     seen.add(name);
-    if (resourceClaimName !== undefined) validateDnsSubdomain(errors, resourceClaimName, at);
+    if (resourceClaimName !== undefined) {
+      validateDnsSubdomain(errors, resourceClaimName, `status.resourceClaimStatuses[${index}].resourceClaimName`);
+    }
   }
 }
 

@@ -123,8 +123,7 @@ function validateSource(errors: ErrorList, volume: Volume, podName: string | und
       errors.push(forbidden(`${path}.${secondSourcePaths[field] ?? field}`, 'may not specify more than 1 volume type'));
   }
   if (count === 0) errors.push(required(path, 'must specify a volume type'));
-  // A template may leave the reference to a webhook that completes its pods.
-  if (volume.image !== undefined && podName !== undefined && count === 1) {
+  if (volume.image !== undefined && count === 1) {
     validateRequired(errors, volume.image.reference, `${path}.image.reference`);
   }
   const target = volume.iscsi;

@@ -1,10 +1,11 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/exec/exec.go, and cmd/attach/attach.go.
 import { allContainers, type Pod, resources } from '@wherry/api';
 import { objectPath } from '@wherry/client';
+import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { sendRaw } from '../../objects/write.ts';
-import { chooseContainer } from '../../pods/choose-container.ts';
+import { annotatedNames, chooseContainer, containerNames } from '../../pods/choose-container.ts';
 import { podsOf, podTarget, requireNotTerminal } from '../../pods/choose-pods.ts';
 import { forStreams } from '../../pods/pod-order.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -15,6 +16,10 @@ export function exec(context: Context, words: readonly string[], flags: Targeted
   if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, words.slice(0, -command.length), flags, 'exec into');
+    if (flags.container && !containerNames(pod).includes(flags.container)) {
+      const all = annotatedNames(pod).join(', ');
+      throw new CommandError(`container ${flags.container} is not valid for pod ${pod.metadata?.name} out of: ${all}`);
+    }
     const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
     await streamSession(session, pod, 'exec', { ...flags, container }, command);
   });
@@ -41,22 +46,37 @@ async function attachTo(session: Session, pod: Pod, flags: ExecFlags): Promise<v
   await streamSession(session, pod, 'attach', { ...flags, tty }, []);
 }
 
+interface StartedFlags extends ExecFlags {
+  readonly container: string;
+  /** Whether what the container has written before the attach is printed first. */
+  readonly beginsWithLog?: boolean;
+}
+
 /** For a container that was just started. If it has ended, or ends before the attach, prints its log instead. */
-export async function attachOrLog(
-  session: Session,
-  pod: Pod,
-  flags: ExecFlags & { readonly container: string },
-  hasEnded: boolean,
-): Promise<void> {
+export async function attachOrLog(session: Session, pod: Pod, flags: StartedFlags, hasEnded: boolean): Promise<void> {
   const { name = '', namespace } = pod.metadata ?? {};
+  const query = new URLSearchParams({ container: flags.container });
+  const printLog = () => sendRaw(session, 'GET', `${objectPath(resources.pods, name, namespace, 'log')}?${query}`, {});
+  if (hasEnded) {
+    return printLog();
+  }
+
+  if (flags.beginsWithLog === true) {
+    try {
+      await printLog();
+      query.set('sinceTime', rfc3339(session.clock.now()));
+    } catch (error) {
+      session.signal.throwIfAborted();
+      session.terminal.err(`warning: couldn't fetch pre-attach logs: ${messageOf(error)}`);
+    }
+  }
   try {
-    if (!hasEnded) return await attachTo(session, pod, flags);
+    await attachTo(session, pod, flags);
   } catch (error) {
     if (!(error instanceof CommandError) || session.signal.aborted) throw error;
     session.terminal.err(`warning: couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`);
+    await printLog();
   }
-  const path = `${objectPath(resources.pods, name, namespace, 'log')}?container=${encodeURIComponent(flags.container)}`;
-  await sendRaw(session, 'GET', path, {});
 }
 
 function noticePrinter(context: Context, flags: ExecFlags): (text: string) => void {

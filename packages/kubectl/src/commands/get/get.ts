@@ -27,6 +27,9 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
   return withSession(context, flags, async (session) => {
     if (flags.raw !== undefined) return sendRaw(session, 'GET', flags.raw, {});
     if (args.length === 0 && flags.filename === undefined) throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
+    if (flags.labelColumns !== undefined && flags.output?.startsWith('custom-columns') === true) {
+      throw new CommandError(`--label-columns option cannot be used with ${flags.output} printer`);
+    }
     const selections = await resolveSelections(session, args, flags);
     const format = parseOutput(flags.output, context.machine);
     const isWatch = flags.watch === true || flags.watchOnly === true;

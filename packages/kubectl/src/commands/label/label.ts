@@ -103,8 +103,9 @@ async function changeOne(
 function doneText(field: Field, effective: readonly (readonly [string, string | null])[]): string {
   if (field === 'annotations') return 'annotated';
   if (effective.length === 0) return 'not labeled';
-  const isRemoval = effective.some(([, value]) => value === null);
-  return isRemoval ? 'unlabeled' : 'labeled';
+  const removed = effective.filter(([, value]) => value === null).length;
+  if (removed === 0) return 'labeled';
+  return removed === effective.length ? 'unlabeled' : 'modified';
 }
 
 function parseChanges(args: readonly string[]): Changes {

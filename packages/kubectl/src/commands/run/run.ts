@@ -26,10 +26,12 @@ export async function run(context: Context, name: string, args: readonly string[
   if (flags.expose === true && flags.port === undefined)
     throw new CommandError('--port must be set when exposing a service');
   if (!['Always', 'OnFailure', 'Never'].includes(flags.restart)) {
-    throw new CommandError(`invalid restart policy: ${flags.restart}`);
+    throw new CommandError(`invalid restart policy: ${flags.restart}, valid values are: Always, OnFailure, Never`);
   }
   if (!['Always', 'IfNotPresent', 'Never', undefined].includes(flags.imagePullPolicy))
-    throw new CommandError(`invalid image pull policy: ${flags.imagePullPolicy}`);
+    throw new CommandError(
+      `invalid image pull policy: ${flags.imagePullPolicy}, valid values are: Always, IfNotPresent, Never`,
+    );
   if (!/^[\w][\w.:/@+[\]-]*$/.test(flags.image))
     throw new CommandError(`invalid image name "${flags.image}": invalid reference format`);
   if (isAttached && flags.dryRun !== 'none')
@@ -110,7 +112,7 @@ async function attachOrPrintLogs(session: Session, pod: Pod, flags: RunFlags): P
     return watchPodUntil(session, pod.metadata ?? {}, untilMs, isDone);
   };
   const started = await waitUntil((current) => isPodTerminal(current) || isPodReady(current));
-  await attachOrLog(session, started, { ...flags, container }, isPodTerminal(started));
+  await attachOrLog(session, started, { ...flags, container, beginsWithLog: true }, isPodTerminal(started));
   if (flags.leaveStdinOpen === true) return;
   if (flags.restart === 'OnFailure') await waitUntil(({ status }) => status?.phase === 'Succeeded');
   if (flags.restart === 'Never') propagateFailure(session, await waitUntil(isPodTerminal));

@@ -45,7 +45,10 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   const { resource, namespace, name } = target;
   const object = await fetchTarget(session, target);
   const expected = parseInteger('--current-replicas', flags.currentReplicas);
-  if (flags.dryRun === 'client') return report(session, flags, resource, object, 'scaled');
+  // As kubectl, it prints the object that it has read. Only in the built-in kinds does it know the field of the replicas.
+  const { spec } = object as { readonly spec?: object };
+  const scaled = ['', 'apps'].includes(resource.group) ? { ...object, spec: { ...spec, replicas } } : object;
+  if (flags.dryRun === 'client') return report(session, flags, resource, scaled, 'scaled');
   let { resourceVersion } = flags;
   if (expected !== -1) {
     const current = await getJson<Scale>(session.client, objectPath(resource, name, namespace, 'scale'));
@@ -60,7 +63,7 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   if (flags.changeCause !== undefined) await session.client.patch(resource, name, recorded({}, flags), options);
   const untilMs = deadlineAfter(session, flags.timeout);
   if (Number.isFinite(untilMs) && flags.dryRun === 'none') await waitUntilScaled(session, target, replicas, untilMs);
-  await report(session, flags, resource, await fetchTarget(session, target), 'scaled');
+  await report(session, flags, resource, scaled, 'scaled');
 }
 
 /** Also ends when another client has changed the replicas. */

@@ -4,6 +4,7 @@ import {
   type NodeStatus,
   type NodeSystemInfo,
   PROVIDED_NODE_IP,
+  quantityOf,
   type Taint,
   uninitializedTaint,
 } from '@wherry/api';
@@ -62,7 +63,7 @@ function amounts(description: NodeDescription, allocatable: boolean): Record<str
   return {
     cpu: cpuMillis % 1000 === 0 ? String(cpuMillis / 1000) : `${cpuMillis}m`,
     memory: text(memoryBytes),
-    'ephemeral-storage': text(ephemeralStorageBytes),
+    'ephemeral-storage': quantityOf(ephemeralStorageBytes),
     'hugepages-1Gi': '0',
     'hugepages-2Mi': '0',
     pods: String(description.podsMax),
