@@ -180,7 +180,7 @@ const refused: readonly Refused[] = [
     spec: { volumes: [{ name: 'v', hostPath: { path: '/no/such', type: 'Directory' } }] },
     container: { volumeMounts: [{ name: 'v', mountPath: '/v' }] },
     event: 'FailedMount',
-    words: 'hostPath type check failed: /no/such is not a directory',
+    words: 'hostPath type check failed, /no/such is not a directory',
     waiting: 'ContainerCreating',
   },
   {

@@ -25,6 +25,7 @@ test.each<[string, Omit<AuditRule, 'level'>, boolean, boolean]>([
   ['his group', { userGroups: ['staff', 'others'] }, true, true],
   ['another verb', { verbs: ['delete'] }, false, false],
   ['the resource', { resources: [{ group: '', resources: ['pods'] }] }, true, false],
+  ['every group', { resources: [{ group: '*' }] }, true, false],
   ['another group', { resources: [{ group: 'apps' }] }, false, false],
   ['a subresource', { resources: [{ resources: ['pods/status'] }] }, false, false],
   ['all of the resource', { resources: [{ resources: ['pods/*'] }] }, true, false],

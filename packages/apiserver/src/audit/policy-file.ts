@@ -66,7 +66,7 @@ function ruleErrors(rule: Decoded<typeof ruleShape>, path: string): readonly Fie
     }
   }
   for (const { group = '', resources: names = [], resourceNames = [] } of resources) {
-    const problems = group === '' ? [] : dns1123SubdomainProblems(group);
+    const problems = group === '' || group === '*' ? [] : dns1123SubdomainProblems(group);
     if (problems.length > 0) errors.push(invalidValue(`${path}.resources.group`, group, problems.join(',')));
     if (resourceNames.length > 0 && names.length === 0) {
       const detail = 'using resourceNames requires at least one resource';

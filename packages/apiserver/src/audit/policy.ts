@@ -73,7 +73,7 @@ function matchesResource({ resources }: AuditRule, info: RequestInfo): boolean {
   const { group, resource, subresource, name } = info;
   const combined = subresource === '' ? resource : `${resource}/${subresource}`;
   return resources.some((each) => {
-    if ((each.group ?? '') !== group) return false;
+    if (each.group !== '*' && (each.group ?? '') !== group) return false;
     if (each.resourceNames?.length && !each.resourceNames.includes(name)) return false;
     if (!each.resources?.length) return true;
     return each.resources.some(

@@ -77,6 +77,7 @@ export const resourceSliceStrategy = defineStrategy<ResourceSlice>({
   fieldSelectors: {
     'spec.nodeName': ({ spec }) => spec.nodeName ?? '',
     'spec.driver': ({ spec }) => spec.driver,
+    'spec.pool.name': ({ spec }) => spec.pool.name,
   },
   columns: [
     nameColumn,

@@ -30,7 +30,16 @@ export function chooseContainer(pod: Pod, requested: string | undefined, notify:
   return first;
 }
 
-export function annotatedNames({ spec }: Pod): readonly string[] {
+/** The same, with the error of `exec` and `logs`, which lists the containers. */
+export function chooseValidContainer(pod: Pod, requested: string | undefined, notify: (text: string) => void): string {
+  if (requested && !containerNames(pod).includes(requested)) {
+    const all = annotatedNames(pod).join(', ');
+    throw new CommandError(`container ${requested} is not valid for pod ${pod.metadata?.name} out of: ${all}`);
+  }
+  return chooseContainer(pod, requested, notify);
+}
+
+function annotatedNames({ spec }: Pod): readonly string[] {
   return [
     ...(spec?.containers ?? []).map(({ name }) => name),
     ...(spec?.ephemeralContainers ?? []).map(({ name }) => `${name} (ephem)`),

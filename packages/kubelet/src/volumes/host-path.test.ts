@@ -5,24 +5,24 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { hostPath } from './host-path.ts';
 
-const noFolder = 'is not a directory';
+const missing = ', PATH is not a directory, unable to determine its type: path "PATH" does not exist';
 it.each<readonly [string, string, string]>([
   ['', 'new', 'nothing'],
   ['', 'file/below', 'nothing'],
-  ['Directory', 'file/below', noFolder],
+  ['Directory', 'file/below', missing],
   ['Directory', 'folder', 'folder'],
-  ['Directory', 'new', noFolder],
+  ['Directory', 'new', missing],
   ['DirectoryOrCreate', 'new', 'folder'],
-  ['DirectoryOrCreate', 'file', noFolder],
+  ['DirectoryOrCreate', 'file', ": PATH is not a directory, it's a File"],
   ['File', 'file', 'file'],
-  ['File', 'folder', 'is not a file'],
+  ['File', 'folder', ": PATH is not a file, it's a Directory"],
   ['FileOrCreate', 'new', 'file'],
-  ['FileOrCreate', 'folder', 'is not a file'],
+  ['FileOrCreate', 'folder', ": PATH is not a file, it's a Directory"],
   ['Socket', 'socket', 'socket'],
-  ['Socket', 'file', 'is not a socket file'],
+  ['Socket', 'file', ": PATH is not a socket file, it's a File"],
   ['CharDevice', '/dev/null', 'device'],
-  ['CharDevice', 'file', 'is not a character device'],
-  ['BlockDevice', '/dev/null', 'is not a block device'],
+  ['CharDevice', 'file', ": PATH is not a character device, it's a File"],
+  ['BlockDevice', '/dev/null', ": PATH is not a block device, it's a CharDevice"],
 ])('a host path of type "%s" at %s: %s', async (type, name, expected) => {
   const folder = await mkdtemp(join(tmpdir(), 'wherry-host-'));
   await writeFile(join(folder, 'file'), '');
@@ -30,7 +30,7 @@ it.each<readonly [string, string, string]>([
   const path = { folder, '/dev/null': name }[name] ?? join(folder, name);
   const outcome = await hostPath({ path, type }).then(
     () => stat(path).then(kindOf, () => 'nothing'),
-    (error: Error) => error.message.replace(`hostPath type check failed: ${path} `, ''),
+    (error: Error) => error.message.replace('hostPath type check failed', '').replaceAll(path, 'PATH'),
   );
   server.close();
   await rm(folder, { recursive: true });

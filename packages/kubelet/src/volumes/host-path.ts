@@ -7,25 +7,30 @@ import { makeFolders } from '@wherry/daemon';
 import { unlessUnresolvable } from './mount/sub-path.ts';
 import { VolumeError } from './plan/volume-payload.ts';
 
-type Kind = 'directory' | 'file' | 'socket' | 'character device' | 'block device' | 'other' | 'nothing';
-
-async function kindOf(path: string): Promise<Kind> {
-  const stats = await stat(path).catch(unlessUnresolvable);
-  if (stats === undefined) return 'nothing';
-  if (stats.isDirectory()) return 'directory';
-  if (stats.isFile()) return 'file';
-  if (stats.isSocket()) return 'socket';
-  if (stats.isCharacterDevice()) return 'character device';
-  return stats.isBlockDevice() ? 'block device' : 'other';
-}
-
-const requiredKinds: Readonly<Record<string, Kind>> = {
+/** The types that a hostPath can ask for, as upstream's messages call them. */
+const descriptions = {
   Directory: 'directory',
   File: 'file',
-  Socket: 'socket',
+  Socket: 'socket file',
   CharDevice: 'character device',
   BlockDevice: 'block device',
 };
+
+type FileType = keyof typeof descriptions;
+
+function isFileType(type: string): type is FileType {
+  return Object.hasOwn(descriptions, type);
+}
+
+async function typeOf(path: string): Promise<FileType | 'other' | 'nothing'> {
+  const stats = await stat(path).catch(unlessUnresolvable);
+  if (stats === undefined) return 'nothing';
+  if (stats.isDirectory()) return 'Directory';
+  if (stats.isFile()) return 'File';
+  if (stats.isSocket()) return 'Socket';
+  if (stats.isCharacterDevice()) return 'CharDevice';
+  return stats.isBlockDevice() ? 'BlockDevice' : 'other';
+}
 
 /**
  * Returns the path once it has the required type.
@@ -34,23 +39,32 @@ const requiredKinds: Readonly<Record<string, Kind>> = {
  */
 export async function hostPath(source: HostPathVolumeSource, onMachine = source.path): Promise<string> {
   const { path, type = '' } = source;
-  if (type === '') return onMachine;
-  const kind = await kindOf(onMachine);
-  if (type === 'DirectoryOrCreate' && kind === 'nothing') await makeFolders(onMachine, 0o755);
-  else if (type === 'DirectoryOrCreate' && kind !== 'directory') throw mismatch(path, 'directory');
-  else if (type === 'FileOrCreate' && kind === 'nothing') await (await open(onMachine, 'a', 0o644)).close();
-  else if (type === 'FileOrCreate' && kind !== 'file') throw mismatch(path, 'file');
-  const required = requiredKinds[type];
-  if (required !== undefined && kind !== required)
-    throw mismatch(path, required === 'socket' ? 'socket file' : required);
+  const required = type.replace(/OrCreate$/, '');
+  if (!isFileType(required)) return onMachine;
+  const found = await typeOf(onMachine);
+  if (type === 'DirectoryOrCreate' && found === 'nothing') {
+    await makeFolders(onMachine, 0o755);
+  } else if (type === 'FileOrCreate' && found === 'nothing') {
+    await (await open(onMachine, 'a', 0o644)).close();
+  } else if (found !== required) {
+    throw mismatch(path, required, found);
+  }
   return onMachine;
 }
 
 /** Whether a container may start without the path, which the runtime then creates. */
 export function mayBeMissing({ type = '' }: HostPathVolumeSource): boolean {
-  return requiredKinds[type] === undefined;
+  return !isFileType(type);
 }
 
-function mismatch(path: string, kind: string): VolumeError {
-  return new VolumeError(`hostPath type check failed: ${path} is not a ${kind}`);
+function mismatch(path: string, required: FileType, found: string): VolumeError {
+  const problem = `${path} is not a ${descriptions[required]}`;
+  if (isFileType(found)) {
+    return new VolumeError(`hostPath type check failed: ${problem}, it's a ${found}`);
+  }
+  const cause =
+    found === 'nothing'
+      ? `path "${path}" does not exist`
+      : 'only recognise file, directory, socket, block device and character device';
+  return new VolumeError(`hostPath type check failed, ${problem}, unable to determine its type: ${cause}`);
 }

@@ -175,7 +175,7 @@ function validateUsers(
       errors.push(forbidden(at, 'cannot be set for a windows pod'));
       continue;
     }
-    validateRange(errors, user.uid, 0, ID_MAX, `${at}.uid`);
+    validateRange(errors, user.uid, 0, 2 ** 32 - 1, `${at}.uid`);
     validateRange(errors, user.gid, 0, ID_MAX, `${at}.gid`);
     for (const [position, group] of (user.supplementalGroups ?? []).entries()) {
       validateRange(errors, group, 0, ID_MAX, `${at}.supplementalGroups[${position}]`);

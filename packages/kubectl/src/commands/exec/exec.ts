@@ -5,7 +5,7 @@ import { messageOf, rfc3339 } from '@wherry/formats';
 import { type Context, outcomeOf } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { sendRaw } from '../../objects/write.ts';
-import { annotatedNames, chooseContainer, containerNames } from '../../pods/choose-container.ts';
+import { chooseContainer, chooseValidContainer } from '../../pods/choose-container.ts';
 import { podsOf, podTarget, requireNotTerminal } from '../../pods/choose-pods.ts';
 import { forStreams } from '../../pods/pod-order.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -16,11 +16,7 @@ export function exec(context: Context, words: readonly string[], flags: Targeted
   if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, words.slice(0, -command.length), flags, 'exec into');
-    if (flags.container && !containerNames(pod).includes(flags.container)) {
-      const all = annotatedNames(pod).join(', ');
-      throw new CommandError(`container ${flags.container} is not valid for pod ${pod.metadata?.name} out of: ${all}`);
-    }
-    const container = chooseContainer(pod, flags.container, noticePrinter(context, flags));
+    const container = chooseValidContainer(pod, flags.container, noticePrinter(context, flags));
     await streamSession(session, pod, 'exec', { ...flags, container }, command);
   });
 }

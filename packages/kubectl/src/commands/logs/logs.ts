@@ -6,7 +6,7 @@ import { durationMs } from '../../command-line/durations.ts';
 import { parseInteger } from '../../command-line/integers.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { describeError, Exit } from '../../errors/failure.ts';
-import { chooseContainer } from '../../pods/choose-container.ts';
+import { chooseValidContainer } from '../../pods/choose-container.ts';
 import { podsOf, podTarget } from '../../pods/choose-pods.ts';
 import { forLogs } from '../../pods/pod-order.ts';
 import { type Session, withSession } from '../../session/session.ts';
@@ -114,13 +114,7 @@ function logSources(context: Context, pod: Pod, flags: LogFlags): readonly Sourc
     const { initContainers = [], containers = [], ephemeralContainers = [] } = pod.spec ?? {};
     return [...initContainers, ...containers, ...ephemeralContainers].map(({ name }) => ({ pod, container: name }));
   }
-  const { container } = flags;
-  try {
-    return [{ pod, container: chooseContainer(pod, container, (text) => context.terminal.err(text)) }];
-  } catch (cause) {
-    if (!(cause instanceof CommandError)) throw cause;
-    throw new CommandError(`container ${container} is not valid for pod ${pod.metadata?.name}`, { cause });
-  }
+  return [{ pod, container: chooseValidContainer(pod, flags.container, (text) => context.terminal.err(text)) }];
 }
 
 function logPath({ pod, container }: Source, flags: LogFlags): string {
