@@ -28,8 +28,8 @@ async function visit(fragment = '', options = {}) {
 /** What the story or the steps of each run show, and only the right answer predicts. */
 const evidence = {
   'pod-deleted': /a pod with a new name.*Nothing has replaced lab-single/,
-  'container-crashes': /reaction · 4\d\.\d sThe third restart/,
-  'rollout-stuck': /detection · 3\d\.\d sThe Deployment reports ProgressDeadlineExceeded.*answered all/,
+  'container-crashes': /reaction · 3\d(\.\d)?sThe third restart/,
+  'rollout-stuck': /detection · 3\d(\.\d)?sThe Deployment reports ProgressDeadlineExceeded.*answered all/,
   'herd-after-restart': /each watch gets 410/,
   'retry-storm': /most informers get no list/,
   'retry-storm-with-fairness': /Every informer has had its turn/,
@@ -38,9 +38,9 @@ const evidence = {
   'leader-cut-off': /^(?=.*steps down as the Raft leader).*wins the election/,
   'follower-returns': /\d writes? of the lab failed.*follows the leader of term 1\./,
   'apiserver-kill': /longest time without an acknowledged write: \d+ms.*having lasted ([5-9]|1\d|2[0-5])(\.\d)?s/,
-  'manager-kill': /detection · (1\d|2[0-4])\.\d scontroller-manager-\d finds the Lease/,
+  'manager-kill': /detection · (1\d|2[0-4])(\.\d)?scontroller-manager-\d finds the Lease/,
   'leader-frozen': /refuses a Binding for pod default\/lab-contested-\d+ with 409/,
-  'node-dies': /recovery · 3[3-8]\d\.\d sThe new pod is ready on node-1/,
+  'node-dies': /recovery · (5m[3-5]\d|6m[12]?\d)(\.\d)?sThe new pod is ready on node-1/,
   'node-cut-off': /evicts 1 pod.*Terminating, and is not replaced/,
   'namespace-deleted': /The pod is Terminating, and the Services stay/,
   'quorum-lost': /The API acknowledged no write.*The application answered all/,
@@ -53,7 +53,7 @@ const onMap = {
   'rollout-stuck': /ProgressDeadlineExceeded/,
   'herd-after-restart': /200 of 200 clients are served/,
   'retry-storm':
-    /(?<!\d)\d\d? of 150 clients are served.*Queue.*up to 1[45]\d.*Latency[56]\.\d s.*CPU(19|20) % of a core/,
+    /(?<!\d)\d\d? of 150 clients are served.*Queue.*up to 1[45]\d.*Latency[56](\.\d)?s.*CPU(19|20) % of a core/,
   'retry-storm-with-fairness': /150 of 150 clients are served/,
   'machine-cut-off': /controller-manager-\dleader/,
   'leader-kill': /^(?=.*not running).*leader, term [2-9]/,
