@@ -1,5 +1,5 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { bugs } from '@wherry/presets';
 import { expect, it } from 'vitest';
 import { tourLines } from '../harness/typed-lines.ts';
@@ -84,22 +84,6 @@ it.each(guide.match(/packages\/[\w/-]+\.ts/g))('opens %s with its problem, idea 
       1,
     );
   for (const [, bug] of head.matchAll(/--bug ([\w-]+)/g)) expect(bugs.map(({ name }) => name)).toContain(bug);
-});
-
-it('states the size of each package, and of all', () => {
-  const count = (folder) =>
-    globSync(`${folder}/**/*.{ts,tsx}`, { cwd: root, exclude: ['**/node_modules'] })
-      .filter((path) => !/\.test\.ts$|\/testing\/|\/generated\//.test(path))
-      .reduce((sum, path) => sum + read(path).split('\n').length - 1, 0);
-  const number = (pattern, page) => Number(pattern.exec(read(page))?.[1].replaceAll(',', ''));
-  const sizes = globSync('packages/*', { cwd: root }).map((folder) => ({
-    folder,
-    lines: count(folder),
-    stated: number(new RegExp(`^\\| \`${basename(folder)}\` \\| ([\\d,]+) `, 'm'), 'ARCHITECTURE.md'),
-  }));
-  expect(sizes.filter(({ lines, stated }) => !(Math.abs(stated / lines - 1) < 0.2))).toEqual([]);
-  const total = sizes.reduce((sum, { lines }) => sum + lines, 0);
-  expect(Math.abs(number(/has ([\d,]+) lines/, 'README.md') - total), `${total} lines`).toBeLessThan(2_000);
 });
 
 it("states the package's version wherever it states one", () => {

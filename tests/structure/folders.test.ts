@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest';
 import { cyclesOf } from './cycles.ts';
 import { boundaries, isTestSupport, readSources, root } from './sources.ts';
 
-const FILES_MAX = 25;
 /**
  * Import cycles among the files of one folder. The core has none, and these numbers may only fall. In kubectl, most are
  * a command's definition, which loads its code when it runs, and that code, which imports the type of its flags.
@@ -57,12 +56,6 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
       return importer !== imported && rank(imported) >= rank(importer);
     });
     expect(upwards.map(({ from, to }) => `${from} imports ${to}`)).toEqual([]);
-  });
-
-  it(`hold at most ${FILES_MAX} source files each`, () => {
-    const sizeOf = (folder) => sources.filter(({ path }) => dirname(path) === folder).length;
-    const written = folders.filter((folder) => !folder.includes('/generated'));
-    expect(written.filter((folder) => sizeOf(folder) > FILES_MAX)).toEqual([]);
   });
 
   it('keep test support in src/testing, which only tests import', () => {

@@ -19,6 +19,7 @@ const works = [
   [/CoreDNS/, 'github.com/coredns/coredns'],
   [/Go's/, 'github.com/golang/go'],
   [/robfig\/cron/, 'github.com/robfig/cron'],
+  [/moby\/term/, 'github.com/moby/term'],
   [/lumberjack/, 'github.com/natefinch/lumberjack'],
   [/sigs\.k8s\.io\/yaml/, 'sigs.k8s.io/yaml'],
   [/go-yaml/, 'github.com/go-yaml/yaml'],

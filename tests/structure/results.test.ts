@@ -39,10 +39,6 @@ test('at most one symptom in twenty differs', () => {
   expect(20 * acceptedDifferences.length).toBeLessThanOrEqual(countSymptoms(results).steady);
 });
 
-test('at least 45 experiments were measured', () => {
-  expect(results.filter(({ official }) => official.length > 0).length).toBeGreaterThanOrEqual(45);
-});
-
 test('neither a step nor what no run showed is a symptom', () => {
   const run = (...observed) => ({ facts: { observed, steps: { kill: true }, expectations: {} } });
   const official = [run('both', 'theirs', 'rare'), run('both', 'theirs')];

@@ -57,8 +57,8 @@ export const plantedBugs = [
   {
     name: 'the kubelet restarts containers whose policy is Never',
     file: 'kubelet/src/pods/plan/restart.ts',
-    from: "if (policy === 'Never') return false",
-    to: "if (policy === 'Never') return true",
+    from: 'containerShouldRestart(container, pod.spec?.restartPolicy, exitCode)',
+    to: "pod.spec?.restartPolicy === 'Never' || containerShouldRestart(container, pod.spec?.restartPolicy, exitCode)",
   },
   {
     name: 'a vote compares the length of the log, and not its last term',

@@ -62,9 +62,9 @@ const LENGTH_MAX = 1_024;
 
 interface Suffix {
   readonly format: QuantityFormat;
-  /** Of ten. */
+  /** The suffix multiplies by ten to this power. */
   readonly exponent: number;
-  /** Of two. */
+  /** The suffix multiplies by two to this power. */
   readonly shift: bigint;
 }
 

@@ -1,7 +1,7 @@
 import { assert, counted } from '@wherry/formats';
 import { failureOptions } from '@wherry/presets';
 import { CHANGED, type DaemonAction } from '../daemons/plan.ts';
-import type { UpResult } from '../lifecycle/up.ts';
+import type { UpResult } from '../lifecycle/up/up.ts';
 import type { ClusterConfig } from '../state/config.ts';
 
 /** More daemons with the same reason are only counted. */

@@ -10,7 +10,7 @@ import { describeError, Exit, Failure } from '@wherry/kubectl/failure';
 import { killProcess } from '../daemons/stop.ts';
 import { connectEngine, isLocalSocket, unlessMissing } from '../engine/docker.ts';
 import type { Endpoint } from '../engine/endpoint.ts';
-import type { UpSummary } from '../lifecycle/up-summary.ts';
+import type { UpSummary } from '../lifecycle/up/summary.ts';
 import { HOME_LABEL } from '../nodes/network.ts';
 import { readOuterRanges } from '../nodes/taken-ranges.ts';
 import { findOfficialPrograms } from '../official/find-programs.ts';

@@ -57,7 +57,7 @@ const namesCause =
 
 /** Removes from a text the paths that `lastLogMessage` has put there, for logs that no longer exist. */
 export function withoutLogPaths(layout: ClusterLayout, text: string): string {
-  const path = `${layout.logs.replace(/\W/g, '\\$&')}/\\S+\\.jsonl`;
+  const path = `${RegExp.escape(layout.logs)}/\\S+\\.jsonl`;
   return text.replace(new RegExp(` \\(see ${path}\\)| to ${path}`, 'g'), '');
 }
 

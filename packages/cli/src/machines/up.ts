@@ -13,7 +13,7 @@ import { connectEngine } from '../engine/docker.ts';
 import { kubectlCommand, objectCommand } from '../lifecycle/next-commands.ts';
 import { recordLocation } from '../lifecycle/record-location.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
-import { nodeColumns, nodeRow } from '../lifecycle/up-summary.ts';
+import { nodeColumns, nodeRow } from '../lifecycle/up/summary.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { readSurroundings, takenCidrs } from '../nodes/taken-ranges.ts';
 import { warnOfFaults } from '../operations/active-faults.ts';

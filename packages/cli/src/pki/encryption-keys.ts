@@ -6,7 +6,7 @@ import { writeAtomically } from '@wherry/daemon';
 import { Progress } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor } from '@wherry/presets';
-import { up } from '../lifecycle/up.ts';
+import { up } from '../lifecycle/up/up.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import {
   type EncryptionKey,

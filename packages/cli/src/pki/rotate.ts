@@ -7,7 +7,7 @@ import { hollowNodeNames } from '@wherry/presets';
 import { observeDaemons } from '../daemons/records.ts';
 import { stopDaemons } from '../daemons/stop.ts';
 import { shareKubeconfig } from '../lifecycle/sudo-user.ts';
-import { up } from '../lifecycle/up.ts';
+import { up } from '../lifecycle/up/up.ts';
 import { withAdminClient } from '../lifecycle/wait.ts';
 import { type ClusterConfig, nodeNames } from '../state/config.ts';
 import { requireConfig } from '../state/stored-config.ts';

@@ -48,7 +48,7 @@ export function movedPath(path: string, from: string, to: string): string | unde
 
 /** Changes the user's paths that lead into the former folder: those in daemons' flags, of an etcd's files, and of programs. */
 export function withMovedPaths(config: ClusterConfig, from: string, to: string): ClusterConfig {
-  const escaped = from.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+  const escaped = RegExp.escape(from);
   // A flag may hold several paths, or a URL such as unix:///path.
   const pattern = new RegExp(`(?<=^|[,=\\n]|://)${escaped}(?=$|[/,\\n])`, 'g');
   const move = (_key: string, value: unknown) => (typeof value === 'string' ? value.replace(pattern, () => to) : value);

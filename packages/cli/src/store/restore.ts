@@ -9,7 +9,7 @@ import { operate } from '../daemons/operate.ts';
 import { observeDaemons } from '../daemons/records.ts';
 import { killOrphans } from '../daemons/stop.ts';
 import { down } from '../lifecycle/down.ts';
-import { up } from '../lifecycle/up.ts';
+import { up } from '../lifecycle/up/up.ts';
 import { storeSpecs } from '../specs/server-specs.ts';
 import type { ClusterConfig } from '../state/config.ts';
 import { flagValue } from '../state/daemon-spec.ts';

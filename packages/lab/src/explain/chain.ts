@@ -1,29 +1,37 @@
-// The terms in which a measured time is explained.
+// The types with which a measured time is explained.
+//
+// The problem. A run says that the pods were ready after 50 s. The user wants to know what took that long, but the logs
+// of the daemons only say what each did, and when.
+//
+// The idea. Go back from the event that ends the time. Ask what its work had to wait for last: a timer, or the write of
+// another daemon. That cause is the next point, of which the same is asked, until the start is reached.
+//
+// The invariant. The chain only goes back in time, so the waits on it add up to the measured time.
 import type { Awaited } from '@wherry/daemon';
 import type { TimelineEvent } from '../record/event.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import type { PlayedStep } from '../run/played-run.ts';
 
-/** A moment of some work, with what the record says of who did it and what it needed. */
+/** A moment in some daemon's work. A field is left out where the run's record does not tell it. */
 export interface Point {
   readonly atMs: number;
-  /** The daemons of which one did it; or `lab`, `writes` or `clients`. */
+  /** One of these daemons did the work. The lab's own actors are called `lab`, `writes` and `clients`. */
   readonly lanes: readonly string[];
-  /** Whose work it was, as in a plan's record. */
+  /** The controller that did the work, and the key of the object that it reconciled. */
   readonly controller?: string | undefined;
   readonly key?: string | undefined;
-  /** At a wait of one of a pod's containers, its name, and the kind of its probe. */
+  /** If the kubelet waited for a container, these are the container's name and the kind of its probe. */
   readonly container?: string | undefined;
   readonly probe?: string | undefined;
-  /** The writes that it had read, or that woke it. */
+  /** The writes that the controller had read, or that woke it. */
   readonly inputs?: readonly TimelineEvent[];
-  /** Set while the point is that event itself, and no wait before it. */
+  /** The event that happened at this moment. A point within a wait has none. */
   readonly event?: TimelineEvent | undefined;
-  /** In a wait, the event that this has held up. */
+  /** If the point is within a wait, this is the event that came when the wait was over. */
   readonly precedes?: TimelineEvent | undefined;
-  /** At the start of a wait, what that awaits. Any other work awaits the API. */
+  /** If a wait begins at this point, this is what it waits for. All other work waits for the API. */
   readonly awaits?: Awaited | undefined;
-  /** It is the start or the end of this step of the experiment. */
+  /** The step of the experiment that starts or ends at this point. */
   readonly step?: { readonly of: PlayedStep; readonly edge: 'start' | 'end' };
 }
 
@@ -46,7 +54,7 @@ export const TIMESTAMP_MS = 1_000;
 /** Work that follows its cause within this time has not waited for anything else. */
 export const AT_ONCE_MS = 500;
 
-/** Of two at the same time, the first. */
+/** If several are the latest, this returns the first of them. */
 export function latest<T extends { readonly atMs: number }>(all: readonly (T | undefined)[]): T | undefined {
   let found: T | undefined;
   for (const each of all) {

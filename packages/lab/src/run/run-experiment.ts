@@ -1,3 +1,13 @@
+// One run of an experiment, on any kind of cluster.
+//
+// The problem. A failure can be judged only by what clients saw meanwhile and by what the daemons did. Neither can be
+// found out afterwards, and the cluster may be down when the question is asked.
+//
+// The idea. The observers start before the first step: a background load of writes, reads and watches, and a recorder
+// of the daemons' logs. Then the steps are played. Only when all faults have ended are the invariants checked and the
+// expectations measured, from what the observers have kept.
+//
+// The invariant. However the run ends, its faults are ended and its observers are stopped.
 import { resources } from '@wherry/api';
 import { ApiClient, readBody, type Transport, unlessNotFound, withTimeout } from '@wherry/client';
 import { withoutUndefined } from '@wherry/formats';

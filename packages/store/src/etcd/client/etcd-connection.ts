@@ -40,15 +40,15 @@ export class EtcdConnection implements StoreConnection {
   #calls = 0;
   #lastId = 0;
   #retired = false;
-  #gone = false;
+  #isChannelClosed = false;
   #keepAlive: Timer;
 
   constructor(endpoint: string, stream: Duplex, clock: Clock, onClose: () => void) {
     this.endpoint = endpoint;
     this.#clock = clock;
     this.#onClose = onClose;
-    this.#channel = new GrpcChannel(endpoint, { stream }, () => this.#closed());
-    this.#keepAlive = clock.setTimer(PING_EVERY_MS, () => this.#ping());
+    this.#channel = new GrpcChannel(endpoint, { stream }, () => this.#onChannelClosed());
+    this.#keepAlive = clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
   }
 
   get closed(): boolean {
@@ -157,22 +157,22 @@ export class EtcdConnection implements StoreConnection {
     this.#watchEvents.delete(id);
   }
 
-  /** Keepalive. Without it, a connection to a vanished host would look healthy for many minutes. */
-  #ping(): void {
-    if (this.#gone) return;
+  /** Without keepalives, a connection to a vanished host would look healthy for many minutes. */
+  #sendKeepAlive(): void {
+    if (this.#isChannelClosed) return;
     if (this.#calls + this.#watches.size === 0) {
-      this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#ping());
+      this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
       return;
     }
     this.#keepAlive = this.#clock.setTimer(PONG_MS_MAX, () => this.#channel.close());
     this.#channel.ping(() => {
       this.#keepAlive.cancel();
-      if (!this.#gone) this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#ping());
+      if (!this.#isChannelClosed) this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
     });
   }
 
-  #closed(): void {
-    this.#gone = true;
+  #onChannelClosed(): void {
+    this.#isChannelClosed = true;
     this.#keepAlive.cancel();
     this.#onClose();
   }

@@ -3,12 +3,12 @@ import type { Context } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import { table } from '@wherry/kubectl';
 import { commandFor } from '@wherry/presets';
-import { shippedPath, typedCommand } from '../bundles/invocation.ts';
-import { LOOPBACK } from '../specs/addresses.ts';
-import type { ClusterConfig } from '../state/config.ts';
-import { kubectlCommand, objectCommand } from './next-commands.ts';
+import { shippedPath, typedCommand } from '../../bundles/invocation.ts';
+import { LOOPBACK } from '../../specs/addresses.ts';
+import type { ClusterConfig } from '../../state/config.ts';
+import { kubectlCommand, objectCommand } from '../next-commands.ts';
+import { isReady } from '../wait.ts';
 import type { UpResult } from './up.ts';
-import { isReady } from './wait.ts';
 
 /** What `up` prints at the end. A cluster inside a container sends it to the host as JSON. */
 export interface UpSummary {

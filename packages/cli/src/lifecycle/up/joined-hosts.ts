@@ -1,13 +1,13 @@
 import { resources } from '@wherry/api';
 import type { ClusterLayout, Context } from '@wherry/clusters/home';
 import { hintFor } from '@wherry/presets';
-import { ALL_ADDRESSES } from '../specs/addresses.ts';
-import type { ClusterConfig, UpFlags } from '../state/config.ts';
-import { readCheckedConfig } from '../state/config-schema.ts';
-import { migrateBindAddress } from '../state/migrate.ts';
-import { writeConfig } from '../state/stored-config.ts';
-import type { Startup } from './phases/startup.ts';
-import { withAdminClient } from './wait.ts';
+import { ALL_ADDRESSES } from '../../specs/addresses.ts';
+import type { ClusterConfig, UpFlags } from '../../state/config.ts';
+import { readCheckedConfig } from '../../state/config-schema.ts';
+import { migrateBindAddress } from '../../state/migrate.ts';
+import { writeConfig } from '../../state/stored-config.ts';
+import { withAdminClient } from '../wait.ts';
+import type { Startup } from './startup.ts';
 
 const LIST_MS_MAX = 30_000;
 
