@@ -99,11 +99,9 @@ describe('pod lifecycle', () => {
       const status = await statusOf('resized');
       expect(status).toMatchObject({ restartCount: 1, ready: true, resources: { limits: { memory: '120Mi' } } });
     });
-    await resize({ requests: { cpu: '1000' }, limits: { cpu: '1000' } });
-    await eventually('it is told that no node is so large', async () => {
-      const pending = (await get('resized')).status?.conditions?.find(({ type }) => type === 'PodResizePending');
-      expect(pending).toMatchObject({ status: 'True', reason: 'Infeasible' });
-    });
+    await expect(resize({ requests: { cpu: '1000' }, limits: { cpu: '1000' } })).rejects.toThrow(
+      "node didn't have enough allocatable resources",
+    );
   });
 
   it('stops a sidecar after the main containers', async () => {

@@ -105,7 +105,7 @@ export class AllocationManager {
     for (const state of this.#states.values()) {
       const { phase, pod, removed, pendingResize: pending } = state;
       if (phase !== 'running' || removed || pod === undefined) continue;
-      if (pending?.reason === 'Deferred') deferred.push({ state, pod, pending });
+      if (pending !== undefined) deferred.push({ state, pod, pending });
     }
     deferred.sort((left, right) => byPrecedence(left.pending, right.pending));
     let isAnyGranted = false;
@@ -134,8 +134,8 @@ export class AllocationManager {
     const { generation } = pod.metadata;
     if (pending !== undefined) {
       const { reason, message: error, asked } = pending;
-      if (reason !== before?.reason || asked !== before.asked) {
-        if (reason === 'Deferred') logPodDifference(state, this.#environment, RESIZE_RETRY);
+      if (asked !== before?.asked) {
+        logPodDifference(state, this.#environment, RESIZE_RETRY);
         events.pod(pod, 'Warning', `Resize${reason}`, resizeMessage(reason, pod, { generation, error }));
       }
       return false;

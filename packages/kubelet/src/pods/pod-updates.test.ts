@@ -120,14 +120,14 @@ describe('a resize', () => {
     }
     expect(conditionOf(api, 'a', 'PodResizeInProgress')).toMatchObject({ reason: 'Error', observedGeneration: 2 });
     expect(conditionOf(api, 'a', 'PodResizePending')).toMatchObject({
-      reason: 'Infeasible',
-      message: expect.stringContaining('capacity: memory'),
+      reason: 'Deferred',
+      message: expect.stringContaining('resource: '),
       observedGeneration: 3,
       lastProbeTime: expect.any(String),
     });
-    await until('both are reported', () => events(/^Resize(Error|Infeasible)/).length === 2);
-    expect(events(/^Resize(Error|Infeasible)/).sort()).toEqual([
-      expect.stringMatching(/^Pod resize Infeasible: \{.*"generation":3,"error":"Node didn't have enough capacity/),
+    await until('both are reported', () => events(/^Resize(Error|Deferred)/).length === 2);
+    expect(events(/^Resize(Error|Deferred)/).sort()).toEqual([
+      expect.stringMatching(/^Pod resize Deferred: \{.*"generation":3,"error":"Node didn't have enough resource/),
       expect.stringMatching(/^Pod resize error: \{.*"generation":2,"error":"failed to resize container/),
     ]);
   });

@@ -186,25 +186,9 @@ const ephemeral: Cases = {
 };
 
 const pending = (reason: string): Step => ({ status: `"reason":"${reason}","status":"True","type":"PodResize` });
-const beyond = (requests: Fields) => resize('main', { requests, limits: { ...requests, cpu: '2000' } });
 const filling = 'dd if=/dev/zero of=/dev/shm/a bs=1M count=24 2>&-';
 
 const resizes: Cases = {
-  'change-resize-infeasible': changing({}, [
-    record,
-    beyond({ cpu: '1000', memory: '1000Ti' }),
-    record,
-    useImage('main', 'settings'),
-    record,
-    resize('main', { ...burstable, requests: { cpu: '20m', memory: '16Mi' } }),
-    record,
-  ]),
-  'change-resize-infeasible-then-delete': changing({}, [
-    record,
-    beyond({ cpu: '1000' }),
-    pending('Infeasible'),
-    deleted,
-  ]),
   'change-resize-below-usage': pod(`${filling}; ${serve}`, { resources: burstable }, always, [
     ready,
     up,

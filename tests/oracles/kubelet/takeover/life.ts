@@ -77,8 +77,10 @@ export class Life {
       if (kind === 'files' || kind === 'storage') await this.run(`${name}-${kind}`, LEAVE_TRACES);
     }
     if (!wanted.includes('too-large')) return;
-    await this.#resize(`${name}-too-large`, resourcesOf('1000', '64Mi'));
-    const pending = expect.objectContaining({ type: 'PodResizePending', reason: 'Infeasible' });
+    // The API server refuses more than the node has. All of it does not fit beside the other pods.
+    const { allocatable } = (await client.get(resources.nodes, this.node.name)).status;
+    await this.#resize(`${name}-too-large`, resourcesOf(allocatable.cpu, '64Mi'));
+    const pending = expect.objectContaining({ type: 'PodResizePending', reason: 'Deferred' });
     await this.until(`${name}-too-large`, { conditions: expect.arrayContaining([pending]) });
   }
 

@@ -9,7 +9,6 @@ import {
   type Node,
   type Pod,
   podQosClass,
-  podRequests,
   type ResourceRequirements,
 } from '@wherry/api';
 import { goEscaped, jsonEqual, withSortedKeys } from '@wherry/formats';
@@ -21,16 +20,16 @@ import { findShortages, type Reservation, reservationOf, shortageMessage } from 
 /** Allocated resources by container name. */
 export type Allocation = ReadonlyMap<string, ResourceRequirements>;
 
-/** A resize that cannot be allocated now (Deferred) or ever (Infeasible). */
+/** A resize that cannot be allocated now. One that could never fit the node is refused by the API server. */
 interface Refusal {
-  readonly reason: 'Deferred' | 'Infeasible';
+  readonly reason: 'Deferred';
   readonly message: string;
 }
 
 export interface PendingResize extends Refusal {
   /** The pod when it asked for these resources. */
   readonly asked: Pod;
-  /** Since when it has had this reason, on the monotonic clock. */
+  /** Since when it has been deferred, on the monotonic clock. */
   readonly sinceMs: number;
 }
 
@@ -94,19 +93,6 @@ export function allocatedPod<P extends Pod>(pod: P, allocation: Allocation): P {
   };
 }
 
-function infeasible(pod: Pod, node: Node): Refusal | undefined {
-  const capacities = amounts(node.status?.allocatable);
-  const requests = podRequests(pod);
-  for (const resource of ['memory', 'cpu']) {
-    const requested = requests[resource] ?? 0;
-    const capacity = capacities[resource];
-    if (capacity === undefined || requested <= capacity) continue;
-    const message = `Node didn't have enough capacity: ${resource}, requested: ${requested}, capacity: ${capacity}`;
-    return { reason: 'Infeasible', message };
-  }
-  return undefined;
-}
-
 /**
  * Decides whether the desired resources can be allocated.
  * @param others what the node's other pods occupy
@@ -121,8 +107,6 @@ export function decideResize(
   const before = allocatedPod(pod, allocation);
   if (before === pod) return undefined;
   const kept = { allocation, reservation: reservationOf(before) };
-  const never = infeasible(pod, node);
-  if (never !== undefined) return { ...kept, pending: never };
   const reservation = reservationOf(pod);
   const [shortage] = findShortages(reservation.requests, others(), node);
   if (shortage !== undefined) {
@@ -138,7 +122,7 @@ export function stillPending(
   pod: Pod,
   nowMs: number,
 ): PendingResize {
-  if (known?.reason !== refusal.reason) return { ...refusal, asked: pod, sinceMs: nowMs };
+  if (known === undefined) return { ...refusal, asked: pod, sinceMs: nowMs };
   // `allocatedPod` returns the same object if the pod has these resources already.
   const isSame = allocatedPod(pod, desiredAllocation(known.asked)) === pod;
   return { ...refusal, asked: isSame ? known.asked : pod, sinceMs: known.sinceMs };
