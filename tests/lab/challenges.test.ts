@@ -8,8 +8,14 @@ import { Student } from './student.ts';
 
 const student = new Student('challenges');
 const usersCluster = join(student.home, 'challenge');
-/** A member that replaces another at its address dials that one, and so itself, until it has replayed the removal. */
-const expectedErrors = ['peer refused us'];
+const expectedErrors = [
+  // A member that replaces another at its address dials that one, and so itself, until it has replayed the removal.
+  'peer refused us',
+  // In dead-after-restart the API server exits for want of its store, and the leaders exit for want of the API.
+  'Error creating leases: error creating storage factory: context deadline exceeded',
+  'leaderelection lost/stopped',
+  'Leaderelection lost',
+];
 const reportLogs = () =>
   reportDaemonLogs('challenge-2', logsIn(join(student.home, 'challenge-2/logs')), expectedErrors);
 

@@ -43,7 +43,7 @@ export async function run(context: Context, name: string, args: readonly string[
     };
     const pod = await create(overridden(buildPod(name, args, flags), flags));
     const services = flags.expose === true ? [await create(buildService(name, flags))] : [];
-    const reported = isAttached ? services : [...services, pod];
+    const reported = isAttached ? [] : [pod, ...services];
     for (const { resource, object } of reported) await report(context, flags, resource, object, 'created');
     if (!isAttached) return;
     try {
