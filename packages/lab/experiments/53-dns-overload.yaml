@@ -114,7 +114,7 @@ steps:
     name: killed
     phase: detection
     note: The DNS pod has exceeded its memory limit, and is OOMKilled.
-  - until: { run: get pods -l app=lab-dns, matches: CrashLoopBackOff }
+  - until: { run: get events --field-selector reason=BackOff, matches: lab-dns }
     within: 90s
     phase: reaction
     note: The load has killed it again after its restart, so the kubelet backs off.
