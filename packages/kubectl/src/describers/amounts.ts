@@ -1,4 +1,4 @@
-import { addQuantities, type Container, isSidecar, type Pod, parseQuantity, withEffectiveResources } from '@wherry/api';
+import { addQuantities, type Container, isSidecar, type Pod, parseQuantity } from '@wherry/api';
 
 export type Amounts = Readonly<Record<string, string>>;
 
@@ -25,8 +25,7 @@ export function sumOf(lists: readonly Amounts[]): Amounts {
  * A pod's effective requests or limits, in their original formats: the larger of the containers' sum and any init
  * container's, plus overhead. Sidecars count as containers.
  */
-export function podAmounts(pod: Pod, field: 'requests' | 'limits'): Amounts {
-  const { spec } = field === 'requests' ? withEffectiveResources(pod) : pod;
+export function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
   const amountsOf = ({ resources }: Container): Amounts => resources?.[field] ?? {};
   const initContainers = spec?.initContainers ?? [];
   let sidecars: Amounts = {};

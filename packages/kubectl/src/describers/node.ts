@@ -6,6 +6,7 @@ import {
   type ResourceSlice,
   resources,
   StatusError,
+  withEffectiveResources,
 } from '@wherry/api';
 import { byBytes, humanDuration, ownValue } from '@wherry/formats';
 import { type Amounts, amountText, podAmounts, shareText, sumOf } from './amounts.ts';
@@ -124,7 +125,8 @@ function describePods(outline: Outline, pods: readonly Pod[], { status }: Node, 
   const heading = ['Namespace', 'Name', '', 'CPU Requests', 'CPU Limits', 'Memory Requests', 'Memory Limits', 'Age'];
   const inner = outline.inner();
   const rows = pods.map((pod) => {
-    const amounts = [podAmounts(pod, 'requests'), podAmounts(pod, 'limits')];
+    // As in kubectl, a pod's row counts a resize that is under way, and the totals below do not.
+    const amounts = [podAmounts(withEffectiveResources(pod), 'requests'), podAmounts(pod, 'limits')];
     const shares = (resource: string) => amounts.map((each) => shareText(each[resource], allocatable[resource]));
     const { namespace = '', name = '', creationTimestamp = '' } = pod.metadata ?? {};
     const age = humanDuration(nowMs - Date.parse(creationTimestamp));
