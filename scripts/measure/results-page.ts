@@ -103,7 +103,12 @@ export function resultsPage(): string {
 function summary(all: readonly Results[]): string {
   const compared = all.filter(({ agreement }) => agreement !== undefined);
   const runs = compared.flatMap(({ official }) => official);
-  const programs = describePrograms(omit(Object.assign({}, ...runs.map(({ official }) => official)), 'kubelet'));
+  const byPrograms = Map.groupBy(compared, ({ official }) =>
+    describePrograms(omit(official[0]?.official ?? {}, 'kubelet')),
+  );
+  const programs = [...byPrograms]
+    .map(([versions, experiments]) => `${experiments.length} from ${versions}`)
+    .join('; ');
   const cores = [...new Set(runs.map((run) => run.cores))].join(' or ');
   const repeated = compared.filter(({ official }) => official.length >= 3).length;
   const simulated = compared.filter(({ upstream }) => upstream[0]?.simulated).length;
@@ -121,7 +126,8 @@ Another ${unsteady} are left out as unsteady, because they came in only some run
 **Wherry was tuned on these experiments,** and some experiments were moved away from thresholds at which the two sides differed. So the figure says how
 well Wherry is calibrated, and a new experiment may agree less.
 
-It covers ${compared.length} of the ${all.length} experiments, of which ${repeated} have at least three official runs (${programs}, on ${cores} cores).
+It covers ${compared.length} of the ${all.length} experiments, of which ${repeated} have at least three official runs.
+They ran on ${cores} cores: ${programs}.
 Wherry's side is the simulation in ${simulated === compared.length ? 'all' : simulated} of them. [How runs are compared](../official-programs.md#how-runs-are-compared) has the method and its limits.
 \`wherry lab show <experiment>\` prints what the official runs showed.`;
 }
