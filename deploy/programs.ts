@@ -6,7 +6,9 @@ import { portableNode } from '../packages/cli/src/images/portable-node.ts';
 import { auditPolicy } from '../packages/presets/src/audit-policy.ts';
 
 const out = process.argv[2];
-if (out === undefined) throw new Error('Say where to put the programs: programs.ts <folder>');
+if (out === undefined) {
+  throw new Error('Say where to put the programs: programs.ts <folder>');
+}
 
 const root = dirname(import.meta.dirname);
 const signal = new AbortController().signal;

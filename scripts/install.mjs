@@ -11,10 +11,14 @@ const stamp = join(root, 'node_modules', '.wherry-lock');
 
 export function ensureInstalled() {
   const wanted = readFileSync(join(root, 'package-lock.json'), 'utf8');
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) return;
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === wanted) {
+    return;
+  }
   if (isInstalled()) {
     // The stamp only saves time, so a user who cannot write to the checkout does without it.
-    if (isWritable(existsSync(stamp) ? stamp : dirname(stamp))) writeFileSync(stamp, wanted);
+    if (isWritable(existsSync(stamp) ? stamp : dirname(stamp))) {
+      writeFileSync(stamp, wanted);
+    }
     return;
   }
   if (!isWritable(root)) {
@@ -52,7 +56,9 @@ function isWritable(path) {
     accessSync(path, constants.W_OK);
     return true;
   } catch (error) {
-    if (['EACCES', 'EPERM', 'EROFS'].includes(error.code)) return false;
+    if (['EACCES', 'EPERM', 'EROFS'].includes(error.code)) {
+      return false;
+    }
     throw error;
   }
 }
@@ -60,14 +66,20 @@ function isWritable(path) {
 /** Whether npm's record of node_modules matches the lock file, as it does after a manual `npm install`. */
 function isInstalled() {
   const noted = join(root, 'node_modules', '.package-lock.json');
-  if (!existsSync(noted)) return false;
+  if (!existsSync(noted)) {
+    return false;
+  }
   const wanted = JSON.parse(readFileSync(join(root, 'package-lock.json'), 'utf8')).packages;
   const installed = JSON.parse(readFileSync(noted, 'utf8')).packages;
   return Object.entries(wanted).every(([path, { version, optional, link }]) => {
-    if (!path.startsWith('node_modules/')) return true;
+    if (!path.startsWith('node_modules/')) {
+      return true;
+    }
     const found = installed[path];
     return found === undefined ? optional === true : link === true || found.version === version;
   });
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) ensureInstalled();
+if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  ensureInstalled();
+}

@@ -15,7 +15,9 @@ export function chosenNode() {
     const users = firstOtherNode(pinned);
     return users !== undefined && isLater26(versionOf(users), versionOf(pinned)) ? users : pinned;
   }
-  if (Number.parseInt(process.versions.node, 10) >= 26) return process.execPath;
+  if (Number.parseInt(process.versions.node, 10) >= 26) {
+    return process.execPath;
+  }
   throw new Error(
     `No Node.js 26 for ${process.platform}-${process.arch}: run "npm ci" in ${root}, or install Node.js 26 or newer`,
   );
@@ -40,7 +42,9 @@ function firstOtherNode(pinned) {
 
 /** For example `v26.15.1`. It is empty if the program does not run. */
 function versionOf(node) {
-  if (node === process.execPath) return process.version;
+  if (node === process.execPath) {
+    return process.version;
+  }
   const { status, stdout } = spawnSync(node, ['--version'], { encoding: 'utf8' });
   return status === 0 ? stdout.trim() : '';
 }

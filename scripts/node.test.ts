@@ -31,7 +31,9 @@ function writeNode(folder: string, version: string, output: string): void {
 beforeEach(() => {
   root = realpathSync(mkdtempSync(join(tmpdir(), 'wherry node-')));
   write(PROGRAM, 'console.log(process.execPath);');
-  for (const path of ['wherry', 'scripts/node.mjs']) cpSync(join(import.meta.dirname, '..', path), join(root, path));
+  for (const path of ['wherry', 'scripts/node.mjs']) {
+    cpSync(join(import.meta.dirname, '..', path), join(root, path));
+  }
   writeNode(PINNED, 'v26.20.2', 'pinned');
 });
 afterEach(() => rmSync(root, { recursive: true }));
@@ -65,7 +67,9 @@ describe.each([
   });
 
   test('prefers no Node.js that only the working directory brings', () => {
-    for (const folder of ['.', 'node_modules/.bin']) writeNode(folder, 'v26.21.0', 'local');
+    for (const folder of ['.', 'node_modules/.bin']) {
+      writeNode(folder, 'v26.21.0', 'local');
+    }
     expect(runWith('', '.', join(root, 'node_modules/.bin'))).toBe('pinned');
   });
 

@@ -25,16 +25,26 @@ const isOwnInstall = !isForOthers && realpathSync(calledIn) === root;
 
 if (event === 'postpack' || event === 'postpublish') {
   // After packing, `npm publish` reads package.json once more, for the registry's manifest.
-  if (event === 'postpublish' || command !== 'publish') markPrepare('');
+  if (event === 'postpublish' || command !== 'publish') {
+    markPrepare('');
+  }
 } else if (!isOwnInstall) {
-  if (isTemporaryClone) restoreGlobalDestination();
+  if (isTemporaryClone) {
+    restoreGlobalDestination();
+  }
   ensureInstalled();
   // Standard output is npm's: scripts read the tarball's name from it.
   const done = spawnSync(chosenNode(), [join(root, 'scripts/build-lib.ts')], { stdio: ['ignore', 2, 2] });
-  if (done.error !== undefined) throw done.error;
-  if (done.status !== 0) process.exit(done.status ?? 1);
+  if (done.error !== undefined) {
+    throw done.error;
+  }
+  if (done.status !== 0) {
+    process.exit(done.status ?? 1);
+  }
   // In a clone this also saves the second build that npm would start.
-  if (event === 'prepack' || isTemporaryClone) markPrepare('//');
+  if (event === 'prepack' || isTemporaryClone) {
+    markPrepare('//');
+  }
 }
 
 /**
@@ -54,8 +64,9 @@ function markPrepare(mark) {
  */
 function restoreGlobalDestination() {
   const destination = join(process.env.npm_config_global_prefix ?? '', 'lib/node_modules/wherry');
-  if (!existsSync(destination) || !lstatSync(destination).isSymbolicLink() || realpathSync(destination) !== root)
+  if (!existsSync(destination) || !lstatSync(destination).isSymbolicLink() || realpathSync(destination) !== root) {
     return;
+  }
   unlinkSync(destination);
   mkdirSync(destination);
 }

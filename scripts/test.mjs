@@ -15,5 +15,7 @@ const runner = spawn(chosenNode(), ['scripts/runner/main.ts', ...process.argv.sl
   cwd: root,
   stdio: 'inherit',
 });
-for (const signal of ['SIGINT', 'SIGTERM']) process.on(signal, () => runner.kill(signal));
+for (const signal of ['SIGINT', 'SIGTERM']) {
+  process.on(signal, () => runner.kill(signal));
+}
 runner.on('exit', (code) => process.exit(code ?? 1));

@@ -46,7 +46,9 @@ async function call() {
     const response = await new Promise((resolve, reject) => {
       (url.protocol === 'https:' ? https : http).get(url, options, resolve).on('error', reject);
     });
-    for await (const chunk of response) text = (text + chunk).slice(0, ANSWER_CHARACTERS_MAX);
+    for await (const chunk of response) {
+      text = (text + chunk).slice(0, ANSWER_CHARACTERS_MAX);
+    }
     outcome = response.statusCode;
   } catch (error) {
     outcome = error.code ?? error.name;
@@ -69,7 +71,9 @@ if (rate > 0) {
   setTimeout(() => clearInterval(sender), seconds * 1000);
 }
 setInterval(() => {
-  if (Object.keys(outcomes).length > 0) console.log(JSON.stringify({ msg: 'requests', outcomes }));
+  if (Object.keys(outcomes).length > 0) {
+    console.log(JSON.stringify({ msg: 'requests', outcomes }));
+  }
   outcomes = {};
 }, 1000);
 process.on('SIGTERM', () => process.exit(0));

@@ -31,7 +31,9 @@ export async function startController(config, reconcile) {
   let queue = Promise.resolve();
   const work = async (name) => {
     const account = accounts.get(name, namespace);
-    if (account === undefined || isStopped) return;
+    if (account === undefined || isStopped) {
+      return;
+    }
     try {
       await reconcile(account, api);
     } catch (error) {

@@ -37,14 +37,20 @@ afterAll(() => cluster?.stop());
 
 /** Only the controller sees this fault, and not the test, which is the administrator. */
 async function fault(kind: FaultKind, options: FaultOptions) {
-  if (FAULTS) await cluster.fault(kind, 'serviceaccount/default/accounts', options);
+  if (FAULTS) {
+    await cluster.fault(kind, 'serviceaccount/default/accounts', options);
+  }
 }
 
 /** Makes a change, and waits until the controller has tried to reconcile an Account that shows it. */
 async function reconciled(change: () => Promise<unknown>, shows: (metadata) => unknown) {
   const attempts = on(controller, 'reconciled');
   await change();
-  for await (const [account] of attempts) if (shows(account.metadata)) return;
+  for await (const [account] of attempts) {
+    if (shows(account.metadata)) {
+      return;
+    }
+  }
 }
 
 function create(name: string) {
@@ -99,7 +105,9 @@ test('a password is not valid again after its Account was locked', async () => {
   const [old] = await passwords('carol');
   await fault('stall-watch', { resource: 'accounts', expire: true });
   await lock('carol', true);
-  if (!FAULTS) await touch('carol');
+  if (!FAULTS) {
+    await touch('carol');
+  }
   await lock('carol', false);
   await cluster.clearFaults();
   await touch('carol');

@@ -17,7 +17,9 @@ export async function reconcile(account, api) {
   }
   // Repair 3: each change of the spec raises the generation, so the present state tells that there was a change.
   await api.deleteSecrets(`account=${name},generation!=${generation}`);
-  if (account.spec.locked) return;
+  if (account.spec.locked) {
+    return;
+  }
   try {
     // Repair 1: with a fixed name, the API server refuses a second Secret, whatever any cache says.
     await api.createSecret({
@@ -25,6 +27,8 @@ export async function reconcile(account, api) {
       stringData: { password: randomUUID() },
     });
   } catch (error) {
-    if (error.code !== ALREADY_EXISTS) throw error;
+    if (error.code !== ALREADY_EXISTS) {
+      throw error;
+    }
   }
 }

@@ -20,13 +20,17 @@ let leaving = false;
 const server = createServer(async (request, response) => {
   const url = new URL(request.url ?? '/', 'http://echo');
   // Tells a client that keeps its connection to open the next one elsewhere, instead of cutting it off.
-  if (leaving) response.setHeader('connection', 'close');
+  if (leaving) {
+    response.setHeader('connection', 'close');
+  }
   if (url.pathname === '/healthz') {
     response.writeHead(leaving ? 503 : 200).end(leaving ? 'leaving\n' : 'ok\n');
     return;
   }
   const delayMs = Number(url.searchParams.get('delay') ?? 0);
-  if (delayMs > 0) await sleep(delayMs);
+  if (delayMs > 0) {
+    await sleep(delayMs);
+  }
   response.writeHead(200, { 'content-type': 'text/plain; charset=utf-8' }).end(greeting);
 });
 // Longer than clients keep theirs: the side that sends requests should be the one that closes.

@@ -26,7 +26,9 @@ beforeAll(async () => {
     exited.then(() => reject(new Error(`pepr dev has ended:\n${log}`)), reject);
     pepr.stdout.on('data', (text) => {
       log += text;
-      if (log.includes('Controller startup complete')) resolve(undefined);
+      if (log.includes('Controller startup complete')) {
+        resolve(undefined);
+      }
     });
   });
   return async () => {

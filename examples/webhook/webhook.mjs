@@ -18,10 +18,16 @@ process.on('SIGTERM', () => process.exit(0));
 
 const tls = { cert: readFileSync('/tls/tls.crt'), key: readFileSync('/tls/tls.key') };
 createServer(tls, async (request, response) => {
-  if (hanging) return;
-  if (request.url === '/healthz') return response.end('ok\n');
+  if (hanging) {
+    return;
+  }
+  if (request.url === '/healthz') {
+    return response.end('ok\n');
+  }
   const [, delayMs] = /^\/delay\/(\d+)(\?|$)/.exec(request.url) ?? [];
-  if (delayMs !== undefined) await sleep(Math.min(Number(delayMs), DELAY_MS_MAX));
+  if (delayMs !== undefined) {
+    await sleep(Math.min(Number(delayMs), DELAY_MS_MAX));
+  }
   try {
     const { apiVersion, kind, request: asked } = await json(request);
     const allowed = asked.object?.metadata?.labels?.policy !== 'deny';

@@ -158,11 +158,15 @@ async function whileOpen<T>(
     for (const session of sessions) {
       const stream = session.request({ ':path': path });
       await once(stream, 'response');
-      if (isRead) stream.resume();
+      if (isRead) {
+        stream.resume();
+      }
     }
     return await work(((await cluster.heapBytes()) - before) / count);
   } finally {
-    for (const session of sessions) session.destroy();
+    for (const session of sessions) {
+      session.destroy();
+    }
   }
 }
 

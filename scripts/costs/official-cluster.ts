@@ -37,10 +37,14 @@ export class OfficialCluster {
 
   /** @throws Error for any other status */
   async send(request: ApiRequest, status = /^2/): Promise<Buffer> {
-    if (this.#transport === undefined) throw new Error('The cluster has not been started');
+    if (this.#transport === undefined) {
+      throw new Error('The cluster has not been started');
+    }
     const response = await this.#transport.request({ multiplexed: true, ...request });
     const body = await readBody(response);
-    if (!status.test(String(response.status))) throw new Error(`${request.path}: ${response.status} ${body}`);
+    if (!status.test(String(response.status))) {
+      throw new Error(`${request.path}: ${response.status} ${body}`);
+    }
     return body;
   }
 

@@ -84,7 +84,9 @@ async function livePod(name: string): Promise<void> {
 
 async function until(what: string, isSo: () => Promise<boolean>): Promise<void> {
   for (let polls = 0; !(await isSo()); polls++) {
-    if (polls === POLLS_MAX) throw new Error(`Waited in vain until ${what}`);
+    if (polls === POLLS_MAX) {
+      throw new Error(`Waited in vain until ${what}`);
+    }
     await sleep(POLL_MS);
   }
 }

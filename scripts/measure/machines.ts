@@ -43,12 +43,18 @@ export async function measureOnMachines(experiment: Experiment, folder: string):
     environment: { WHERRY_HOME: home },
     timeoutMs: RUN_MS_MAX,
   });
-  if (stdout === '') throw new Error(`${stderr.trim().slice(-2000)}\nIts files are in ${home}`);
+  if (stdout === '') {
+    throw new Error(`${stderr.trim().slice(-2000)}\nIts files are in ${home}`);
+  }
   const summary = JSON.parse(stdout);
   const runs = [recordOf(experiment, summary)];
-  for (const seed of SEEDS) runs.push(recordOf(experiment, await playSimulated(experiment, seed)));
+  for (const seed of SEEDS) {
+    runs.push(recordOf(experiment, await playSimulated(experiment, seed)));
+  }
   writeRuns(runsFile, [...currentRuns(runsFile).filter((each) => each.experiment !== experiment.name), ...runs]);
-  if (summary.verdict === 'failed') return `failed, see ${summary.report}`;
+  if (summary.verdict === 'failed') {
+    return `failed, see ${summary.report}`;
+  }
   rmSync(home, { recursive: true });
   return summary.verdict;
 }

@@ -41,12 +41,18 @@ const { values, positionals } = parseArgs({
 });
 const { file } = values;
 
-if (values.help) console.log(usage);
-else if (values.kubeadm) await measureMachines();
-else await measureAll(count('runs'), count('parallel'));
+if (values.help) {
+  console.log(usage);
+} else if (values.kubeadm) {
+  await measureMachines();
+} else {
+  await measureAll(count('runs'), count('parallel'));
+}
 
 function count(option: 'runs' | 'parallel'): number {
-  if (!/^[1-9]\d?$/.test(values[option])) throw new Error(`--${option} is "${values[option]}", must be 1 to 99`);
+  if (!/^[1-9]\d?$/.test(values[option])) {
+    throw new Error(`--${option} is "${values[option]}", must be 1 to 99`);
+  }
   return Number(values[option]);
 }
 
@@ -54,7 +60,9 @@ async function measureAll(runs: number, parallel: number): Promise<void> {
   const chosen = positionals.length > 0 ? positionals.map(experimentNamed) : experiments;
   const measurable = chosen.filter((experiment) => {
     const refusal = whyNotOfficial(experiment);
-    if (refusal !== undefined) console.log(`${experiment.name}: left out. ${refusal}`);
+    if (refusal !== undefined) {
+      console.log(`${experiment.name}: left out. ${refusal}`);
+    }
     return refusal === undefined;
   });
   const folder = await officialFolder();

@@ -29,7 +29,9 @@ export function playAlone(
   keepIn?: string,
 ): Promise<Played> {
   return playAndLook(experiment, flags, async ({ summary, folder, cluster, machine }) => {
-    if (keepIn !== undefined) cpSync(folder, join(keepIn, basename(folder)), { recursive: true });
+    if (keepIn !== undefined) {
+      cpSync(folder, join(keepIn, basename(folder)), { recursive: true });
+    }
     const file = join(folder, 'capture.json');
     await machine.run(process.execPath, join(repository, 'tests/oracles/evidence/capture-cluster.ts'), cluster, file);
     return { ...summary, capture: JSON.parse(readFileSync(file, 'utf8')) };
@@ -60,7 +62,9 @@ export async function playAndLook<T>(
 
   const command = inCheckout(['sh', 'wherry', 'lab', 'run', name, ...flags, '--keep', '-o', 'json']);
   const { stdout, stderr } = await machine.attemptCommand(command, { timeoutMs: RUN_MS_MAX });
-  if (stdout === '') throw new Error(stderr.trim().slice(-2000));
+  if (stdout === '') {
+    throw new Error(stderr.trim().slice(-2000));
+  }
   const summary: Summary & { readonly report: string } = JSON.parse(stdout);
   return await look({ summary, folder: dirname(summary.report), cluster, machine });
 }
@@ -69,7 +73,9 @@ export async function playAndLook<T>(
 export async function sideBySide<T>(jobs: readonly T[], atOnce: number, work: (job: T) => Promise<void>) {
   const waiting = [...jobs];
   const worker = async (): Promise<void> => {
-    for (let job = waiting.shift(); job !== undefined; job = waiting.shift()) await work(job);
+    for (let job = waiting.shift(); job !== undefined; job = waiting.shift()) {
+      await work(job);
+    }
   };
   await Promise.all(Array.from({ length: atOnce }, worker));
 }

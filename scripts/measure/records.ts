@@ -32,7 +32,9 @@ const contents = new Map(experiments.map((experiment) => [experiment.name, conte
 /** @throws Error for an unknown name */
 export function experimentNamed(name: string): Experiment {
   const found = experiments.find((each) => each.name === name);
-  if (found === undefined) throw new Error(`There is no experiment "${name}": see "wherry lab list"`);
+  if (found === undefined) {
+    throw new Error(`There is no experiment "${name}": see "wherry lab list"`);
+  }
   return found;
 }
 
@@ -75,7 +77,9 @@ export function whyNotOfficial(experiment: Experiment, flag = controlPlane(exper
 
 export function recordOf(experiment: Experiment, summary: Summary): MeasuredRun {
   const { profile, failures = 'upstream', official, simulated, host, facts, expectations, invariants } = summary;
-  if (facts === undefined) throw new Error(`The run of ${experiment.name} has no facts`);
+  if (facts === undefined) {
+    throw new Error(`The run of ${experiment.name} has no facts`);
+  }
   const figures = expectations.flatMap(({ name, observedMs, observed = observedMs }) =>
     observed === undefined ? [] : [[name, observed]],
   );
@@ -134,7 +138,9 @@ export async function playToCompare(
   const runs: MeasuredRun[] = [];
   for (const seed of SEEDS) {
     runs.push(recordOf(experiment, await play(seed)));
-    if (!differingFacts(agreementWithOfficial(experiment, runs)).some(counts)) break;
+    if (!differingFacts(agreementWithOfficial(experiment, runs)).some(counts)) {
+      break;
+    }
   }
   return runs;
 }

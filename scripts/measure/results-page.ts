@@ -74,7 +74,9 @@ export function countSymptoms(all: readonly Results[]): SymptomCounts {
 type Frequency = 'always' | 'sometimes' | 'never';
 
 function howOften(values: readonly (boolean | null)[]): Frequency {
-  if (!values.includes(true)) return 'never';
+  if (!values.includes(true)) {
+    return 'never';
+  }
   return values.includes(false) ? 'sometimes' : 'always';
 }
 
@@ -133,8 +135,12 @@ Wherry's side is the simulation in ${simulated === compared.length ? 'all' : sim
 }
 
 function whyNotCompared({ official, experiment }: Results): string {
-  if (official.length > 0 && isOverload(experiment)) return 'It is an overload, and has no simulated run';
-  if (official.length > 0) return 'It has official runs, and no recorded run of Wherry';
+  if (official.length > 0 && isOverload(experiment)) {
+    return 'It is an overload, and has no simulated run';
+  }
+  if (official.length > 0) {
+    return 'It has official runs, and no recorded run of Wherry';
+  }
   return whyNotOfficial(experiment) === undefined ? 'It has no official run' : 'It cannot run with `--official`';
 }
 

@@ -38,20 +38,29 @@ const { values, positionals } = parseArgs({
   },
 });
 
-if (values.help) console.log(usage);
-else await rewrite();
+if (values.help) {
+  console.log(usage);
+} else {
+  await rewrite();
+}
 
 async function rewrite(): Promise<void> {
   const named = positionals.length > 0 ? positionals.map(experimentNamed) : experiments;
   const lacking = recordedResults().flatMap((results) => (lacksRuns(results) ? results.experiment : []));
   const chosen = values.missing ? named.filter((experiment) => lacking.includes(experiment)) : named;
-  for (const file of [measuredFile(repository), ownRunsFile]) writeRuns(file, currentRuns(file));
+  for (const file of [measuredFile(repository), ownRunsFile]) {
+    writeRuns(file, currentRuns(file));
+  }
   for (const experiment of values['page-only'] ? [] : chosen) {
-    if (canBeSimulated(experiment)) await record(experiment);
-    else if (isOverload(experiment))
+    if (canBeSimulated(experiment)) {
+      await record(experiment);
+    } else if (isOverload(experiment)) {
       console.log(`${experiment.name}: left out, because overload is compared only in the simulation`);
-    else if (values.real) await record(experiment);
-    else console.log(`${experiment.name}: left out, because it needs --real`);
+    } else if (values.real) {
+      await record(experiment);
+    } else {
+      console.log(`${experiment.name}: left out, because it needs --real`);
+    }
   }
   writeFileSync(resultsFile, resultsPage());
 }

@@ -15,7 +15,9 @@ const TEST_TIMEOUT_MS = 30_000;
 
 async function runWith(mutation: Mutation | undefined, cpuSecondsMax: number, args: readonly string[]) {
   // A place that is gone must not count as a mutation that was caught.
-  if (mutation !== undefined) mutate(readFileSync(join(repository, 'packages', mutation.file), 'utf8'), mutation);
+  if (mutation !== undefined) {
+    mutate(readFileSync(join(repository, 'packages', mutation.file), 'utf8'), mutation);
+  }
   const env = {
     ...process.env,
     NODE_OPTIONS: `--import=${new URL('plant.ts', import.meta.url)}`,
@@ -38,7 +40,9 @@ export async function search(
 ): Promise<Searched> {
   const args = [join(import.meta.dirname, 'search.ts'), String(seed), String(seconds), String(firstTrial), ...bugs];
   const { code, stdout, stderr } = await runWith(mutation, seconds + OVERTIME_SECONDS, args);
-  if (code === 0) return JSON.parse(stdout) as Searched;
+  if (code === 0) {
+    return JSON.parse(stdout) as Searched;
+  }
   const reason = code === null ? 'a daemon hangs' : (/^\w*Error.*/m.exec(stderr)?.[0] ?? stderr);
   return { found: `error: ${reason}`, traces: [], cpuSeconds: seconds };
 }
@@ -57,7 +61,9 @@ export async function failsUnitTests(mutation: Mutation): Promise<boolean> {
   ];
   for (const filter of [[folder], [whole, `--exclude=${folder}**`]]) {
     const { code } = await runWith(mutation, UNIT_SECONDS_MAX, [...vitest, ...filter]);
-    if (code !== 0) return true;
+    if (code !== 0) {
+      return true;
+    }
   }
   return false;
 }

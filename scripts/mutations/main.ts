@@ -57,7 +57,9 @@ async function judgeFolders(): Promise<void> {
 
 async function judgeAreas(): Promise<void> {
   const unchanged = await search(undefined, seed, seconds);
-  if (unchanged.found !== undefined) throw new Error(`The search fails without a mutation: ${unchanged.found}`);
+  if (unchanged.found !== undefined) {
+    throw new Error(`The search fails without a mutation: ${unchanged.found}`);
+  }
   console.log(`Without a mutation, ${unchanged.traces.length} trials find nothing.\n`);
 
   const totals = { unit: 0, search: 0, survived: 0, withoutEffect: 0 };
@@ -66,10 +68,17 @@ async function judgeAreas(): Promise<void> {
     const { found, traces, cpuSeconds } = await search(mutation, seed, seconds);
     // With the traces of the unchanged code, no daemon has logged anything else, or at another time.
     const hasEffect = traces.some((trace, index) => trace !== (unchanged.traces[index] ?? trace));
-    if (isCaught) totals.unit++;
-    if (found !== undefined) totals.search++;
-    else if (!hasEffect) totals.withoutEffect++;
-    if (!isCaught && found === undefined) totals.survived++;
+    if (isCaught) {
+      totals.unit++;
+    }
+    if (found !== undefined) {
+      totals.search++;
+    } else if (!hasEffect) {
+      totals.withoutEffect++;
+    }
+    if (!isCaught && found === undefined) {
+      totals.survived++;
+    }
     const missed = hasEffect ? 'missed' : 'missed, and it changed no trial';
     console.log(
       [
@@ -79,8 +88,9 @@ async function judgeAreas(): Promise<void> {
       ].join('\n'),
     );
   });
-  if (!values['search-only'])
+  if (!values['search-only']) {
     console.log(`Of ${count} mutations the unit tests caught ${totals.unit}, and ${totals.survived} survived both.`);
+  }
   console.log(
     `The search caught ${totals.search} of ${count}. ${totals.withoutEffect} of the others changed none of its trials.`,
   );

@@ -71,7 +71,9 @@ const NO_DECISION = /^\s*(\/\/|\/?\*|import |export type |readonly )|assert\(|lo
 export function mutationsOf(file: string, source: string): readonly Mutation[] {
   return source.split('\n').flatMap((text, index) =>
     operators.flatMap(([pattern, replacement]) => {
-      if (NO_DECISION.test(text) || !pattern.test(text)) return [];
+      if (NO_DECISION.test(text) || !pattern.test(text)) {
+        return [];
+      }
       return { file, line: index + 1, from: text.trim(), to: text.replace(pattern, replacement).trim() };
     }),
   );
@@ -95,7 +97,9 @@ export function drawMutations(
     const all = filesOf(packages, patterns).flatMap((file) =>
       mutationsOf(file, readFileSync(join(packages, file), 'utf8')),
     );
-    if (all.length === 0) throw new Error(`There is no source to change in ${area}`);
+    if (all.length === 0) {
+      throw new Error(`There is no source to change in ${area}`);
+    }
     return all.map((each) => ({ ...each, area }));
   });
   return Array.from({ length: count }).flatMap((_, index) => {
@@ -108,7 +112,9 @@ export function drawMutations(
 export function mutate(source: string, { file, line, from, to }: Mutation): string {
   const lines = source.split('\n');
   const index = line === undefined ? lines.findIndex((text) => text.includes(from)) : line - 1;
-  if (lines[index]?.includes(from) !== true) throw new Error(`${file} no longer has "${from}"`);
+  if (lines[index]?.includes(from) !== true) {
+    throw new Error(`${file} no longer has "${from}"`);
+  }
   return lines
     .with(
       index,

@@ -16,11 +16,14 @@ function linesOf(file: string, functions: readonly Profiler.FunctionCoverage[]) 
   const source = stripTypeScriptTypes(readFileSync(join(packages, file), 'utf8'));
   const hasRun = new Array<boolean | undefined>(source.length);
   // The first function is the module, and a range comes before those inside it.
-  for (const range of functions.slice(1).flatMap(({ ranges }) => ranges))
+  for (const range of functions.slice(1).flatMap(({ ranges }) => ranges)) {
     hasRun.fill(range.count > 0, range.startOffset, range.endOffset);
+  }
   return [...source.matchAll(/.*\n/g)].flatMap(({ 0: text, index: start }, index) => {
     const words = [...text.matchAll(/\w+/g)].flatMap((word) => hasRun[start + word.index] ?? []);
-    if (words.length === 0 || /^\s*(\/\/|\/?\*)/.test(text)) return [];
+    if (words.length === 0 || /^\s*(\/\/|\/?\*)/.test(text)) {
+      return [];
+    }
     return { text: `${file}:${index + 1}: ${text.trim()}`, isReached: !words.includes(false) };
   });
 }
@@ -40,9 +43,13 @@ const totals = Object.entries(areas).map(([area, patterns]) => {
     linesOf(file, result.find(({ url }) => url.endsWith(`/packages/${file}`))?.functions ?? []),
   );
   const missed = lines.filter(({ isReached }) => !isReached);
-  for (const { text } of missed) console.log(text);
+  for (const { text } of missed) {
+    console.log(text);
+  }
   const reached = lines.length - missed.length;
   return `${area}: ${reached} of ${lines.length} lines, ${Math.round((100 * reached) / lines.length)} %`;
 });
 console.log(`\n${trials} trials have executed all but the lines above.\n${totals.join('\n')}`);
-if (found !== undefined) throw new Error(`Trial ${trials} has failed: ${found.violations[0]?.problem}`);
+if (found !== undefined) {
+  throw new Error(`Trial ${trials} has failed: ${found.violations[0]?.problem}`);
+}

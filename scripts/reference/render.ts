@@ -99,7 +99,9 @@ function sharedFlags(all: readonly Flag[]): readonly Flag[] {
   for (const namesakes of Map.groupBy(all, ({ name }) => name).values()) {
     const uses = (flag: Flag) => namesakes.filter((other) => isSameFlag(flag, other)).length;
     const [mostCommon] = namesakes.toSorted((a, b) => uses(b) - uses(a));
-    if (mostCommon !== undefined && uses(mostCommon) >= SHARED_USES_MIN) shared.push(mostCommon);
+    if (mostCommon !== undefined && uses(mostCommon) >= SHARED_USES_MIN) {
+      shared.push(mostCommon);
+    }
   }
   return shared.sort((a, b) => a.name.localeCompare(b.name, 'en'));
 }
@@ -203,7 +205,9 @@ function daemonFlagSets(daemons: readonly { kind: string; flags: readonly Flag[]
     for (const flag of flags) {
       const having = daemons.filter((daemon) => daemon.flags.some((other) => isSameFlag(flag, other)));
       const kinds = having.map((daemon) => daemon.kind);
-      if (kinds[0] === kind) getOrInsert(sets, kinds.join(), () => ({ kinds, flags: [] })).flags.push(flag);
+      if (kinds[0] === kind) {
+        getOrInsert(sets, kinds.join(), () => ({ kinds, flags: [] })).flags.push(flag);
+      }
     }
   }
   return [...sets.values()].sort((a, b) => b.kinds.length - a.kinds.length);
@@ -230,7 +234,9 @@ function sharedSection({ kinds, flags }: FlagSet): readonly string[] {
 async function daemonFlags(root: string, kind: (typeof daemonKinds)[number]): Promise<readonly Flag[]> {
   const { stdout } = await promisify(execFile)(process.execPath, [await programFile(root, kind), '--help']);
   const flags = [...stdout.matchAll(/^ {2}(--.*)\n +(.*)$/gm)];
-  if (flags.length === 0) throw new Error(`Cannot find any flag in the --help of ${kind}: ${stdout}`);
+  if (flags.length === 0) {
+    throw new Error(`Cannot find any flag in the --help of ${kind}: ${stdout}`);
+  }
   return flags.map(([, syntax = '', meaning = '']) => ({
     name: syntax.replace(/[ ,].*/, ''),
     syntax: syntax.trim(),
@@ -262,7 +268,9 @@ const links = (headings: readonly string[]): string =>
   headings.map((heading) => `[${heading.replace('wherry ', '')}](#${heading.replaceAll(' ', '-')})`).join(', ');
 
 function table(header: readonly string[], rows: readonly (readonly string[])[]): string {
-  if (rows.length === 0) return '';
+  if (rows.length === 0) {
+    return '';
+  }
   const line = (cells: readonly string[]) => `| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`;
   return [header, header.map(() => '---'), ...rows].map(line).join('\n');
 }

@@ -21,8 +21,14 @@ export async function commitsSinceCandidate(): Promise<ReadonlySet<string>> {
  * @param run its latest
  */
 export function obstacleOf(run: RecordedRun | undefined, commits: ReadonlySet<string>): string | undefined {
-  if (run === undefined) return 'has never run';
-  if (run.verdict !== 'passed') return `has the verdict "${run.verdict}"`;
-  if (commits.has(run.commit)) return undefined;
+  if (run === undefined) {
+    return 'has never run';
+  }
+  if (run.verdict !== 'passed') {
+    return `has the verdict "${run.verdict}"`;
+  }
+  if (commits.has(run.commit)) {
+    return undefined;
+  }
   return `passed at ${run.commit.slice(0, 8)}, which is not between the candidate and HEAD`;
 }

@@ -38,26 +38,44 @@ export function choose(args: readonly string[], sets: Sets): Choice {
   const refused = (why: string): Choice => ({ kind: 'refused', text: `${why}\n\n${usage(sets)}` });
   const { values, positionals } = parseArgs({ args: [...args], options, allowPositionals: true, strict: false });
   const unknown = Object.keys(values).find((flag) => !Object.hasOwn(options, flag));
-  if (unknown !== undefined) return refused(`There is no flag --${unknown}.`);
-  if (values.help) return { kind: 'help', text: usage(sets) };
+  if (unknown !== undefined) {
+    return refused(`There is no flag --${unknown}.`);
+  }
+  if (values.help) {
+    return { kind: 'help', text: usage(sets) };
+  }
   const [group = 'test', ...others] = (['system', 'full', 'long'] as const).filter((flag) => values[flag]);
-  if (others.length > 0) return refused('Give only one of --system, --full and --long.');
+  if (others.length > 0) {
+    return refused('Give only one of --system, --full and --long.');
+  }
   const isOldestFirst = values.oldest === true;
-  if (isOldestFirst && isGate(group)) return refused('The gate has no record, and so no --oldest.');
+  if (isOldestFirst && isGate(group)) {
+    return refused('The gate has no record, and so no --oldest.');
+  }
   const isForRelease = values.release === true;
-  if (isForRelease && (group !== 'full' || isOldestFirst)) return refused('--release needs --full, and no --oldest.');
-  if (values.minutes !== undefined && !isOldestFirst && !isForRelease) return refused('--minutes needs --oldest.');
+  if (isForRelease && (group !== 'full' || isOldestFirst)) {
+    return refused('--release needs --full, and no --oldest.');
+  }
+  if (values.minutes !== undefined && !isOldestFirst && !isForRelease) {
+    return refused('--minutes needs --oldest.');
+  }
   const minutes = Number(String(values.minutes ?? Number.POSITIVE_INFINITY));
-  if (!(minutes > 0)) return refused('--minutes needs a number above 0.');
+  if (!(minutes > 0)) {
+    return refused('--minutes needs a number above 0.');
+  }
   const [shard = 0, shards = 0] =
     /^(\d+)\/(\d+)$/
       .exec(String(values.shard ?? '1/1'))
       ?.slice(1)
       .map(Number) ?? [];
-  if (!(shard >= 1 && shard <= shards)) return refused('--shard needs a part and the number of parts, such as 2/6.');
+  if (!(shard >= 1 && shard <= shards)) {
+    return refused('--shard needs a part and the number of parts, such as 2/6.');
+  }
   const excluded = [values.without ?? []].flat().flatMap((list) => String(list).split(','));
   const missing = [...positionals, ...excluded].find((name) => !suitesOf(sets).some((suite) => suite.name === name));
-  if (missing !== undefined) return refused(`There is no suite ${JSON.stringify(missing)}.`);
+  if (missing !== undefined) {
+    return refused(`There is no suite ${JSON.stringify(missing)}.`);
+  }
 
   const hasNames = positionals.length > 0;
   const isAmong = (suite: Suite, names: readonly string[]): boolean => names.includes(suite.name);

@@ -32,18 +32,24 @@ export class Machine {
       const missing = await this.#missing;
       const further = await installPackages(packages.filter((name) => !this.#wanted.includes(name)));
       const lacking = [...missing.filter((name) => packages.includes(name)), ...further];
-      if (lacking.length > 0) return `it needs the programs of Debian's ${lacking.join(', ')}`;
+      if (lacking.length > 0) {
+        return `it needs the programs of Debian's ${lacking.join(', ')}`;
+      }
     }
     if (needsKubectl) {
       this.#kubectl ??= findKubectl();
-      if ((await this.#kubectl) === undefined) return NO_KUBECTL;
+      if ((await this.#kubectl) === undefined) {
+        return NO_KUBECTL;
+      }
     }
     try {
       await fetch?.();
     } catch (error) {
       return `its programs cannot be fetched: ${String(error).trim()}`;
     }
-    if (!packages.includes('docker.io')) return undefined;
+    if (!packages.includes('docker.io')) {
+      return undefined;
+    }
     this.#engine ??= engine('start').then((text) => {
       process.stdout.write(text);
     });
@@ -53,7 +59,9 @@ export class Machine {
 
   /** An engine that was running before is left running. */
   async close(): Promise<void> {
-    if (this.#engine === undefined) return;
+    if (this.#engine === undefined) {
+      return;
+    }
     await engine('stop');
     rmSync(engineHome, { recursive: true, force: true });
   }
@@ -61,9 +69,13 @@ export class Machine {
 
 /** @returns those that are still missing */
 async function installPackages(names: readonly string[]): Promise<readonly string[]> {
-  if (names.length === 0) return [];
+  if (names.length === 0) {
+    return [];
+  }
   const missing = await missingPackages(names);
-  if (missing.length === 0 || !(await canInstall())) return missing;
+  if (missing.length === 0 || !(await canInstall())) {
+    return missing;
+  }
   await install(missing);
   return missingPackages(names);
 }

@@ -36,7 +36,9 @@ async function main(): Promise<number> {
     return USAGE_ERROR;
   }
   const seed = seedIn(process.env) ?? (isGate(choice.group) ? GATE_SEED : randomInt(SEED_MAX));
-  if (seed !== GATE_SEED) process.stdout.write(`Seed: ${seed}\n`);
+  if (seed !== GATE_SEED) {
+    process.stdout.write(`Seed: ${seed}\n`);
+  }
   // It is read before any suite runs, so that a damaged record costs no run.
   const record: SuiteRecord = isGate(choice.group) ? new Map() : readRecord(repository);
   const queues = await inOrder(choice, record);
@@ -56,8 +58,12 @@ async function main(): Promise<number> {
 }
 
 async function inOrder({ queues, isOldestFirst, isForRelease }: Run, record: SuiteRecord): Promise<readonly Queue[]> {
-  if (isOldestFirst) return [oldestFirst(queues.flat(), record)];
-  if (!isForRelease) return queues;
+  if (isOldestFirst) {
+    return [oldestFirst(queues.flat(), record)];
+  }
+  if (!isForRelease) {
+    return queues;
+  }
   const commits = await commitsSinceCandidate();
   const open = queues.flat().filter(({ name }) => obstacleOf(record.get(name), commits) !== undefined);
   return [longestFirst(sharingMachines(open), record)];
@@ -71,7 +77,9 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
   const timeLimit = AbortSignal.timeout(limitMs);
   await buildCommonBundles();
   const interruption = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(name, () => interruption.abort());
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
+    process.on(name, () => interruption.abort());
+  }
   const signal = AbortSignal.any([interruption.signal, timeLimit]);
   // With a time limit most suites do not run, so packages are installed only as they are needed.
   // But suites that start together cannot each run apt-get.
@@ -88,7 +96,9 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
       await recording?.finish({ ...result, hasFailed: failures.length > 0, caveats });
       return outcome;
     }
-    if (interruption.signal.aborted) return outcome;
+    if (interruption.signal.aborted) {
+      return outcome;
+    }
     // Recording its time keeps the next run from trying it in as little, but that is not worth losing a pass.
     if (record.get(name)?.verdict !== 'passed') {
       await recording?.finish({ ...result, hasFailed: false, caveats: [OUT_OF_TIME] });
@@ -98,23 +108,39 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
   const runOne = async (suite: Suite): Promise<Outcome> => {
     const notRun = { name: suite.name, seconds: 0, passed: 0, failures: [], leftOut: [] };
     const failed = (text: string): Outcome => ({ ...notRun, failures: [{ text, atMs: Date.now() }] });
-    if (suite.packages !== undefined && !isRootOnLinux) return { ...notRun, leftOut: ['it needs root on Linux'] };
+    if (suite.packages !== undefined && !isRootOnLinux) {
+      return { ...notRun, leftOut: ['it needs root on Linux'] };
+    }
     const obstacle = signal.aborted ? undefined : await machine.prepare(suite).catch((error: Error) => error);
-    if (interruption.signal.aborted) return failed('interrupted');
-    if (timeLimit.aborted) return { ...notRun, leftOut: [OUT_OF_TIME] };
-    if (obstacle instanceof Error) return failed(obstacle.message);
-    if (obstacle !== undefined) return isCi ? failed(obstacle) : { ...notRun, leftOut: [obstacle] };
+    if (interruption.signal.aborted) {
+      return failed('interrupted');
+    }
+    if (timeLimit.aborted) {
+      return { ...notRun, leftOut: [OUT_OF_TIME] };
+    }
+    if (obstacle instanceof Error) {
+      return failed(obstacle.message);
+    }
+    if (obstacle !== undefined) {
+      return isCi ? failed(obstacle) : { ...notRun, leftOut: [obstacle] };
+    }
     return runAndRecord(suite);
   };
   const runIfTime = async (suite: Suite): Promise<readonly Outcome[]> => {
-    if (isForRelease && interruption.signal.aborted) return [];
+    if (isForRelease && interruption.signal.aborted) {
+      return [];
+    }
     const secondsLeft = timeLimit.aborted ? 0 : (endMs - performance.now()) / 1000;
     return fitsInto(secondsLeft, record.get(suite.name)) ? [await runOne(suite)] : [];
   };
   const runQueue = async (queue: Queue): Promise<readonly Outcome[]> => {
-    if (isForRelease) return (await runOverlapped(queue, availableParallelism(), runIfTime)).flat();
+    if (isForRelease) {
+      return (await runOverlapped(queue, availableParallelism(), runIfTime)).flat();
+    }
     const outcomes: Outcome[] = [];
-    for (const suite of queue) outcomes.push(...(await runIfTime(suite)));
+    for (const suite of queue) {
+      outcomes.push(...(await runIfTime(suite)));
+    }
     return outcomes;
   };
   try {
@@ -126,7 +152,9 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
 
 function elsewhere({ group, isNamed, without }: Run): readonly string[] {
   const excluded = without.map((name) => `${name}: by --without`);
-  if (group !== 'test' || isNamed) return excluded;
+  if (group !== 'test' || isNamed) {
+    return excluded;
+  }
   return [
     ...excluded,
     ...(process.platform === 'linux' ? [] : ['skipped tests: they need Linux']),

@@ -74,7 +74,9 @@ function failuresOf(result: JsonTestResult, output: string): readonly Failure[] 
     const messages = (test.failureMessages ?? []).join('\n');
     return test.status === 'failed' ? [{ text: text(`${file} > ${test.fullName}`, messages), atMs }] : [];
   });
-  if (failures.length > 0 || status !== 'failed') return failures;
+  if (failures.length > 0 || status !== 'failed') {
+    return failures;
+  }
   // Without a test that has run, the times are those of the whole run.
   const hasRun = assertionResults.some((test) => test.status === 'passed');
   return [{ text: message ? text(file, message) : withOutput(file, output), atMs: hasRun ? endTime : undefined }];

@@ -6,9 +6,13 @@ import type { Queue, Suite } from './suite.ts';
 type Exclusive = 'machines' | 'routes for pods';
 
 function exclusiveOf({ name, packages = [], inside }: Suite): Exclusive | undefined {
-  if (inside !== undefined || name.startsWith('containers/vm/')) return undefined;
+  if (inside !== undefined || name.startsWith('containers/vm/')) {
+    return undefined;
+  }
   // Only the image of machines needs this package.
-  if (packages.includes('debian-archive-keyring')) return 'machines';
+  if (packages.includes('debian-archive-keyring')) {
+    return 'machines';
+  }
   return packages.includes('iproute2') || name.endsWith('.long') ? 'routes for pods' : undefined;
 }
 
@@ -48,7 +52,9 @@ function conflicts(a: Suite, b: Suite): boolean {
 }
 
 function coresOf({ load }: Suite, cores: number): number {
-  if (load === 'alone') return cores;
+  if (load === 'alone') {
+    return cores;
+  }
   return load === 'waits' ? 0.5 : 1;
 }
 

@@ -32,7 +32,9 @@ export function readRecord(checkout: string): SuiteRecord {
   try {
     return parseRecord(readFileSync(join(checkout, RECORD_PATH), 'utf8'));
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return new Map();
+    if (hasCode(error, 'ENOENT')) {
+      return new Map();
+    }
     throw error;
   }
 }
@@ -57,10 +59,14 @@ async function replaceLine(checkout: string, run: RecordedRun): Promise<void> {
 function parseRecord(text: string): SuiteRecord {
   const record = new Map<string, RecordedRun>();
   for (const [index, line] of text.split('\n').entries()) {
-    if (line.trim() === '') continue;
+    if (line.trim() === '') {
+      continue;
+    }
     const run = parseRun(line, `${RECORD_PATH}:${index + 1}`);
     const other = record.get(run.suite);
-    if (other === undefined || Date.parse(other.date) <= Date.parse(run.date)) record.set(run.suite, run);
+    if (other === undefined || Date.parse(other.date) <= Date.parse(run.date)) {
+      record.set(run.suite, run);
+    }
   }
   return record;
 }
@@ -72,12 +78,16 @@ function parseRun(line: string, place: string): RecordedRun {
   } catch (cause) {
     throw new Error(`${place} is not JSON`, { cause });
   }
-  if (!isRun(value)) throw new Error(`${place} needs a suite, a verdict, a date, a commit, a seed and seconds`);
+  if (!isRun(value)) {
+    throw new Error(`${place} needs a suite, a verdict, a date, a commit, a seed and seconds`);
+  }
   return value;
 }
 
 function isRun(value: unknown): value is RecordedRun {
-  if (!isObject(value)) return false;
+  if (!isObject(value)) {
+    return false;
+  }
   const { suite, verdict, date, commit, seed, seconds } = value;
   return (
     typeof suite === 'string' &&

@@ -35,7 +35,9 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   const file = (extension: string): string => join(resultsFolder, `${name.replaceAll('/', '-')}.${extension}`);
   const files = { log: file('log'), report: file('json'), leftOut: file('left-out'), daemons: file('daemons') };
   mkdirSync(resultsFolder, { recursive: true });
-  for (const path of Object.values(files)) rmSync(path, { recursive: true, force: true });
+  for (const path of Object.values(files)) {
+    rmSync(path, { recursive: true, force: true });
+  }
 
   process.stdout.write(`=== ${name}: started\n`);
   const startMs = performance.now();
@@ -61,9 +63,13 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   const endMs = Date.now();
   const wasStopped = problem === INTERRUPTED;
   clearInterval(following);
-  if (!isAlone) process.stdout.write(`\n=== ${name}: output\n`);
+  if (!isAlone) {
+    process.stdout.write(`\n=== ${name}: output\n`);
+  }
   showOutput();
-  for (const descriptor of [output, reader]) closeSync(descriptor);
+  for (const descriptor of [output, reader]) {
+    closeSync(descriptor);
+  }
 
   const read = (path: string): string => (existsSync(path) ? readFileSync(path, 'utf8') : '');
   const printed = read(files.log);
@@ -74,8 +80,13 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
       ? countsOf(report === '' ? undefined : JSON.parse(report), problem, printed)
       : countsOfProgram(problem, printed);
   const failures = [...counts.failures, ...daemonLogFailures(logged)].map(({ text, atMs = endMs }) => ({ text, atMs }));
-  if (failures.length === 0) rmSync(files.daemons, { recursive: true, force: true });
-  else for (const line of logged.match(/.+\n/g)?.slice(-WARNINGS_SHOWN_MAX) ?? []) process.stdout.write(line);
+  if (failures.length === 0) {
+    rmSync(files.daemons, { recursive: true, force: true });
+  } else {
+    for (const line of logged.match(/.+\n/g)?.slice(-WARNINGS_SHOWN_MAX) ?? []) {
+      process.stdout.write(line);
+    }
+  }
   const verdict = failures.length === 0 ? 'ok' : 'FAILED';
   process.stdout.write(`=== ${name}: ${wasStopped ? 'stopped' : verdict} in ${duration(seconds)}\n\n`);
   const reasons = new Set(read(files.leftOut).match(/.+/g));
@@ -85,7 +96,9 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
 }
 
 function commandLine(suite: Suite, report: string): readonly string[] {
-  if (suite.program !== undefined) return suite.program;
+  if (suite.program !== undefined) {
+    return suite.program;
+  }
   return [
     process.execPath,
     ...(suite.inside ?? []),
@@ -120,9 +133,13 @@ function runToEnd([program = '', ...args]: readonly string[], settings: ProcessS
   });
   const signalGroup = (name: NodeJS.Signals): void => {
     try {
-      if (child.pid !== undefined) process.kill(-child.pid, name);
+      if (child.pid !== undefined) {
+        process.kill(-child.pid, name);
+      }
     } catch (error) {
-      if (!hasCode(error, 'ESRCH')) throw error;
+      if (!hasCode(error, 'ESRCH')) {
+        throw error;
+      }
     }
   };
   let endedBecause: string | undefined;
@@ -134,14 +151,19 @@ function runToEnd([program = '', ...args]: readonly string[], settings: ProcessS
   };
   const interrupt = (): void => end(INTERRUPTED);
   signal.addEventListener('abort', interrupt);
-  if (signal.aborted) interrupt();
-  if (Number.isFinite(limitSeconds))
+  if (signal.aborted) {
+    interrupt();
+  }
+  if (Number.isFinite(limitSeconds)) {
     timers.push(setTimeout(() => end(`did not end within ${duration(limitSeconds)}`), limitSeconds * 1000));
+  }
   return new Promise<string | undefined>((resolve) => {
     child.once('error', (error) => resolve(`cannot run ${program}: ${error.message}`));
     child.once('exit', (code, killer) => resolve(endedBecause ?? (code === 0 ? undefined : `exit ${code ?? killer}`)));
   }).finally(() => {
-    for (const timer of timers) clearTimeout(timer);
+    for (const timer of timers) {
+      clearTimeout(timer);
+    }
     signal.removeEventListener('abort', interrupt);
   });
 }

@@ -70,7 +70,9 @@ describe('choose', () => {
   ])('refuses %j and lists the suites', (args, why) => {
     const { kind, text } = choose(args, sets);
     expect([kind, text.split('\n')[0]]).toEqual(['refused', why]);
-    for (const { name } of suitesOf(sets)) expect(text).toContain(name);
+    for (const { name } of suitesOf(sets)) {
+      expect(text).toContain(name);
+    }
   });
 });
 
@@ -201,7 +203,9 @@ describe('daemon logs', () => {
       vi.unstubAllEnvs();
       rmSync(folder, { recursive: true });
     });
-    for (const text of ['first start\n', 'second start\n']) reportDaemonLogs('a', { dns: text });
+    for (const text of ['first start\n', 'second start\n']) {
+      reportDaemonLogs('a', { dns: text });
+    }
     expect(readFileSync(join(folder, 'a/dns.log'), 'utf8')).toBe('first start\nsecond start\n');
   });
 });

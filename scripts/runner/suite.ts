@@ -66,19 +66,29 @@ const exists = (path: string): boolean => existsSync(join(repository, path));
 
 /** Its own configuration, or else the nearest one above its place. */
 export function configOf({ name, config }: Suite): string {
-  if (config !== undefined) return config;
+  if (config !== undefined) {
+    return config;
+  }
   for (let folder = `tests/${name}`; folder !== 'tests'; folder = dirname(folder)) {
-    if (exists(`${folder}/vitest.config.ts`)) return `${folder}/vitest.config.ts`;
+    if (exists(`${folder}/vitest.config.ts`)) {
+      return `${folder}/vitest.config.ts`;
+    }
   }
   throw new Error(`The suite ${name} has no vitest.config.ts`);
 }
 
 /** The files of a suite that is a part of a configuration. It is empty for a suite with its own configuration. */
 export function filesOf({ name, files }: Suite): readonly string[] {
-  if (files !== undefined) return files;
+  if (files !== undefined) {
+    return files;
+  }
   const place = `tests/${name}`;
-  if (exists(`${place}.test.ts`)) return [`${place}.test.ts`];
-  if (exists(`${place}/vitest.config.ts`)) return [];
+  if (exists(`${place}.test.ts`)) {
+    return [`${place}.test.ts`];
+  }
+  if (exists(`${place}/vitest.config.ts`)) {
+    return [];
+  }
   return globSync(`${place}/*.test.ts`, { cwd: repository });
 }
 

@@ -635,7 +635,9 @@ export function sharingMachines(suites: Queue): Queue {
   const groups = partsOnOneMachine.map((parts) => parts.filter(isWanted)).filter((parts) => parts.length > 1);
   return suites.flatMap((suite) => {
     const group = groups.find((parts) => parts.map(suiteOfPart).includes(suite.name));
-    if (group === undefined) return [suite];
+    if (group === undefined) {
+      return [suite];
+    }
     return suite.name === suiteOfPart(group[0] ?? '') ? [vmSuite(group)] : [];
   });
 }

@@ -19,7 +19,9 @@ const nodeModules: Plugin = {
   name: 'node-modules',
   setup(build) {
     build.onResolve({ filter: /^[\w:/]+$|^buffer/ }, ({ path }) => {
-      if (/^buffer(\/|$)/.test(path)) return { path: join(root, 'node_modules/buffer/index.js'), sideEffects: false };
+      if (/^buffer(\/|$)/.test(path)) {
+        return { path: join(root, 'node_modules/buffer/index.js'), sideEffects: false };
+      }
       return isBuiltin(path) ? { external: true, sideEffects: false } : undefined;
     });
   },
@@ -66,7 +68,9 @@ export async function browserBundle(name: string, entry: string, version: string
   });
   const used = usedOutputs(metafile, `${name}.js`);
   const problems = [...used.values()].flatMap((output) => nodeImports(metafile, output));
-  if (problems.length > 0) throw new Error(`Cannot bundle ${entry} for a browser:\n${problems.join('\n')}`);
+  if (problems.length > 0) {
+    throw new Error(`Cannot bundle ${entry} for a browser:\n${problems.join('\n')}`);
+  }
   const files = outputFiles.map(({ path, contents }) => [relative(root, path), contents] as const);
   return {
     files: new Map(files.filter(([path]) => used.has(path))),
@@ -85,9 +89,13 @@ function usedOutputs({ outputs }: Metafile, entry: string): ReadonlyMap<string, 
   const used = new Map<string, Output>();
   const visit = (path: string | undefined): void => {
     const output = outputs[path ?? ''];
-    if (path === undefined || output === undefined || used.has(path)) return;
+    if (path === undefined || output === undefined || used.has(path)) {
+      return;
+    }
     used.set(path, output);
-    for (const imported of output.imports) visit(imported.path);
+    for (const imported of output.imports) {
+      visit(imported.path);
+    }
   };
   visit(entry);
   visit(outputs[entry]?.cssBundle);

@@ -20,7 +20,9 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
 
   Object.assign(Buffer, {
     allocUnsafe(size: number): Buffer {
-      if (!(size > 0 && size < POOL_BYTES / 2)) return allocUnsafe(size);
+      if (!(size > 0 && size < POOL_BYTES / 2)) {
+        return allocUnsafe(size);
+      }
       if (used + size > pool.byteLength) {
         pool = new ArrayBuffer(POOL_BYTES);
         used = 0;
@@ -31,11 +33,15 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
       return buffer;
     },
     byteLength(value: string, encoding?: BufferEncoding): number {
-      if (typeof value !== 'string' || !isUtf8(encoding)) return byteLength(value, encoding);
+      if (typeof value !== 'string' || !isUtf8(encoding)) {
+        return byteLength(value, encoding);
+      }
       return /[\u0080-\uffff]/.test(value) ? encoder.encode(value).length : value.length;
     },
     from(value: unknown, ...rest: unknown[]): Buffer {
-      if (typeof value !== 'string' || !isUtf8(rest[0])) return Reflect.apply(from, Buffer, [value, ...rest]);
+      if (typeof value !== 'string' || !isUtf8(rest[0])) {
+        return Reflect.apply(from, Buffer, [value, ...rest]);
+      }
       const buffer = Buffer.allocUnsafe(Buffer.byteLength(value));
       encoder.encodeInto(value, buffer);
       return buffer;
@@ -47,9 +53,13 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
       if (length >= POOL_BYTES) {
         const words = wordsOf(one);
         const others = wordsOf(other);
-        while (at + 4 <= length && words.getInt32(at, true) === others.getInt32(at, true)) at += 4;
+        while (at + 4 <= length && words.getInt32(at, true) === others.getInt32(at, true)) {
+          at += 4;
+        }
       }
-      while (at < length && one[at] === other[at]) at++;
+      while (at < length && one[at] === other[at]) {
+        at++;
+      }
       return Math.sign(at < length ? (one[at] as number) - (other[at] as number) : one.length - other.length);
     },
   });
@@ -59,12 +69,16 @@ function withFastPaths(Buffer: BufferConstructor): BufferConstructor {
       return view(this.buffer, this.byteOffset + index(start), Math.max(0, index(end) - index(start)));
     },
     toString(this: Buffer, encoding?: BufferEncoding, start = 0, end = this.length): string {
-      if (!isUtf8(encoding)) return anyToString.call(this, encoding, start, end);
+      if (!isUtf8(encoding)) {
+        return anyToString.call(this, encoding, start, end);
+      }
       return decoder.decode(this.subarray(Math.max(0, start), Math.max(0, end)));
     },
     write(this: Buffer, text: string, ...rest: unknown[]): number {
       const [offset = 0] = rest;
-      if (rest.length > 1 || typeof offset !== 'number') return write.call(this, text, ...rest);
+      if (rest.length > 1 || typeof offset !== 'number') {
+        return write.call(this, text, ...rest);
+      }
       return encoder.encodeInto(text, this.subarray(offset)).written;
     },
   });

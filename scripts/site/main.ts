@@ -17,10 +17,13 @@ try {
   const { positionals, values } = parseArgs({ options, allowPositionals: true, allowNegative: true });
   const out = resolve(process.env['INIT_CWD'] ?? '.', positionals[0] ?? join(root, '.cache/site'));
   const isEarlierSite = [SITE_MARKER, WRITTEN_FILES].some((name) => existsSync(join(out, name)));
-  if (existsSync(out) && readdirSync(out).length > 0 && !isEarlierSite)
+  if (existsSync(out) && readdirSync(out).length > 0 && !isEarlierSite) {
     throw new Error(`Cannot write the site to ${out}: the folder is neither empty nor an earlier site`);
+  }
   const tell = (text: string) => {
-    if (values.progress) process.stdout.write(`${text}\n`);
+    if (values.progress) {
+      process.stdout.write(`${text}\n`);
+    }
   };
   const files = await siteFiles(values.docs, tell);
   await replaceFiles(
@@ -28,9 +31,13 @@ try {
     [...files].map(([path, content]) => ({ path, mode: 0o644, content: Buffer.from(content) })),
     (text) => process.stderr.write(`${text}\n`),
   );
-  if (!values.progress) process.stdout.write(`${out}\n`);
+  if (!values.progress) {
+    process.stdout.write(`${out}\n`);
+  }
 } catch (error) {
-  if (!(error instanceof Error)) throw error;
+  if (!(error instanceof Error)) {
+    throw error;
+  }
   process.stderr.write(`${error.message}\n`);
   process.exitCode = 1;
 }
@@ -50,6 +57,8 @@ async function siteFiles(withDocs: boolean, tell: (text: string) => void): Promi
   files.set('LICENSE.txt', await readFile(join(root, 'LICENSE')));
   files.set('THIRD-PARTY-NOTICES.txt', licenseNotices(root, libraries));
   const broken = brokenLinks(files);
-  if (broken.length > 0) throw new Error(`The manual has broken links:\n${broken.join('\n')}`);
+  if (broken.length > 0) {
+    throw new Error(`The manual has broken links:\n${broken.join('\n')}`);
+  }
   return files;
 }

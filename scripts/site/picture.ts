@@ -40,7 +40,9 @@ async function play(page: Page, frame: (seconds: number) => Promise<void>): Prom
     let sentence = '';
     while (!lastSentence.test(await page.locator('.narration').innerText())) {
       const next = (await page.locator('.caption, .guide').allInnerTexts()).join().replace('slow motion', '').trim();
-      if (next !== sentence) await page.waitForTimeout(FOLLOW_MS);
+      if (next !== sentence) {
+        await page.waitForTimeout(FOLLOW_MS);
+      }
       await Promise.all([frame(next === sentence ? FRAME_SECONDS : READ_SECONDS), page.waitForTimeout(FRAME_EVERY_MS)]);
       sentence = next;
     }
@@ -57,8 +59,11 @@ async function play(page: Page, frame: (seconds: number) => Promise<void>): Prom
 function thinned(frames: readonly Frame[]): readonly Frame[] {
   const sentences: Frame[][] = [];
   for (const frame of frames) {
-    if (frame.seconds === FRAME_SECONDS) sentences.at(-1)?.push(frame);
-    else sentences.push([frame]);
+    if (frame.seconds === FRAME_SECONDS) {
+      sentences.at(-1)?.push(frame);
+    } else {
+      sentences.push([frame]);
+    }
   }
   return sentences.flatMap((own) => own.filter((_, index) => index % Math.ceil(own.length / KEPT_MAX) === 0));
 }
@@ -68,11 +73,15 @@ async function recordPlayground(page: Page, folder: string): Promise<void> {
   const frames: Frame[] = [];
   try {
     const { value: url } = await createInterface({ input: server.stdout })[Symbol.asyncIterator]().next();
-    if (url === undefined) throw new Error('"wherry playground" has failed');
+    if (url === undefined) {
+      throw new Error('"wherry playground" has failed');
+    }
     await page.setViewportSize({ width: 1400, height: 900 });
     await page.goto(url);
     await play(page, async (seconds) => {
-      if (frames.length === FRAMES_MAX) throw new Error(`The lessons have not ended within ${FRAMES_MAX} frames`);
+      if (frames.length === FRAMES_MAX) {
+        throw new Error(`The lessons have not ended within ${FRAMES_MAX} frames`);
+      }
       const file = `${frames.length}.png`;
       await page.screenshot({ path: join(folder, file) });
       frames.push({ file, seconds });
@@ -96,7 +105,9 @@ async function pictureStudy(page: Page, folder: string): Promise<void> {
   await page.setViewportSize({ width: 1280, height: 900 });
   await page.goto(pathToFileURL(run('lab report').trim()).href);
   const plot = await page.locator('.figures figure').first().boundingBox();
-  if (plot === null) throw new Error("The study's page has no plot");
+  if (plot === null) {
+    throw new Error("The study's page has no plot");
+  }
   const clip = { x: 0, y: 0, width: 1280, height: Math.ceil(plot.y + plot.height) + 10 };
   await page.screenshot({ path: join(root, 'docs/learn/lab/study.png'), clip, fullPage: true });
 }
@@ -113,7 +124,9 @@ try {
   page.setDefaultTimeout(180_000);
   for (const name of names) {
     const make = pictures.get(name);
-    if (make === undefined) throw new Error(`There is no picture "${name}": use playground or study`);
+    if (make === undefined) {
+      throw new Error(`There is no picture "${name}": use playground or study`);
+    }
     await make(page, folder);
   }
 } finally {

@@ -17,7 +17,9 @@ export async function playgroundFiles(version: string) {
   ]);
   const assets = bundles.flatMap(({ files }) => [...files]);
   const hash = createHash('sha256');
-  for (const [, content] of assets) hash.update(content);
+  for (const [, content] of assets) {
+    hash.update(content);
+  }
   const folder = `assets/${hash.digest('hex').slice(0, 16)}`;
   const page = await readFile(join(root, sources, 'page/index.html'), 'utf8');
   const files = new Map<string, string | Uint8Array>(assets.map(([name, content]) => [`${folder}/${name}`, content]));

@@ -27,10 +27,16 @@ export async function run(args: readonly string[]): Promise<void> {
   const { values } = parseArgs({ args: [...args], options });
   const names = values.only.split(',') as (keyof typeof parts)[];
   const unknown = names.find((name) => !Object.hasOwn(parts, name));
-  if (unknown !== undefined) throw new Error(`There is no part "${unknown}": ${Object.keys(parts).join(', ')}`);
+  if (unknown !== undefined) {
+    throw new Error(`There is no part "${unknown}": ${Object.keys(parts).join(', ')}`);
+  }
   const subjects: Make[] = ['wherry'];
-  if (values['on-etcd']) subjects.push('on-etcd');
+  if (values['on-etcd']) {
+    subjects.push('on-etcd');
+  }
   await using comparison = await Comparison.of(subjects, 'official', values);
   const pace = { seconds: Number(values.seconds), clients: values.clients?.split(',').map(Number) };
-  for (const name of names) await parts[name](comparison, pace);
+  for (const name of names) {
+    await parts[name](comparison, pace);
+  }
 }

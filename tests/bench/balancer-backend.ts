@@ -23,8 +23,11 @@ const server = createServer({ noDelay: true }, (socket) => {
       socket.pause();
       socket.unshift(first);
       health.emit('connection', socket);
-    } else if (first[0] === DOWNLOAD) flood(socket);
-    else socket.end('x');
+    } else if (first[0] === DOWNLOAD) {
+      flood(socket);
+    } else {
+      socket.end('x');
+    }
   });
 });
 server.listen(0, '127.0.0.1', () => parentPort?.postMessage((server.address() as AddressInfo).port));
@@ -34,7 +37,9 @@ function flood(socket: Socket): void {
   const pump = () => {
     while (left > 0) {
       left -= chunk.length;
-      if (!socket.write(chunk)) return;
+      if (!socket.write(chunk)) {
+        return;
+      }
     }
     socket.end();
   };

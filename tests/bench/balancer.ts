@@ -80,9 +80,15 @@ async function startBalancer(authority: string, backendPort: number): Promise<{ 
   let isReady = false;
   for await (const text of createInterface({ input: child.stdout })) {
     const line: { readonly msg?: string; readonly address?: string } = JSON.parse(text);
-    if (line.msg === 'listening') port = Number(line.address?.split(':').at(-1));
-    if (line.msg === 'backend is ready') isReady = true;
-    if (port !== undefined && isReady) return { child, port };
+    if (line.msg === 'listening') {
+      port = Number(line.address?.split(':').at(-1));
+    }
+    if (line.msg === 'backend is ready') {
+      isReady = true;
+    }
+    if (port !== undefined && isReady) {
+      return { child, port };
+    }
   }
   throw new Error('The balancer ended before it was ready');
 }
@@ -103,7 +109,9 @@ async function download(port: number): Promise<number> {
     }),
   );
   const short = received.find((bytes) => bytes !== STREAM_BYTES);
-  if (short !== undefined) throw new Error(`A download brought ${short} of ${STREAM_BYTES} bytes`);
+  if (short !== undefined) {
+    throw new Error(`A download brought ${short} of ${STREAM_BYTES} bytes`);
+  }
   return (STREAMS * STREAM_BYTES) / 2 ** 20 / ((performance.now() - startMs) / 1000);
 }
 
@@ -116,8 +124,12 @@ async function dialAll(port: number): Promise<number> {
       const socket = connect({ port, host: '127.0.0.1', noDelay: true });
       socket.write('x');
       const [answer] = await once(socket, 'data');
-      if (String(answer) !== 'x') throw new Error(`The backend answered "${answer}"`);
-      if (!socket.closed) await once(socket, 'close');
+      if (String(answer) !== 'x') {
+        throw new Error(`The backend answered "${answer}"`);
+      }
+      if (!socket.closed) {
+        await once(socket, 'close');
+      }
     }
   };
   await Promise.all(Array.from({ length: DIALS_AT_ONCE }, worker));

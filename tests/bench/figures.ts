@@ -26,7 +26,9 @@ const show = (values: Series, unit: string): string => {
 /** @returns undefined for a goal in prose, and for one that needs a peer where there is none */
 function isMet({ goal, ours, peer }: Row): boolean | undefined {
   const [, relation, number = '', times] = /^([≤≥]) ([\d.,]+)( ×)?$/.exec(goal) ?? [];
-  if (relation === undefined || (times !== undefined && peer === undefined)) return undefined;
+  if (relation === undefined || (times !== undefined && peer === undefined)) {
+    return undefined;
+  }
   const limit = Number(number.replaceAll(',', '')) * (times === undefined ? 1 : median(peer?.series ?? []));
   return relation === '≤' ? median(ours) <= limit : median(ours) >= limit;
 }
@@ -82,7 +84,9 @@ export async function interleaveAll<K extends string>(
   const names = Object.keys(sides) as K[];
   const series = Object.fromEntries(names.map((name) => [name, []])) as unknown as Record<K, number[]>;
   for (let repeat = 0; repeat < repeats; repeat++) {
-    for (const name of names) series[name].push((await sides[name]?.()) ?? Number.NaN);
+    for (const name of names) {
+      series[name].push((await sides[name]?.()) ?? Number.NaN);
+    }
     const last = names.map((name) => series[name].at(-1)?.toFixed(1)).join(' ');
     process.stderr.write(`  ${what} ${repeat + 1}/${repeats}: ${last}\n`);
   }

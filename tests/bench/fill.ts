@@ -75,8 +75,12 @@ async function untilIdle(plane: MeasuredDaemons): Promise<void> {
   for (let seconds = 0; seconds < IDLE_SECONDS_MAX; seconds++) {
     const beforeMs = plane.cpuMs('controller-manager');
     await sleep(1_000);
-    if (plane.cpuMs('controller-manager') - beforeMs >= IDLE_CPU_MS) continue;
-    if ((await plane.client.list(resources.nodes)).items.every(({ spec }) => spec?.podCIDR)) return;
+    if (plane.cpuMs('controller-manager') - beforeMs >= IDLE_CPU_MS) {
+      continue;
+    }
+    if ((await plane.client.list(resources.nodes)).items.every(({ spec }) => spec?.podCIDR)) {
+      return;
+    }
   }
   throw new Error(`The controller-manager of ${plane.make} is not done after ${IDLE_SECONDS_MAX} s`);
 }
@@ -90,7 +94,9 @@ async function createAndSchedule(plane: MeasuredDaemons): Promise<void> {
     for (;;) {
       for await (const { object } of plane.client.watch<Pod>(resources.pods, options)) {
         options.resourceVersion = object.metadata.resourceVersion;
-        if (object.spec?.nodeName && names.add(object.metadata.name).size === POD_COUNT) return;
+        if (object.spec?.nodeName && names.add(object.metadata.name).size === POD_COUNT) {
+          return;
+        }
       }
     }
   };

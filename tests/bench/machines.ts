@@ -26,12 +26,16 @@ export async function run(): Promise<void> {
     await sleep(SETTLE_MS);
     memory[official].machine.push(Number(await cluster.on(FIRST, pss('pgrep .'))));
     memory[official].programs.push(Number(await cluster.on(FIRST, pss('pgrep "^(etcd|kube)"'))));
-    if (official === 'all') peerVersions.add((await cluster.on(FIRST, 'kubelet --version')).trim());
+    if (official === 'all') {
+      peerVersions.add((await cluster.on(FIRST, 'kubelet --version')).trim());
+    }
     return seconds;
   };
   try {
     // Not counted: these build the images.
-    for (const official of ['none', 'all']) await cluster.create(`--bare --nodes 0 --official ${official}`);
+    for (const official of ['none', 'all']) {
+      await cluster.create(`--bare --nodes 0 --official ${official}`);
+    }
     const { ours, theirs } = await interleave(
       REPEATS,
       'up → Ready pod, s',

@@ -129,7 +129,9 @@ function treeKibibytes(pid: string): number {
     return children.reduce((sum, each) => sum + treeKibibytes(each), own);
   } catch (error) {
     // The process has just ended.
-    if (error.code === 'ENOENT' || error.code === 'ESRCH') return 0;
+    if (error.code === 'ENOENT' || error.code === 'ESRCH') {
+      return 0;
+    }
     throw error;
   }
 }

@@ -16,12 +16,17 @@ const parts = { start, fluid, memory };
 /** The playground's first scene in Chromium: `npm run bench -- playground [start] [fluid] [memory]`. */
 export async function run(wanted: readonly string[]): Promise<void> {
   const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
-  if (unknown !== undefined) throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  if (unknown !== undefined) {
+    throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  }
   const site = await startSite();
   const rows: Row[] = [];
   try {
-    for (const [name, measure] of Object.entries(parts))
-      if (wanted.length === 0 || wanted.includes(name)) rows.push(...(await measure(site)));
+    for (const [name, measure] of Object.entries(parts)) {
+      if (wanted.length === 0 || wanted.includes(name)) {
+        rows.push(...(await measure(site)));
+      }
+    }
   } finally {
     await site.close();
   }
@@ -71,7 +76,9 @@ async function fluid(site): Promise<readonly Row[]> {
   const cpuBefore = cpuSeconds([pid]);
   const gaps = await page.evaluate(async (durationMs) => {
     const frames = [await new Promise(requestAnimationFrame)];
-    while (frames.at(-1) - frames[0] < durationMs) frames.push(await new Promise(requestAnimationFrame));
+    while (frames.at(-1) - frames[0] < durationMs) {
+      frames.push(await new Promise(requestAnimationFrame));
+    }
     return frames.slice(1).map((atMs, index) => atMs - frames[index]);
   }, FLUID_MS);
   const seconds = (await virtualSeconds(page)) - before;
@@ -102,7 +109,9 @@ async function memory(site): Promise<readonly Row[]> {
     };
     row("the greatest RSS of the tab's process", peak.rssMb);
     row("the same without what it shares, such as Chromium's code", peak.ownMb, '≤ 476');
-    for (const type of ['worker', 'page']) row(`live in the ${type}`, await liveMb(session, type));
+    for (const type of ['worker', 'page']) {
+      row(`live in the ${type}`, await liveMb(session, type));
+    }
   }
   await page.close();
   return rows;
@@ -115,7 +124,11 @@ async function liveMb(session, type: string): Promise<number> {
   const call = async (method: string) => {
     const messages = on(session, 'Target.receivedMessageFromTarget');
     await session.send('Target.sendMessageToTarget', { sessionId, message: JSON.stringify({ id: 1, method }) });
-    for await (const [{ message }] of messages) if (JSON.parse(message).id === 1) return JSON.parse(message).result;
+    for await (const [{ message }] of messages) {
+      if (JSON.parse(message).id === 1) {
+        return JSON.parse(message).result;
+      }
+    }
   };
   await call('HeapProfiler.collectGarbage');
   const { usedSize, embedderHeapUsedSize, backingStorageSize } = await call('Runtime.getHeapUsage');

@@ -50,7 +50,9 @@ export async function run(args: readonly string[]): Promise<void> {
 /** Aborts at the time limit, on a signal, and when `npm run` was ended, which passes no signal on. */
 function endOfRun(minutes: number): AbortSignal {
   const end = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => end.abort(new Error(name)));
+  for (const name of ['SIGINT', 'SIGTERM']) {
+    process.on(name, () => end.abort(new Error(name)));
+  }
   setTimeout(() => end.abort(new Error(`the limit of ${minutes} minutes`)), minutes * 60_000).unref();
   const parent = process.ppid;
   setInterval(() => process.ppid !== parent && end.abort(new Error('the end of its parent')), 500).unref();
@@ -80,7 +82,9 @@ class ScaleRun {
     const monitoring = monitor(this.#daemons, this.#leases, this.#workload, done.signal);
     const empty = this.#daemons.sample();
     try {
-      for (const namespace of ['starts', 'after-kill']) await this.#workload.addNamespace(namespace);
+      for (const namespace of ['starts', 'after-kill']) {
+        await this.#workload.addNamespace(namespace);
+      }
       await this.#leases.sample(this.#signal);
       const calls = await this.#calls();
       try {
@@ -90,9 +94,13 @@ class ScaleRun {
       } finally {
         print(`API calls:\n${serviceLevels(calls, await this.#calls())}`);
       }
-      if (kills) await this.#kill();
+      if (kills) {
+        await this.#kill();
+      }
     } catch (error) {
-      if (!this.#signal.aborted) throw error;
+      if (!this.#signal.aborted) {
+        throw error;
+      }
       print(`Ended early, by ${this.#signal.reason.message}`);
       process.exitCode = 1;
     } finally {
@@ -143,7 +151,9 @@ class ScaleRun {
     };
     await this.#addFailovers();
     const names = [await most('store', 'etcd_server_is_leader'), await most('apiserver', 'apiserver_request_total')];
-    for (const name of names) this.#daemons.kill(name);
+    for (const name of names) {
+      this.#daemons.kill(name);
+    }
     print(`Killed ${names.join(' and ')}`);
     await this.#starts('after-kill', AFTER_KILL_SECONDS, `pod startup after killing ${names.join(' and ')}`, '');
   }

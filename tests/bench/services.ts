@@ -47,7 +47,9 @@ async function measure(world: NetnsWorld, mode: string, services: number, goal: 
   const at = `${mode}, ${services === 1 ? 'one service' : `${services.toLocaleString('en')} services`}`;
   const peer = { name: 'direct', series: direct };
   const path: Row = { number: '21', what: `download by cluster IP: ${at}`, unit: 'MiB/s', ours: served, peer, goal };
-  if (services === 1) return [path];
+  if (services === 1) {
+    return [path];
+  }
   const changes: number[] = [];
   for (let turn = 0; turn < CHANGES; turn++) {
     const [before, after] = turn % 2 === 0 ? [POD_IPS.pod1, POD_IPS.pod2] : [POD_IPS.pod2, POD_IPS.pod1];
@@ -87,12 +89,16 @@ const CLIENT = `const [host, port] = process.argv.slice(1); const start = perfor
 async function download(world: NetnsWorld, host: string, port: number): Promise<number> {
   const client = world.spawn('pod3', CLIENT, host, `${port}`);
   const [bytes = 0, ms = 0] = JSON.parse(await outputOf(client)) as number[];
-  if (bytes < DOWNLOAD_BYTES) throw new Error(`Only ${bytes} bytes came from ${host}:${port}`);
+  if (bytes < DOWNLOAD_BYTES) {
+    throw new Error(`Only ${bytes} bytes came from ${host}:${port}`);
+  }
   return bytes / 2 ** 20 / (ms / 1000);
 }
 
 async function outputOf({ stdout }: ChildProcess): Promise<string> {
   let text = '';
-  for await (const chunk of stdout ?? []) text += String(chunk);
+  for await (const chunk of stdout ?? []) {
+    text += String(chunk);
+  }
   return text;
 }

@@ -38,7 +38,9 @@ export async function soon(attempt: () => Promise<unknown>, timeoutMs = 60_000):
       await attempt();
       return;
     } catch (error) {
-      if (performance.now() > deadlineMs) throw error;
+      if (performance.now() > deadlineMs) {
+        throw error;
+      }
       await sleep(5);
     }
   }

@@ -20,12 +20,17 @@ const parts = { start, idle, 'node-dies': nodeDies, hollow };
 /** Virtual time beside real processes: `npm run bench -- simulation [start] [idle] [node-dies] [hollow]`. */
 export async function run(wanted: readonly string[]): Promise<void> {
   const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
-  if (unknown !== undefined) throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  if (unknown !== undefined) {
+    throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  }
   process.env.WHERRY_HOME = home;
   const rows: Row[] = [];
   try {
-    for (const [name, measure] of Object.entries(parts))
-      if (wanted.length === 0 || wanted.includes(name)) rows.push(...(await measure()));
+    for (const [name, measure] of Object.entries(parts)) {
+      if (wanted.length === 0 || wanted.includes(name)) {
+        rows.push(...(await measure()));
+      }
+    }
   } finally {
     rmSync(home, { recursive: true, force: true });
   }
@@ -35,7 +40,9 @@ export async function run(wanted: readonly string[]): Promise<void> {
 
 async function repeated<T>(count: number, measure: () => Promise<T>): Promise<T[]> {
   const results: T[] = [];
-  while (results.length < count) results.push(await measure());
+  while (results.length < count) {
+    results.push(await measure());
+  }
   return results;
 }
 

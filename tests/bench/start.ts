@@ -23,10 +23,15 @@ const parts = { pod: firstPod, library, get };
 /** How long starts and commands take: `npm run bench -- start [pod] [library] [get]`. `pod` needs root and Docker. */
 export async function run(wanted: readonly string[]): Promise<void> {
   const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
-  if (unknown !== undefined) throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  if (unknown !== undefined) {
+    throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  }
   const rows: Row[] = [];
-  for (const [name, measure] of Object.entries(parts))
-    if (wanted.length === 0 || wanted.includes(name)) rows.push(...(await measure()));
+  for (const [name, measure] of Object.entries(parts)) {
+    if (wanted.length === 0 || wanted.includes(name)) {
+      rows.push(...(await measure()));
+    }
+  }
   printRows(rows);
 }
 
@@ -37,7 +42,9 @@ async function timed(work: () => Promise<unknown>): Promise<number> {
 }
 
 async function warmedUp(measure: () => Promise<number>): Promise<() => Promise<number>> {
-  for (let count = 0; count < WARM_UPS; count++) await measure();
+  for (let count = 0; count < WARM_UPS; count++) {
+    await measure();
+  }
   return measure;
 }
 
@@ -79,8 +86,11 @@ async function runPod(client: ApiClient): Promise<void> {
   const spec = { containers: [{ name: 'main', ...sleeper, imagePullPolicy: 'Never' }] };
   // Admission refuses it until the default ServiceAccount exists.
   await soon(() => client.create(resources.pods, { metadata, spec }));
-  for await (const { object } of client.watch(resources.pods, { namespace: metadata.namespace }))
-    if (isConditionTrue(object.status?.conditions, 'Ready')) return;
+  for await (const { object } of client.watch(resources.pods, { namespace: metadata.namespace })) {
+    if (isConditionTrue(object.status?.conditions, 'Ready')) {
+      return;
+    }
+  }
   throw new Error('The watch ended');
 }
 
@@ -89,11 +99,14 @@ async function threeContainers(): Promise<number> {
   const ids: string[] = [];
   try {
     return await timed(async () => {
-      while (ids.length < 3)
+      while (ids.length < 3) {
         ids.push((await succeed('docker', ['run', '-d', sleeper.image, ...sleeper.command])).trim());
+      }
     });
   } finally {
-    if (ids.length > 0) await succeed('docker', ['rm', '--force', ...ids]);
+    if (ids.length > 0) {
+      await succeed('docker', ['rm', '--force', ...ids]);
+    }
   }
 }
 

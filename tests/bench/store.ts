@@ -27,13 +27,19 @@ const parts: Readonly<Record<string, Part>> = {
  */
 export async function run(wanted: readonly string[]): Promise<void> {
   const unknown = wanted.filter((name) => !Object.hasOwn(parts, name));
-  if (unknown.length > 0) throw new Error(`There is no part ${unknown.join(', ')}: ${Object.keys(parts).join(', ')}`);
+  if (unknown.length > 0) {
+    throw new Error(`There is no part ${unknown.join(', ')}: ${Object.keys(parts).join(', ')}`);
+  }
   // Cleanup runs on exit, which an unhandled signal would skip.
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => process.exit(130));
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.once(signal, () => process.exit(130));
+  }
   const rows: Row[] = [];
   try {
     for (const [name, { measure, onlyByName }] of Object.entries(parts)) {
-      if (wanted.length === 0 ? onlyByName === true : !wanted.includes(name)) continue;
+      if (wanted.length === 0 ? onlyByName === true : !wanted.includes(name)) {
+        continue;
+      }
       process.stderr.write(`${name}\n`);
       rows.push(...(await measure()));
     }

@@ -29,11 +29,17 @@ const parts = { pods, tests };
 export async function run(wanted: readonly string[]): Promise<void> {
   const other = process.env.WHERRY_BENCH_CHECKOUT;
   const unknown = wanted.find((name) => !Object.hasOwn(parts, name));
-  if (unknown !== undefined) throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
-  if (other === undefined) throw new Error('Set WHERRY_BENCH_CHECKOUT to the checkout of an earlier release');
+  if (unknown !== undefined) {
+    throw new Error(`Unknown part "${unknown}": there are ${Object.keys(parts).join(', ')}`);
+  }
+  if (other === undefined) {
+    throw new Error('Set WHERRY_BENCH_CHECKOUT to the checkout of an earlier release');
+  }
   const rows: Row[] = [];
   for (const [name, measure] of Object.entries(parts)) {
-    if (wanted.length > 0 && !wanted.includes(name)) continue;
+    if (wanted.length > 0 && !wanted.includes(name)) {
+      continue;
+    }
     const ours: Times[] = [];
     const theirs: Times[] = [];
     // The first turn builds the bundles, and is not counted.
@@ -93,8 +99,12 @@ async function deploy(cluster: Cluster, name: string): Promise<{ boundMs: number
     await client.create(resources.deployments, { metadata: { name, namespace: 'default' }, spec });
     for await (const { object } of client.watch(resources.pods, { labelSelector: `app=${name}` })) {
       const nowMs = performance.now() - startMs;
-      if (object.spec?.nodeName) boundMs ??= nowMs;
-      if (isConditionTrue(object.status?.conditions, 'Ready')) return { boundMs: boundMs ?? nowMs, readyMs: nowMs };
+      if (object.spec?.nodeName) {
+        boundMs ??= nowMs;
+      }
+      if (isConditionTrue(object.status?.conditions, 'Ready')) {
+        return { boundMs: boundMs ?? nowMs, readyMs: nowMs };
+      }
     }
     throw new Error('The watch ended');
   } finally {
@@ -127,7 +137,9 @@ async function envtestMs(checkout: string, folder: string): Promise<number> {
   const assets = (await succeed(join(checkout, 'wherry'), ['envtest', '--bin-dir', folder])).trim();
   const { ca, server, admin } = loopbackCertificates(Date.now());
   const files = { 'apiserver.crt': server.cert, 'apiserver.key': server.key, 'ca.crt': ca };
-  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  for (const [name, text] of Object.entries(files)) {
+    writeFileSync(join(folder, name), text);
+  }
   const [etcd, peer, api] = (await freePorts(3)).map((port) => `127.0.0.1:${port}`);
   const client = createClient({ server: `https://${api}`, ca, ...admin });
   const children = [];
@@ -142,7 +154,9 @@ async function envtestMs(checkout: string, folder: string): Promise<number> {
         --listen-peer-urls=http://${peer} --unsafe-no-fsync=true`,
       );
       await soon(async () => {
-        if (!(await fetch(`http://${etcd}/health`)).ok) throw new Error('etcd is not healthy');
+        if (!(await fetch(`http://${etcd}/health`)).ok) {
+          throw new Error('etcd is not healthy');
+        }
       });
       start(
         'kube-apiserver',
@@ -155,6 +169,8 @@ async function envtestMs(checkout: string, folder: string): Promise<number> {
     });
   } finally {
     await client.close();
-    for (const child of children) await killChild(child);
+    for (const child of children) {
+      await killChild(child);
+    }
   }
 }

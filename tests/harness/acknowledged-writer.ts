@@ -39,7 +39,9 @@ export class AcknowledgedWriter {
 
   /** Waits for `more` further acknowledgements. */
   async progress(more: number): Promise<void> {
-    for (const wanted = this.acknowledged.size + more; this.acknowledged.size < wanted;) await sleep(5);
+    for (const wanted = this.acknowledged.size + more; this.acknowledged.size < wanted;) {
+      await sleep(5);
+    }
   }
 
   async stop(): Promise<void> {
@@ -63,7 +65,9 @@ export class AcknowledgedWriter {
         const nowMs = performance.now();
         this.#longestGapMs = Math.max(this.#longestGapMs, nowMs - this.#lastMs);
         this.#lastMs = nowMs;
-        if (this.#pauseMs > 0) await sleep(this.#pauseMs);
+        if (this.#pauseMs > 0) {
+          await sleep(this.#pauseMs);
+        }
       } catch (error) {
         this.failures.push(error instanceof Error ? error.message : String(error));
         await sleep(10);

@@ -17,9 +17,13 @@ export async function browserBundle(entry: string, define: Record<string, string
     format: 'iife',
   });
   const eager = new Set([entry]);
-  for (const file of eager)
-    for (const { path, kind, external } of metafile.inputs[file].imports)
-      if (kind !== 'dynamic-import' && !external) eager.add(path);
+  for (const file of eager) {
+    for (const { path, kind, external } of metafile.inputs[file].imports) {
+      if (kind !== 'dynamic-import' && !external) {
+        eager.add(path);
+      }
+    }
+  }
   const kept = Object.keys(metafile.outputs['bundle.js'].inputs);
   const builtIns = (file: string) =>
     metafile.inputs[file].imports

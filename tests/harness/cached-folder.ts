@@ -20,12 +20,16 @@ export async function cachedFolder(
     mkdirSync(scratch, { recursive: true });
     try {
       await make(tree, scratch);
-      if (!existsSync(folder)) renameSync(tree, folder);
+      if (!existsSync(folder)) {
+        renameSync(tree, folder);
+      }
     } finally {
       rmSync(scratch, { recursive: true, force: true });
     }
   };
-  if (!existsSync(folder) && !making.has(name)) making.set(name, fill());
+  if (!existsSync(folder) && !making.has(name)) {
+    making.set(name, fill());
+  }
   await making.get(name);
   return folder;
 }

@@ -11,7 +11,9 @@ export function spawnChild(command: readonly string[], options: SpawnOptions = {
 
 /** Kills it, unless it has ended, and waits for its exit. */
 export async function killChild(child: ChildProcess): Promise<void> {
-  if (child.exitCode !== null || child.signalCode !== null) return;
+  if (child.exitCode !== null || child.signalCode !== null) {
+    return;
+  }
   const exit = once(child, 'exit');
   child.kill('SIGKILL');
   await exit;

@@ -78,7 +78,9 @@ export class Cluster extends KubectlUser {
     await this.down();
     const { nodes, port, signal } = this.#options;
     const flags = await this.#flags();
-    if (nodes > 0 && !flags.includes('hollow')) await ensureBusybox();
+    if (nodes > 0 && !flags.includes('hollow')) {
+      await ensureBusybox();
+    }
     return this.wherryOk(['up', '--yes', '--nodes', String(nodes), '--port', String(port), ...flags], {
       timeoutMs: 300_000,
       signal,
@@ -98,14 +100,18 @@ export class Cluster extends KubectlUser {
 
   /** Reports the daemons' warnings and errors to the runner, once for each `up`. `down` calls it. */
   reportLogs(): void {
-    if (this.#started) reportDaemonLogs(this.name, logsIn(this.path('logs')), this.#options.expectedErrors);
+    if (this.#started) {
+      reportDaemonLogs(this.name, logsIn(this.path('logs')), this.#options.expectedErrors);
+    }
     this.#started = false;
   }
 
   /** With etcd, starts as many members as the store would have. */
   async #flags(): Promise<readonly string[]> {
     const { flags = [] } = this.#options;
-    if (!onEtcd || flags.some((flag) => flag.startsWith('--etcd-servers'))) return flags;
+    if (!onEtcd || flags.some((flag) => flag.startsWith('--etcd-servers'))) {
+      return flags;
+    }
     const stores = flags.indexOf('--stores');
     this.#etcd = await realEtcd(stores !== -1 && flags[stores + 1] === '3' ? 3 : 1);
     const others = stores === -1 ? flags : flags.toSpliced(stores, 2);
@@ -115,7 +121,9 @@ export class Cluster extends KubectlUser {
   /** @throws Error if the command prints a stack trace, which no input may cause */
   async wherry(args: readonly string[], options: RunOptions = {}): Promise<Finished> {
     const [verb = ''] = args;
-    if (verb === 'up') this.#started = true;
+    if (verb === 'up') {
+      this.#started = true;
+    }
     const nameFlag = ['up', 'down', 'status', 'daemon', 'node'].includes(verb) ? ['--name', this.name] : [];
     const environment = {
       WHERRY_HOME: this.home,
@@ -125,14 +133,17 @@ export class Cluster extends KubectlUser {
     };
     const launcher = join(this.#options.checkout ?? repository, 'wherry');
     const finished = await run('sh', [launcher, ...args, ...nameFlag], { ...options, environment });
-    if (/^ {4}at /m.test(finished.stderr))
+    if (/^ {4}at /m.test(finished.stderr)) {
       throw new Error(`wherry ${args.join(' ')} printed a stack trace:\n${finished.stderr}`);
+    }
     return finished;
   }
 
   async wherryOk(args: readonly string[], options: RunOptions = {}): Promise<string> {
     const { code, stdout, stderr } = await this.wherry(args, options);
-    if (code !== 0) throw new Error(`wherry ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+    if (code !== 0) {
+      throw new Error(`wherry ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+    }
     return stdout;
   }
 
@@ -144,7 +155,9 @@ export class Cluster extends KubectlUser {
   allHealthy(): Promise<void> {
     return eventually('all daemons are healthy', async () => {
       const names = (await this.daemons()).flatMap(({ name, healthy }) => (healthy ? [] : [name]));
-      if (names.length > 0) throw new Error(`not ${names.join(', ')}`);
+      if (names.length > 0) {
+        throw new Error(`not ${names.join(', ')}`);
+      }
     });
   }
 

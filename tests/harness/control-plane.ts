@@ -33,7 +33,9 @@ export class ControlPlane extends KubectlUser {
   /** @param flags of the API server */
   static async start(flags: readonly string[]): Promise<ControlPlane> {
     const store = await (onEtcd ? realEtcd(1) : StoreProcesses.make(1));
-    if (!onEtcd) store.startAll();
+    if (!onEtcd) {
+      store.startAll();
+    }
     const plane = await ControlPlane.startOn(store, flags);
     plane.#ownsStore = true;
     return plane;
@@ -90,8 +92,12 @@ export class ControlPlane extends KubectlUser {
     // The log of the official server is no fault of Wherry's.
     const { 'kube-apiserver': _, ...ours } = this.#logs;
     reportDaemonLogs('control-plane', ours);
-    for (const child of this.#running.reverse()) await killChild(child);
-    if (this.#ownsStore) await this.store.close();
+    for (const child of this.#running.reverse()) {
+      await killChild(child);
+    }
+    if (this.#ownsStore) {
+      await this.store.close();
+    }
   }
 
   #spawn(daemon: string, command: readonly string[]): void {
@@ -108,8 +114,9 @@ export class ControlPlane extends KubectlUser {
     await eventually(
       'the API server is ready',
       async () => {
-        if (this.#running[0]?.exitCode !== null)
+        if (this.#running[0]?.exitCode !== null) {
           throw new Error(`it ended:\n${Object.values(this.#logs).join('').slice(-8000)}`);
+        }
         await this.expectServed('/readyz');
       },
       { timeoutMs: 240_000 },

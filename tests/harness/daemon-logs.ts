@@ -40,8 +40,9 @@ export function logsIn(folder: string): DaemonLogs {
 /** The logs in a text whose lines start with the daemon's name, as from `compose logs` and `grep -H`. */
 export function logsOfPrefixedLines(text: string): DaemonLogs {
   const logs: Record<string, string> = {};
-  for (const [, daemon = '', line] of text.matchAll(/^([\w-]+)[^{\n]*(\{"level".*)$/gm))
+  for (const [, daemon = '', line] of text.matchAll(/^([\w-]+)[^{\n]*(\{"level".*)$/gm)) {
     logs[daemon] = `${logs[daemon] ?? ''}${line}\n`;
+  }
   return logs;
 }
 
@@ -51,9 +52,13 @@ export function logsOfPrefixedLines(text: string): DaemonLogs {
  */
 export function reportDaemonLogs(cluster: string, logs: DaemonLogs, expected: readonly string[] = []): void {
   const folder = process.env[DAEMON_LOGS_FOLDER];
-  if (folder === undefined) return;
+  if (folder === undefined) {
+    return;
+  }
   mkdirSync(join(folder, cluster), { recursive: true });
-  for (const [daemon, text] of Object.entries(logs)) appendFileSync(join(folder, cluster, `${daemon}.log`), text);
+  for (const [daemon, text] of Object.entries(logs)) {
+    appendFileSync(join(folder, cluster, `${daemon}.log`), text);
+  }
   appendFileSync(join(folder, REPORT_FILE), daemonLogsReport(cluster, logs, expected));
 }
 
@@ -81,7 +86,9 @@ function loggedMessages(logs: DaemonLogs): readonly LoggedMessage[] {
     for (const line of text.split('\n')) {
       // Not parsed as JSON: a daemon that was killed may have left half a line.
       const level = Number(/^\{"level":(\d+)/.exec(line)?.[1] ?? 0);
-      if (level < WARNING) continue;
+      if (level < WARNING) {
+        continue;
+      }
       const message = /"msg":"((?:[^"\\]|\\.)*)"\}$/.exec(line)?.[1] ?? '';
       const subject = /"(?:resource|node)":"([^"]*)"/.exec(line)?.[1];
       const key = `${daemon} ${level} ${message} ${subject}`;

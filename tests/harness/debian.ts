@@ -15,7 +15,9 @@ export function debianMirror(): string {
 /** @param sources the text of apt's sources, in either format */
 export function mirrorIn(osRelease: string, sources: string): string {
   // Ubuntu's mirrors have none of Debian's releases.
-  if (!/^ID="?debian"?$/m.test(osRelease)) return DEBIAN_ARCHIVE;
+  if (!/^ID="?debian"?$/m.test(osRelease)) {
+    return DEBIAN_ARCHIVE;
+  }
   const uris = sources
     .split('\n')
     .map((line) => (/^URIs:\s*(\S+)/.exec(line) ?? /^deb\s+(?:\[[^\]]*\]\s+)?(\S+)/.exec(line))?.[1])
@@ -45,7 +47,9 @@ const programOf: Readonly<Record<string, string>> = {
 export async function missingPackages(names: readonly string[]): Promise<readonly string[]> {
   const isPresent = async (name: string): Promise<boolean> => {
     const program = programOf[name];
-    if (program !== undefined) return (await pathOf(program)) !== undefined;
+    if (program !== undefined) {
+      return (await pathOf(program)) !== undefined;
+    }
     const { stdout } = await run('sh', ['-c', 'dpkg-query --status "$0"', name]);
     return /^Status: .* installed$/m.test(stdout);
   };
@@ -81,7 +85,9 @@ export async function install(names: readonly string[]): Promise<void> {
 
 /** As `ensurePackages`, unless the program is there. */
 export async function ensureProgram(program: string, packageName: string): Promise<void> {
-  if ((await pathOf(program)) === undefined) await ensurePackages([packageName]);
+  if ((await pathOf(program)) === undefined) {
+    await ensurePackages([packageName]);
+  }
 }
 
 /**
@@ -90,10 +96,16 @@ export async function ensureProgram(program: string, packageName: string): Promi
  */
 export async function ensurePackages(names: readonly string[]): Promise<void> {
   const missing = await missingPackages(names);
-  if (missing.length === 0) return;
+  if (missing.length === 0) {
+    return;
+  }
   const lack = `This needs Debian's ${missing.join(', ')}`;
-  if (process.env[LEFT_OUT_FILE] !== undefined) throw new Error(`${lack}: add that to scripts/runner/suites.ts`);
-  if (!(await canInstall())) throw new Error(`${lack}, which only root can install, with apt-get`);
+  if (process.env[LEFT_OUT_FILE] !== undefined) {
+    throw new Error(`${lack}: add that to scripts/runner/suites.ts`);
+  }
+  if (!(await canInstall())) {
+    throw new Error(`${lack}, which only root can install, with apt-get`);
+  }
   await install(missing);
 }
 

@@ -50,7 +50,9 @@ export class Etcdctl {
   /** Runs a command that must fail, and returns its error output. */
   async failure(...args: readonly string[]): Promise<string> {
     const { code, stdout, stderr } = await this.run(args);
-    if (code === 0) throw new Error(`etcdctl ${args.join(' ')} should have failed:\n${stdout}`);
+    if (code === 0) {
+      throw new Error(`etcdctl ${args.join(' ')} should have failed:\n${stdout}`);
+    }
     return stderr
       .split('\n')
       .filter((line) => line.startsWith('Error: '))
@@ -87,14 +89,18 @@ export class RunningCommand {
   }
 
   async stop(): Promise<void> {
-    if (this.#child.exitCode !== null || this.#child.signalCode !== null) return;
+    if (this.#child.exitCode !== null || this.#child.signalCode !== null) {
+      return;
+    }
     const ended = once(this.#child, 'exit');
     this.#child.kill('SIGINT');
     await ended;
   }
 
   async ended(): Promise<number | null> {
-    if (this.#child.exitCode !== null) return this.#child.exitCode;
+    if (this.#child.exitCode !== null) {
+      return this.#child.exitCode;
+    }
     return (await once(this.#child, 'exit'))[0] as number | null;
   }
 }

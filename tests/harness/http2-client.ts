@@ -42,11 +42,15 @@ export class Http2Client {
       status = headers[':status'] ?? 0;
     });
     stream.on('data', (chunk: Buffer) => {
-      if (bytes === 0) firstMs = performance.now() - startMs;
+      if (bytes === 0) {
+        firstMs = performance.now() - startMs;
+      }
       bytes += chunk.length;
     });
     await once(stream, 'end');
-    if (status < 200 || status > 299) throw new Error(`${method} ${path} was answered with ${status}`);
+    if (status < 200 || status > 299) {
+      throw new Error(`${method} ${path} was answered with ${status}`);
+    }
     return { bytes, firstMs, tookMs: performance.now() - startMs };
   }
 

@@ -20,7 +20,9 @@ export abstract class KubectlUser {
 
   async kubectlOk(args: readonly string[], options: RunOptions = {}): Promise<string> {
     const { code, stdout, stderr } = await this.kubectl(args, options);
-    if (code !== 0) throw new Error(`kubectl ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+    if (code !== 0) {
+      throw new Error(`kubectl ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+    }
     return stdout;
   }
 

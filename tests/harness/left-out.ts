@@ -10,9 +10,14 @@ export const isCi = process.env['CI'] === 'true';
  * @throws with CI=true, where such skips are not allowed
  */
 export function leaveOut(why: string): undefined {
-  if (isCi) throw new Error(`Cannot skip tests with CI=true: ${why}`);
+  if (isCi) {
+    throw new Error(`Cannot skip tests with CI=true: ${why}`);
+  }
   const file = process.env[LEFT_OUT_FILE];
-  if (file === undefined) process.stderr.write(`Left out: ${why}\n`);
-  else appendFileSync(file, `${why}\n`);
+  if (file === undefined) {
+    process.stderr.write(`Left out: ${why}\n`);
+  } else {
+    appendFileSync(file, `${why}\n`);
+  }
   return undefined;
 }

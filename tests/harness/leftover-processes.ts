@@ -23,21 +23,33 @@ export async function endEverythingOf(place: ProcessPlace): Promise<void> {
   for (;;) {
     // A process may have started another meanwhile.
     const pids = processesOf(place);
-    if (pids.length === 0) break;
-    if (Date.now() > deadlineMs) throw new Error(`Processes of ${place.name} do not end: ${pids.join(', ')}`);
+    if (pids.length === 0) {
+      break;
+    }
+    if (Date.now() > deadlineMs) {
+      throw new Error(`Processes of ${place.name} do not end: ${pids.join(', ')}`);
+    }
     // Otherwise an engine could still record the death of a container that was killed before it.
-    for (const pid of pids) signal(pid, 'SIGSTOP');
-    for (const pid of pids) signal(pid, 'SIGKILL');
+    for (const pid of pids) {
+      signal(pid, 'SIGSTOP');
+    }
+    for (const pid of pids) {
+      signal(pid, 'SIGKILL');
+    }
     await sleep(50);
   }
-  for (const path of sockets) rmSync(path, { force: true });
+  for (const path of sockets) {
+    rmSync(path, { force: true });
+  }
 }
 
 /**
  * Sockets of the place's containerd shims. Killed shims leave them in a folder that all engines of this machine share.
  */
 async function shimSocketsOf({ namespace }: ProcessPlace): Promise<readonly string[]> {
-  if (!existsSync(`/run/netns/${namespace}`)) return [];
+  if (!existsSync(`/run/netns/${namespace}`)) {
+    return [];
+  }
   const table = await succeed('nsenter', [`--net=/run/netns/${namespace}`, '--', 'cat', '/proc/net/unix']);
   return [...new Set(table.match(/\/run\/containerd\/s\/[0-9a-f]+/g))];
 }
@@ -56,7 +68,9 @@ function processesOf({ namespace, controlGroup }: ProcessPlace): readonly number
         return isLiving && (inNamespace || readFileSync(`/proc/${pid}/cgroup`, 'utf8').includes(`${controlGroup}/`));
       } catch (error) {
         // The process has exited, or has privileges that a test could not have given it.
-        if (['ENOENT', 'ESRCH', 'EACCES'].some((code) => hasCode(error, code))) return false;
+        if (['ENOENT', 'ESRCH', 'EACCES'].some((code) => hasCode(error, code))) {
+          return false;
+        }
         throw error;
       }
     });
@@ -66,7 +80,9 @@ function signal(pid: number, name: 'SIGSTOP' | 'SIGKILL'): void {
   try {
     process.kill(pid, name);
   } catch (error) {
-    if (!hasCode(error, 'ESRCH')) throw error;
+    if (!hasCode(error, 'ESRCH')) {
+      throw error;
+    }
   }
 }
 
@@ -76,14 +92,18 @@ export async function unmountBelow(folder: string): Promise<void> {
     .split('\n')
     .map((line) => line.split(' ')[1] ?? '')
     .filter((path) => path.startsWith(`${folder}/`));
-  for (const path of mounted.reverse()) await succeed('umount', ['-l', path]);
+  for (const path of mounted.reverse()) {
+    await succeed('umount', ['-l', path]);
+  }
 }
 
 /** Removes a cgroup, children first, from every v1 hierarchy or from the v2 one. */
 export async function removeControlGroup(group: string): Promise<void> {
   for (const root of [CGROUP, ...readdirSync(CGROUP).map((name) => join(CGROUP, name))]) {
     const folder = join(root, group);
-    if (!existsSync(folder)) continue;
+    if (!existsSync(folder)) {
+      continue;
+    }
     const inner = readdirSync(folder, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isDirectory())
       .map((entry) => join(entry.parentPath, entry.name))

@@ -17,7 +17,9 @@ export async function writeUntilTruncated(
   write: () => Promise<unknown>,
 ): Promise<void> {
   const newest = async () => Math.min(...(await Promise.all(members.map((member) => newestSnapshot(store, member)))));
-  while ((await newest()) < index + KEPT_ENTRIES + 500) await write();
+  while ((await newest()) < index + KEPT_ENTRIES + 500) {
+    await write();
+  }
 }
 
 /** The log index of a member's newest snapshot on disk. */
@@ -25,7 +27,9 @@ async function newestSnapshot({ folder, members }: StoreProcesses, member: numbe
   const files = await readdir(join(folder, members[member]?.name ?? ''), { recursive: true }).catch(
     (error: unknown) => {
       // Two members are a quorum; the third may not have started yet.
-      if (hasCode(error, 'ENOENT')) return [];
+      if (hasCode(error, 'ENOENT')) {
+        return [];
+      }
       throw error;
     },
   );

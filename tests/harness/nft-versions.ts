@@ -94,7 +94,9 @@ export function pathWith(name: MachineName, folder: string, path = process.env['
     hidden.toReversed().flatMap((place) => readdirSync(place).map((program) => [program, join(place, program)])),
   );
   const real = programs.get('nft');
-  if (real === undefined) throw new Error('These tests need nft on the PATH');
+  if (real === undefined) {
+    throw new Error('These tests need nft on the PATH');
+  }
   const wrappers = { ...OFFLINE, ...others, ...(nft !== undefined && { nft: `nft='${realpathSync(real)}'\n${nft}` }) };
   mkdirSync(folder, { recursive: true });
   const links = [...programs].filter(([program]) => !(program in wrappers) && !without?.test(program));
@@ -109,8 +111,14 @@ export function pathWith(name: MachineName, folder: string, path = process.env['
     put(program, (file) => writeFileSync(file, `#!/bin/sh\n${body}\n`, { mode: 0o755 }));
   }
   for (const [program, target] of links) {
-    if (!present.has(program) || ANY_FIREWALL.test(program)) put(program, (file) => symlinkSync(target, file));
+    if (!present.has(program) || ANY_FIREWALL.test(program)) {
+      put(program, (file) => symlinkSync(target, file));
+    }
   }
-  for (const program of present) if (without?.test(program) && !(program in wrappers)) rmSync(join(folder, program));
+  for (const program of present) {
+    if (without?.test(program) && !(program in wrappers)) {
+      rmSync(join(folder, program));
+    }
+  }
   return [folder, ...places.filter((place) => !hidden.includes(place))].join(delimiter);
 }

@@ -22,7 +22,9 @@ export async function findKubectl(): Promise<string | undefined> {
     }
   }
   const own = await pathOf('kubectl');
-  if (own === undefined) process.stderr.write(`Cannot fetch kubectl: ${problems.join('; ')}\n`);
+  if (own === undefined) {
+    process.stderr.write(`Cannot fetch kubectl: ${problems.join('; ')}\n`);
+  }
   return own;
 }
 
@@ -31,6 +33,8 @@ let found: Promise<string | undefined> | undefined;
 export async function officialKubectl(): Promise<string> {
   found ??= findKubectl();
   const path = await found;
-  if (path === undefined) throw new Error(`Cannot run this test: ${NO_KUBECTL}`);
+  if (path === undefined) {
+    throw new Error(`Cannot run this test: ${NO_KUBECTL}`);
+  }
   return path;
 }

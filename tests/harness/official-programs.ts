@@ -21,8 +21,12 @@ export async function fetchOfficial(programs: readonly OutsideProgram[] = contro
   const context = { environment: process.env, signal: new AbortController().signal };
   for (const program of programs) {
     const file = join(folder, program);
-    if (existsSync(file)) continue;
-    if (named !== undefined) throw new Error(`WHERRY_OFFICIAL_DIR has no ${program}`);
+    if (existsSync(file)) {
+      continue;
+    }
+    if (named !== undefined) {
+      throw new Error(`WHERRY_OFFICIAL_DIR has no ${program}`);
+    }
     await downloadProgram(context, releaseOf(program, architectureOf(process.arch)), file);
   }
   return folder;
@@ -43,6 +47,8 @@ export async function officialApiServerProgram(): Promise<string | undefined> {
 export async function versionOfOfficial(file: string): Promise<string> {
   const output = await succeed(file, ['--version']);
   const version = /\d+\.\d+\.\d+\S*/.exec(output)?.[0];
-  if (version === undefined) throw new Error(`${file} prints no version: ${output}`);
+  if (version === undefined) {
+    throw new Error(`${file} prints no version: ${output}`);
+  }
   return version;
 }

@@ -59,7 +59,9 @@ export class RealEtcd {
     child.stderr.on('data', hear);
     const etcdctl = await Etcdctl.plain(this.url);
     await eventually('etcd serves', async () => {
-      if (child.exitCode !== null) throw new Error(`etcd ended:\n${this.#output}`);
+      if (child.exitCode !== null) {
+        throw new Error(`etcd ended:\n${this.#output}`);
+      }
       await etcdctl.lines('endpoint', 'health');
     });
   }
@@ -79,11 +81,14 @@ export async function realEtcd(members: 1 | 3): Promise<StoreProcesses> {
 async function removeLeftovers(place: string): Promise<void> {
   for (const name of await readdir(place)) {
     const owner = /^wherry-store-(\d+)-/.exec(name)?.[1];
-    if (owner === undefined || existsSync(`/proc/${owner}`)) continue;
+    if (owner === undefined || existsSync(`/proc/${owner}`)) {
+      continue;
+    }
     const folder = join(place, name);
     for (const pid of await readdir('/proc')) {
-      if (/^\d+$/.test(pid) && (await commandOf(pid)).includes(`--data-dir=${folder}/`))
+      if (/^\d+$/.test(pid) && (await commandOf(pid)).includes(`--data-dir=${folder}/`)) {
         process.kill(Number(pid), 'SIGKILL');
+      }
     }
     await rm(folder, { recursive: true, force: true });
   }

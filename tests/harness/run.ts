@@ -51,7 +51,9 @@ export function run(program: string, args: readonly string[], options: RunOption
  */
 export async function succeed(program: string, args: readonly string[], options: RunOptions = {}): Promise<string> {
   const { code, stdout, stderr } = await run(program, args, options);
-  if (code !== 0) throw new Error(`${program} ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+  if (code !== 0) {
+    throw new Error(`${program} ${args.join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+  }
   return stdout;
 }
 

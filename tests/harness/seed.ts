@@ -6,8 +6,12 @@ export const SEED_MAX = 1_000_000_000;
 /** @throws for a value that is not a seed */
 export function seedIn(environment: NodeJS.ProcessEnv): number | undefined {
   const text = environment[SEED_VARIABLE];
-  if (text === undefined || text === '') return undefined;
-  if (/^\d+$/.test(text) && Number(text) <= SEED_MAX) return Number(text);
+  if (text === undefined || text === '') {
+    return undefined;
+  }
+  if (/^\d+$/.test(text) && Number(text) <= SEED_MAX) {
+    return Number(text);
+  }
   throw new Error(`${SEED_VARIABLE} is ${JSON.stringify(text)}, must be a whole number up to ${SEED_MAX}`);
 }
 

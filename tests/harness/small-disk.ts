@@ -8,7 +8,9 @@ export async function mountSmallDisk(path: string, sizeMib: number): Promise<() 
   const mounts = (await readFile('/proc/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   const living = new Set(await readdir('/proc'));
   for (const [source = '', at = ''] of mounts) {
-    if (source.startsWith(SOURCE) && !living.has(source.slice(SOURCE.length))) await run('umount', ['--lazy', at]);
+    if (source.startsWith(SOURCE) && !living.has(source.slice(SOURCE.length))) {
+      await run('umount', ['--lazy', at]);
+    }
   }
   await mkdir(path, { recursive: true });
   await succeed('mount', ['-t', 'tmpfs', '-o', `size=${sizeMib}m`, `${SOURCE}${process.pid}`, path]);

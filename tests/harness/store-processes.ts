@@ -110,7 +110,9 @@ export class StoreProcesses {
   }
 
   startAll(): void {
-    for (const index of this.members.keys()) this.start(index);
+    for (const index of this.members.keys()) {
+      this.start(index);
+    }
   }
 
   pid(index: number): number {
@@ -124,9 +126,13 @@ export class StoreProcesses {
   async stop(index: number, signal: NodeJS.Signals): Promise<number | null> {
     const { name } = this.#member(index);
     const child = this.#running.get(name);
-    if (child === undefined) return null;
+    if (child === undefined) {
+      return null;
+    }
     this.#running.delete(name);
-    if (child.exitCode !== null || child.signalCode !== null) return child.exitCode;
+    if (child.exitCode !== null || child.signalCode !== null) {
+      return child.exitCode;
+    }
     const ended = once(child, 'exit');
     child.kill(signal);
     return (await ended)[0] as number | null;
@@ -143,7 +149,9 @@ export class StoreProcesses {
           (response) => response.text(),
           () => '',
         );
-        if (/^etcd_server_is_leader 1$/m.test(text)) return index;
+        if (/^etcd_server_is_leader 1$/m.test(text)) {
+          return index;
+        }
       }
       await sleep(50);
     }
@@ -153,7 +161,9 @@ export class StoreProcesses {
   /** Waits for a member to exit by itself. */
   async ended(index: number): Promise<number | null> {
     const child = this.#running.get(this.#member(index).name);
-    if (child === undefined || child.exitCode !== null) return child?.exitCode ?? null;
+    if (child === undefined || child.exitCode !== null) {
+      return child?.exitCode ?? null;
+    }
     return (await once(child, 'exit'))[0] as number | null;
   }
 
@@ -180,14 +190,18 @@ export class StoreProcesses {
 
   async close(): Promise<void> {
     reportDaemonLogs('of stores', { store: this.output }, PROVOKED_ERRORS);
-    for (const client of this.#clients) await client.close();
+    for (const client of this.#clients) {
+      await client.close();
+    }
     await Promise.all(this.members.map((_, index) => this.stop(index, 'SIGKILL')));
     await rm(this.folder, { recursive: true });
   }
 
   #member(index: number): Member {
     const member = this.members[index];
-    if (member === undefined) throw new Error(`There is no member ${index}`);
+    if (member === undefined) {
+      throw new Error(`There is no member ${index}`);
+    }
     return member;
   }
 }
@@ -214,11 +228,17 @@ const PORTS = { from: 10_300, count: 3_350 } as const;
 export async function freePorts(count: number): Promise<number[]> {
   const ports: number[] = [];
   for (let tries = 0; ports.length < count; tries++) {
-    if (tries > 10 * PORTS.count) throw new Error(`Cannot find ${count} free ports from ${PORTS.from} on`);
+    if (tries > 10 * PORTS.count) {
+      throw new Error(`Cannot find ${count} free ports from ${PORTS.from} on`);
+    }
     const port = PORTS.from + randomInt(PORTS.count);
-    if ((await listen(port + PORTS.count)) === undefined) continue;
+    if ((await listen(port + PORTS.count)) === undefined) {
+      continue;
+    }
     const probe = await listen(port);
-    if (probe === undefined) continue;
+    if (probe === undefined) {
+      continue;
+    }
     probe.close();
     ports.push(port);
   }

@@ -16,7 +16,9 @@ export const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
  */
 export function unpackedPackage(name: string, release: Release, withDependencies = false): Promise<string> {
   return cachedFolder(`${name}-${release}`, async (tree, scratch) => {
-    if (!existsSync(KEYRING)) throw new Error(`Cannot verify Debian's ${name}: install debian-archive-keyring`);
+    if (!existsSync(KEYRING)) {
+      throw new Error(`Cannot verify Debian's ${name}: install debian-archive-keyring`);
+    }
     mkdirSync(join(scratch, 'lists', 'partial'), { recursive: true });
     writeFileSync(join(scratch, 'sources.list'), `deb [signed-by=${KEYRING}] ${debianMirror()} ${release} main\n`);
     // An empty dpkg status: apt would take an installed version for the newest.
@@ -42,7 +44,11 @@ export function unpackedPackage(name: string, release: Release, withDependencies
     const verb = withDependencies ? install : ['download'];
     await succeed('apt-get', [...options, '-q', ...verb, name], { timeoutMs: 900_000, cwd: scratch });
     const archives = readdirSync(scratch).filter((file) => file.endsWith('.deb'));
-    if (archives.length === 0) throw new Error(`apt-get downloaded no package ${name}`);
-    for (const archive of archives) await succeed('dpkg', ['-x', join(scratch, archive), tree]);
+    if (archives.length === 0) {
+      throw new Error(`apt-get downloaded no package ${name}`);
+    }
+    for (const archive of archives) {
+      await succeed('dpkg', ['-x', join(scratch, archive), tree]);
+    }
   });
 }

@@ -111,14 +111,17 @@ test('list has every challenge, and the others say what is wrong with a name', a
     ['start ../nonsense', 'There is no challenge "../nonsense": there are connection-refused, '],
     ['check', 'No challenge is started'],
     ['solution no-new-pods', 'The challenge "no-new-pods" is not started'],
-  ])
+  ]) {
     expect(await student.challenge(words)).toMatchObject({ code: 1, stderr: expect.stringContaining(error) });
+  }
 });
 
 test.each(plays)(
   '$name fails its check until it is solved',
   async (play) => {
-    if (play === plays.at(-1)) reportLogs();
+    if (play === plays.at(-1)) {
+      reportLogs();
+    }
     await student.start(`${play.name} --reuse`);
     await student.failsCheck(play.symptom);
     if (play.shortcut !== undefined) {

@@ -93,7 +93,9 @@ const violations = [
 test.each(violations)('%s with %s violates %s', async (name, bugs, ids) => {
   const flags = bugs.flatMap((bug) => ['--bug', bug]);
   // Otherwise chance decides whether any write reaches the old leader before it steps down. simulated.test.ts has the default.
-  if (name === 'leader-cut-off') flags.push('--mitigation', 'leader-only');
+  if (name === 'leader-cut-off') {
+    flags.push('--mitigation', 'leader-only');
+  }
   const { code, stdout, stderr } = await wherry('lab', 'run', name, '--profile', 'fast', '-o', 'json', ...flags);
   expect(code, stderr).toBe(2);
   const { invariants, verdict } = JSON.parse(stdout);

@@ -35,8 +35,9 @@ test.each(someOf(stories, 2))('%s has a story from both control planes', async (
   expect([...ours.steps, ...official.steps].flatMap(({ problem }) => problem ?? [])).toEqual([]);
   const { timeline, invariants, page } = await lab('compare', ours.run, official.run);
   expect(invariants[0].verdicts).toEqual(['held', 'held']);
-  for (const run of [0, 1])
+  for (const run of [0, 1]) {
     expect(timeline.flatMap(({ side, text }) => (side === run ? text : [])).join('\n')).toMatch(story);
+  }
   expect(readFileSync(page, 'utf8')).toContain(official.run);
 });
 

@@ -56,7 +56,9 @@ export class OwnMachine {
       conntrack: 'conntrack',
       iptables: 'iptables',
     };
-    for (const [program, name] of Object.entries(programs)) await ensureProgram(program, name);
+    for (const [program, name] of Object.entries(programs)) {
+      await ensureProgram(program, name);
+    }
     rmSync(this.#folder, { recursive: true, force: true });
     mkdirSync(join(this.#folder, 'docker'), { recursive: true });
     const own = ['--net', '--pid', '--fork', '--mount-proc'];
@@ -112,7 +114,9 @@ export class OwnMachine {
   }
 
   async remove(): Promise<void> {
-    if (this.#holder === undefined) return;
+    if (this.#holder === undefined) {
+      return;
+    }
     reportDaemonLogs(this.clusterName, logsIn(this.logsOf(this.clusterName)), this.#expectedErrors);
     try {
       // Cgroups are shared with the real machine.

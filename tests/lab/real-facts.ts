@@ -13,9 +13,13 @@ export const measured = recordedResults().filter(({ official }) => official.leng
 /** Real processes have no seed that could fix these. A step that waits for one of them still checks it. */
 export function isLeftToChance({ experiment: { cluster }, agreement }, fact) {
   // The balancer decides which API server has the watch.
-  if (cluster.apiservers > 1 && fact.startsWith('a watch ')) return true;
+  if (cluster.apiservers > 1 && fact.startsWith('a watch ')) {
+    return true;
+  }
   // Whether a Lease survives depends on which member of the store gets its renewals.
-  if (cluster.stores > 1 && /^(scheduler|controller-manager) (exited|listed again)$/.test(fact)) return true;
+  if (cluster.stores > 1 && /^(scheduler|controller-manager) (exited|listed again)$/.test(fact)) {
+    return true;
+  }
   return agreement?.unsteady.includes(fact) === true;
 }
 

@@ -50,7 +50,9 @@ test.concurrent.each(bugs)('--bug $name fails $experiment', async ({ name, exper
 const plainRuns = new Map();
 
 test.concurrent.each(mitigations)('--mitigation $name changes a fact of $experiment', async ({ name, experiment }) => {
-  if (!plainRuns.has(experiment)) plainRuns.set(experiment, simulate(experiment));
+  if (!plainRuns.has(experiment)) {
+    plainRuns.set(experiment, simulate(experiment));
+  }
   const plain = await plainRuns.get(experiment);
   expect(plain.code, plain.stderr).toBe(0);
   const mitigated = await simulate(experiment, '--mitigation', name);

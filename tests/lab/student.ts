@@ -48,7 +48,9 @@ export class Student {
     for (let left = 5; ; left--) {
       const { code, stdout, stderr } = await this.challenge('check');
       expect(code, stdout + stderr).toBe(2);
-      if (stdout.includes(symptom) || left === 0) return expect(stdout).toContain(symptom);
+      if (stdout.includes(symptom) || left === 0) {
+        return expect(stdout).toContain(symptom);
+      }
     }
   }
 
@@ -69,8 +71,11 @@ export class Student {
 
   /** Removes all clusters, also those of a run that was killed. */
   async cleanUp(): Promise<void> {
-    for (const name of existsSync(this.home) ? readdirSync(this.home) : [])
-      if (existsSync(join(this.home, name, 'cluster.json'))) await this.shell(`./wherry down --delete --name ${name}`);
+    for (const name of existsSync(this.home) ? readdirSync(this.home) : []) {
+      if (existsSync(join(this.home, name, 'cluster.json'))) {
+        await this.shell(`./wherry down --delete --name ${name}`);
+      }
+    }
     rmSync(this.home, { recursive: true, force: true });
   }
 }

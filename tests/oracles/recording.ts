@@ -21,7 +21,9 @@ export class Recording {
   constructor(file: string, isLive = isRecording) {
     this.#file = file;
     this.isLive = isLive;
-    if (isLive) return;
+    if (isLive) {
+      return;
+    }
     const bytes = readFileSync(file);
     const text = String(file.endsWith('.gz') ? gunzipSync(bytes) : bytes);
     const [head, ...answers] = text
@@ -29,13 +31,17 @@ export class Recording {
       .split('\n')
       .map((line) => JSON.parse(line));
     const other = Object.values<string>(head.versions).find((each) => !each.startsWith(`1.${KUBERNETES_MINOR}.`));
-    if (other !== undefined) throw new Error(`${file} is of Kubernetes ${other}: ${RECORD_AGAIN}`);
+    if (other !== undefined) {
+      throw new Error(`${file} is of Kubernetes ${other}: ${RECORD_AGAIN}`);
+    }
     this.#answers = new Map(answers);
   }
 
   /** @param ask gets the answer from the running programs */
   async answer<T>(key: string, ask: () => Promise<T>): Promise<T> {
-    if (this.isLive) this.keep(key, await ask());
+    if (this.isLive) {
+      this.keep(key, await ask());
+    }
     return this.get(key);
   }
 
@@ -44,13 +50,17 @@ export class Recording {
   }
 
   get<T>(key: string): T {
-    if (!this.#answers.has(key)) throw new Error(`${this.#file} lacks ${key}: ${RECORD_AGAIN}`);
+    if (!this.#answers.has(key)) {
+      throw new Error(`${this.#file} lacks ${key}: ${RECORD_AGAIN}`);
+    }
     return this.#answers.get(key) as T;
   }
 
   /** Does nothing unless the run was asked to record. */
   async save(folder: string, programs: readonly string[]): Promise<void> {
-    if (!isRecording) return;
+    if (!isRecording) {
+      return;
+    }
     const versions = await Promise.all(
       programs.map(async (name) => [name, await versionOfOfficial(join(folder, name))]),
     );

@@ -29,14 +29,18 @@ export async function searchSeeds({ worker, minutes, from, replayCommand }: Sear
     process.stdout.write(`${wallMinutes} min: ${runs} runs, ${hours} simulated hours, ${failed} failed\n`);
   };
   function* seeds(): Generator<number> {
-    for (let seed = from; performance.now() < untilMs; seed++) yield seed;
+    for (let seed = from; performance.now() < untilMs; seed++) {
+      yield seed;
+    }
   }
   process.stdout.write(`Seeds from ${from} on, for ${minutes} minutes\n`);
   const progress = setInterval(say, PROGRESS_MS);
   await runOnAllCores(worker, seeds(), (outcome: Outcome) => {
     runs++;
     simulatedMs += outcome.simulatedMs;
-    if (outcome.failure === undefined) return;
+    if (outcome.failure === undefined) {
+      return;
+    }
     failed++;
     process.stdout.write(`\nSeed ${outcome.seed}: ${outcome.failure}\n  ${replayCommand(outcome.seed)}\n\n`);
   });

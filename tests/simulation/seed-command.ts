@@ -30,7 +30,9 @@ export async function seedCommand({ worker, replayCommand, runSeed, details }: S
     return;
   }
   const print = (line: string) => {
-    if (values[details] === true || !line.includes(' → ')) process.stdout.write(`${line}\n`);
+    if (values[details] === true || !line.includes(' → ')) {
+      process.stdout.write(`${line}\n`);
+    }
   };
   const { failure, simulatedMs } = await runSeed(Number(values.seed), { print });
   process.stdout.write(

@@ -55,7 +55,9 @@ describe('boundaries', () => {
   });
 
   it('keeps pure folders free of I/O, clocks, randomness and async', () => {
-    for (const folder of boundaries.pureFolders) expect(existsSync(join(root, folder)), folder).toBe(true);
+    for (const folder of boundaries.pureFolders) {
+      expect(existsSync(join(root, folder)), folder).toBe(true);
+    }
     const pure = production.filter(({ path }) => boundaries.pureFolders.some((folder) => matches(path, folder)));
     const found = offences(pure, ({ text, imports }) => [
       ...imports.filter(({ specifier }) => specifier.startsWith('node:')).map(({ specifier }) => specifier),

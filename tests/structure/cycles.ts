@@ -28,7 +28,11 @@ export function cyclesOf(edges: readonly Edge[]): string[][] {
         );
         break;
       }
-      for (const edge of next) if (!paths.has(edge.to)) paths.set(edge.to, [...path, edge]);
+      for (const edge of next) {
+        if (!paths.has(edge.to)) {
+          paths.set(edge.to, [...path, edge]);
+        }
+      }
     }
   }
   return [...cycles.values()];

@@ -79,11 +79,14 @@ it.each(guide.match(/packages\/[\w/-]+\.ts/g))('opens %s with its problem, idea 
   const [head] = /^(\/\/.*\n)*/.exec(read(path));
   expect(head).toMatch(/The problem\..*The idea\..*The invariant\..*Upstream: /s);
   expect(head.trimEnd().split('\n').length).toBeLessThanOrEqual(20);
-  for (const [, experiment] of head.matchAll(/wherry lab run ([\w-]+)/g))
+  for (const [, experiment] of head.matchAll(/wherry lab run ([\w-]+)/g)) {
     expect(globSync(`packages/lab/experiments/[0-9][0-9]-${experiment}.yaml`, { cwd: root }), experiment).toHaveLength(
       1,
     );
-  for (const [, bug] of head.matchAll(/--bug ([\w-]+)/g)) expect(bugs.map(({ name }) => name)).toContain(bug);
+  }
+  for (const [, bug] of head.matchAll(/--bug ([\w-]+)/g)) {
+    expect(bugs.map(({ name }) => name)).toContain(bug);
+  }
 });
 
 it("states the package's version wherever it states one", () => {

@@ -63,13 +63,17 @@ describe.each(Object.keys(boundaries.packages))('folders of %s', (name) => {
     const misplaced = all.filter(({ path }) => isTestSupport(path) && childOf(top, path) !== 'testing');
     // A bundle for a browser uses these files instead of others.
     const { browser = {} } = JSON.parse(readFileSync(join(root, top, '../package.json'), 'utf8'));
-    for (const file of Object.values(browser)) imported.add(join(top, '..', file));
+    for (const file of Object.values(browser)) {
+      imported.add(join(top, '..', file));
+    }
     // The package's page imports some, and `#built/x` stands for x.build-time.ts.
     const page = join(root, top, '../page');
     const pageTexts = existsSync(page) ? readdirSync(page).map((file) => readFileSync(join(page, file), 'utf8')) : [];
-    for (const text of [...pageTexts, ...sources.map(({ text }) => text)])
-      for (const [, plain, built] of text.matchAll(/'\.\.\/src\/([^']+)'|'#built\/([^']+)'/g))
+    for (const text of [...pageTexts, ...sources.map(({ text }) => text)]) {
+      for (const [, plain, built] of text.matchAll(/'\.\.\/src\/([^']+)'|'#built\/([^']+)'/g)) {
         imported.add(join(top, plain ?? `${built}.build-time.ts`));
+      }
+    }
     const onlyForTests = sources.filter(
       ({ path }) => !imported.has(path) && !/(\/main|\/index|\/launch|\.d)\.ts$/.test(path),
     );

@@ -63,7 +63,9 @@ describe('the gate', () => {
   for (const [path, text] of texts) {
     for (const [, specifier] of text.matchAll(/^(?:import|\}) (?!type ).*?from '(\.[^']+\.ts)'/gm)) {
       const imported = join(dirname(path), specifier);
-      if (/^tests\/|\/testing\//.test(imported) && !texts.has(imported)) texts.set(imported, read(imported));
+      if (/^tests\/|\/testing\//.test(imported) && !texts.has(imported)) {
+        texts.set(imported, read(imported));
+      }
     }
   }
   texts.delete('tests/structure/suites.test.ts');

@@ -103,12 +103,19 @@ export async function expectReleasedObjects(view = (object, _key) => object, sto
   expect(expected.length).toBeGreaterThan(400);
   expect(expected.map(([key]) => key).filter((key) => !(key in found))).toEqual([]);
   for (const [key, object] of expected) {
-    if (ofApiServer.test(key)) expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
-    else if (key === metricsApi) expect(withoutPort(found[key])).toEqual(withoutPort(object));
-    else if (leaderLocking.test(key) && !hasLeaseRights(object)) expectLeaseRightsAdded(found[key], object);
-    else if (extendedRoles.includes(key)) expectDefaultRightsAdded(found[key], object);
-    else if (key === extendedBinding) expectSubjectAdded(found[key], object);
-    else expect.soft(view(found[key], key), key).toEqual(view(object, key));
+    if (ofApiServer.test(key)) {
+      expect(found[key].metadata.uid, key).toBe(object.metadata.uid);
+    } else if (key === metricsApi) {
+      expect(withoutPort(found[key])).toEqual(withoutPort(object));
+    } else if (leaderLocking.test(key) && !hasLeaseRights(object)) {
+      expectLeaseRightsAdded(found[key], object);
+    } else if (extendedRoles.includes(key)) {
+      expectDefaultRightsAdded(found[key], object);
+    } else if (key === extendedBinding) {
+      expectSubjectAdded(found[key], object);
+    } else {
+      expect.soft(view(found[key], key), key).toEqual(view(object, key));
+    }
   }
 }
 

@@ -57,7 +57,9 @@ export async function unpack(fixture: string) {
  */
 export async function startAsReleased(record) {
   const { name, kind, flags } = record.spec;
-  for (const part of ['logs', 'run']) mkdirSync(cluster.path(part), { recursive: true });
+  for (const part of ['logs', 'run']) {
+    mkdirSync(cluster.path(part), { recursive: true });
+  }
   const log = openSync(cluster.path('logs', `${name}.jsonl`), 'a');
   // The changelog's step for those who start the daemons themselves, and use alpha or beta versions.
   const versions = kind === 'apiserver' ? ['--runtime-config=api/all=true'] : [];

@@ -17,12 +17,13 @@ export async function storedObjects(client: ApiClient) {
     for (const { kind, name } of resources.filter(({ verbs }) => verbs.includes('watch'))) {
       const { apiVersion, items } = await getJson(client, `${version}/${name}`);
       // The items of a built-in list have no kind, but the fixtures have it.
-      for (const item of items)
+      for (const item of items) {
         objects[`${name}${group}/${item.metadata.namespace ?? ''}/${item.metadata.name}`] = {
           apiVersion,
           kind,
           ...item,
         };
+      }
     }
   }
   return objects;

@@ -108,8 +108,9 @@ describe.each([
 it('a cluster that the latest release runs is taken over by "up", which restarts every daemon', async () => {
   await open(LATEST_RELEASE);
   const processes = await startServers();
-  for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name)))
+  for (const name of [...records.keys()].filter((name) => !/^(store|apiserver)-/.test(name))) {
     processes.push(await startAsReleased(records.get(name)));
+  }
   // Every daemon works with the release's flags.
   await eventually('the daemons', async () => {
     const daemons = await cluster.daemons();

@@ -77,7 +77,9 @@ export function readDefinitions(folder: string, complete: (schemas: Schemas) => 
   const packages = new Map<string, ApiPackage>();
   for (const fullName of Object.keys(schemas).sort()) {
     const schema = schemas[fullName];
-    if (schema === undefined) continue;
+    if (schema === undefined) {
+      continue;
+    }
     const cut = fullName.lastIndexOf('.');
     const packageName = fullName.slice(0, cut);
     const kinds = schema['x-kubernetes-group-version-kind'] ?? [];
@@ -117,12 +119,16 @@ export function capitalize(text: string): string {
 export function readDefaults(folder: string): ReadonlyMap<string, unknown> {
   const defaults = new Map<string, unknown>();
   const v3 = join(folder, 'v3');
-  if (!existsSync(v3)) throw new Error(`Cannot find the folder ${v3}: it must hold the OpenAPI v3 documents`);
+  if (!existsSync(v3)) {
+    throw new Error(`Cannot find the folder ${v3}: it must hold the OpenAPI v3 documents`);
+  }
   for (const file of readdirSync(v3).sort()) {
     const document = readJson<{ components?: { schemas?: Record<string, SchemaDocument> } }>(join(v3, file));
     for (const [name, schema] of Object.entries(withFormerVersions(document.components?.schemas ?? {}))) {
       for (const [field, property] of Object.entries(schema.properties ?? {})) {
-        if (property.default !== undefined) defaults.set(`${name}.${field}`, property.default);
+        if (property.default !== undefined) {
+          defaults.set(`${name}.${field}`, property.default);
+        }
       }
     }
   }

@@ -33,7 +33,9 @@ const SCALARS = new Set(['string', 'bool', 'int32', 'int64', 'uint32', 'uint64',
 export function extractFields(checkout: string): Messages {
   const protos = existsSync(checkout) ? globSync(`${MODULES}/**/generated.proto`, { cwd: checkout }) : [];
   const wanted = protos.filter((path) => !/\/(vendor|examples)\//.test(path)).sort();
-  if (wanted.length === 0) throw new Error(`Cannot find any generated.proto below ${join(checkout, MODULES)}`);
+  if (wanted.length === 0) {
+    throw new Error(`Cannot find any generated.proto below ${join(checkout, MODULES)}`);
+  }
   const packages = wanted.map((path) => {
     const folder = join(checkout, dirname(path));
     const goFiles = readdirSync(folder).filter((name) => /(?<!_test|\.pb)\.go$/.test(name));
@@ -70,8 +72,12 @@ export function messagesOfPackage(proto: string, go: string): Messages {
 function typeName({ type, map }: protobuf.Field, home: string): string {
   // Older releases write the names of other packages without the leading dot.
   const absolute = type.includes('.') ? type.replace(/^\.?/, '.') : type;
-  if (map) return `map<string,${absolute}>`;
-  if (SCALARS.has(type)) return type;
+  if (map) {
+    return `map<string,${absolute}>`;
+  }
+  if (SCALARS.has(type)) {
+    return type;
+  }
   return absolute.startsWith('.') ? absolute.slice(1) : `${home}.${type}`;
 }
 
@@ -82,7 +88,9 @@ function parseStructs(go: string): ReadonlyMap<string, ReadonlyMap<number, GoFie
     const fields = new Map<number, GoField>();
     for (const [, declaration = '', tags = ''] of body.matchAll(/^\t([^/`\n]+)`([^`\n]*)`/gm)) {
       const number = /\bprotobuf:"\w+,(\d+)/.exec(tags)?.[1];
-      if (number === undefined) continue;
+      if (number === undefined) {
+        continue;
+      }
       const [json = '', ...options] = /\bjson:"([^"]*)"/.exec(tags)?.[1]?.split(',') ?? [];
       const words = declaration.trim().split(/\s+/);
       fields.set(Number(number), {

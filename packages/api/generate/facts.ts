@@ -42,7 +42,9 @@ export function factsFile(
   let current = '';
   let position = 0;
   for (const definition of definitions.all.values()) {
-    if (definition.package !== current) position += 1;
+    if (definition.package !== current) {
+      position += 1;
+    }
     current = definition.package;
     lineOf.set(definition.fullName, position);
     position += 1;
@@ -76,7 +78,9 @@ function definitionLine(
   const { fullName, name, kinds, schema } = definition;
   const mark = kinds.length > 1 ? '@*' : kinds.length === 1 ? '@' : '';
   const scalar = scalars[fullName];
-  if (scalar !== undefined) return `${name}${mark}~${scalar}`;
+  if (scalar !== undefined) {
+    return `${name}${mark}~${scalar}`;
+  }
   const required = new Set(schema.required ?? []);
   const fields = Object.entries(schema.properties ?? {}).map(([field, property]) => {
     const preset = defaults.get(`${fullName}.${field}`);
@@ -113,7 +117,9 @@ function typeCode(schema: SchemaDocument, lineOf: ReadonlyMap<string, number>): 
   const ref = refName(schema);
   if (ref !== undefined) {
     const line = lineOf.get(ref);
-    if (line === undefined) throw new Error(`Cannot resolve the reference ${ref}`);
+    if (line === undefined) {
+      throw new Error(`Cannot resolve the reference ${ref}`);
+    }
     return scalars[ref] ?? `#${line}`;
   }
   switch (schema.type) {

@@ -41,12 +41,15 @@ export function generatedFiles(checkout: string, release: string, messages: Mess
   const flat = flatNames(definitions, versionRanks(served));
   const typeNames = new Map<string, string>();
   for (const { fullName, kinds } of definitions.all.values()) {
-    for (const { group, version, kind } of kinds)
+    for (const { group, version, kind } of kinds) {
       typeNames.set(`${group}/${version}/${kind}`, flat.get(fullName) ?? '');
+    }
   }
   const typeName = (group: string, version: string, kind: string): string => {
     const name = typeNames.get(`${group}/${version}/${kind}`);
-    if (name === undefined) throw new Error(`No definition for the served kind ${group}/${version} ${kind}`);
+    if (name === undefined) {
+      throw new Error(`No definition for the served kind ${group}/${version} ${kind}`);
+    }
     return name;
   };
   return new Map([

@@ -45,7 +45,9 @@ export function withFormerVersions<T>(types: Readonly<Record<string, T>>): Reado
         .replaceAll(`"version":"${from}"`, `"version":"${to}"`);
     for (const [fullName, type] of Object.entries(types)) {
       const [, name = ''] = fullName.split(`.${family}.${from}.`);
-      if (copied.test(name)) all[renamed(fullName)] ??= JSON.parse(renamed(JSON.stringify(type))) as T;
+      if (copied.test(name)) {
+        all[renamed(fullName)] ??= JSON.parse(renamed(JSON.stringify(type))) as T;
+      }
     }
   }
   return all;

@@ -17,7 +17,9 @@ export interface GoField {
 export function goFields(messages: Messages): (definition: string, field: string) => GoField | undefined {
   return (definition, field) => {
     const found = fieldOf(messages, definition, field);
-    if (found === undefined) return undefined;
+    if (found === undefined) {
+      return undefined;
+    }
     return { writing: writingOf(messages, found), embeddedIn: embeddingOf(messages, messageOf(definition), field) };
   };
 }
@@ -31,7 +33,9 @@ function embeddingOf(messages: Messages, message: string, field: string): readon
   const inner = Object.values(messages[message] ?? {}).find(
     ({ t, inline }) => inline === 1 && findField(messages, t, field) !== undefined,
   );
-  if (inner === undefined) return [];
+  if (inner === undefined) {
+    return [];
+  }
   return [inner.t.slice(inner.t.lastIndexOf('.') + 1), ...embeddingOf(messages, inner.t, field)];
 }
 
@@ -43,10 +47,14 @@ function messageOf(definition: string): string {
 function findField(messages: Messages, message: string, name: string): MessageField | undefined {
   const fields = Object.entries(messages[message] ?? {});
   const own = fields.find(([key, { json = key, inline }]) => json === name && inline !== 1);
-  if (own !== undefined) return own[1];
+  if (own !== undefined) {
+    return own[1];
+  }
   for (const [, { t, inline }] of fields) {
     const found = inline === 1 ? findField(messages, t, name) : undefined;
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
   }
   return undefined;
 }
@@ -54,9 +62,15 @@ function findField(messages: Messages, message: string, name: string): MessageFi
 const scalars = new Set(['string', 'bool', 'int32', 'int64', 'double', 'bytes']);
 
 function writingOf(messages: Messages, { t, omitempty, omitzero, pointer, repeated }: MessageField): Writing {
-  if (pointer === 1) return omitempty === 1 ? 'ifGiven' : 'orNull';
+  if (pointer === 1) {
+    return omitempty === 1 ? 'ifGiven' : 'orNull';
+  }
   // A struct is never empty to Go's encoder, so `omitempty` says nothing about it.
-  if (t in messages && repeated !== 1) return omitzero === 1 ? 'ifGiven' : 'always';
-  if (omitempty !== 1) return 'always';
+  if (t in messages && repeated !== 1) {
+    return omitzero === 1 ? 'ifGiven' : 'always';
+  }
+  if (omitempty !== 1) {
+    return 'always';
+  }
   return scalars.has(t) && repeated !== 1 ? 'unlessZero' : 'ifGiven';
 }

@@ -20,7 +20,9 @@ function generate(checkout: string, release: string): void {
   const files = generatedFiles(checkout, release, messages);
   const output = join(root, 'packages/api/src/generated');
   rmSync(output, { recursive: true, force: true });
-  for (const [name, text] of files) write(join(output, name), `${header}\n${text}`);
+  for (const [name, text] of files) {
+    write(join(output, name), `${header}\n${text}`);
+  }
   console.log(`Wrote ${files.size} files to ${output}`);
 
   // Separate processes, because the second script imports what this one and the first have written.
@@ -45,7 +47,9 @@ try {
   // npm runs scripts in the repository's root, and names the caller's directory in INIT_CWD.
   generate(resolve(process.env['INIT_CWD'] ?? '.', checkout), release);
 } catch (error) {
-  if (!(error instanceof Error)) throw error;
+  if (!(error instanceof Error)) {
+    throw error;
+  }
   console.error(error.message);
   process.exitCode = 1;
 }

@@ -51,22 +51,31 @@ export function flatNames(
 ): ReadonlyMap<string, string> {
   const byName = new Map<string, Definition[]>();
   for (const definition of definitions.all.values()) {
-    if (inlined[definition.fullName] !== undefined) continue;
+    if (inlined[definition.fullName] !== undefined) {
+      continue;
+    }
     const same = byName.get(definition.name);
-    if (same === undefined) byName.set(definition.name, [definition]);
-    else same.push(definition);
+    if (same === undefined) {
+      byName.set(definition.name, [definition]);
+    } else {
+      same.push(definition);
+    }
   }
   const names = new Map<string, string>();
   for (const same of byName.values()) {
     const ranked = same.toSorted((a, b) => rank(a) - rank(b));
     const first = ranked[0];
-    for (const definition of ranked) names.set(definition.fullName, flatName(definition, first));
+    for (const definition of ranked) {
+      names.set(definition.fullName, flatName(definition, first));
+    }
   }
   return names;
 
   function rank(definition: Definition): number {
     const apiPackage = definitions.packages.get(definition.package);
-    if (apiPackage === undefined) return Number.MAX_SAFE_INTEGER;
+    if (apiPackage === undefined) {
+      return Number.MAX_SAFE_INTEGER;
+    }
     const family = apiPackage.file.split('-')[0] ?? '';
     const group = groupOrder.indexOf(family);
     const isFormer = isFormerVersion({ ...apiPackage, kind: definition.name });
@@ -78,7 +87,9 @@ export function flatNames(
   }
 
   function flatName(definition: Definition, first: Definition | undefined): string {
-    if (first === undefined || definition === first) return definition.name;
+    if (first === undefined || definition === first) {
+      return definition.name;
+    }
     const own = definitions.packages.get(definition.package);
     const preferred = definitions.packages.get(first.package);
     const sameFamily = own?.file.split('-')[0] === preferred?.file.split('-')[0];

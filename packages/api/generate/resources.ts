@@ -76,8 +76,12 @@ function kindsReturnedByDelete(folder: string): ReadonlySet<string> {
   for (const { delete: operation } of Object.values(paths)) {
     const kind = operation?.['x-kubernetes-group-version-kind'];
     const answer = operation?.responses['200']?.schema?.$ref;
-    if (operation?.['x-kubernetes-action'] !== 'delete' || kind === undefined || answer === undefined) continue;
-    if (!answer.endsWith('.Status')) kinds.add(`${kind.group}/${kind.version}/${kind.kind}`);
+    if (operation?.['x-kubernetes-action'] !== 'delete' || kind === undefined || answer === undefined) {
+      continue;
+    }
+    if (!answer.endsWith('.Status')) {
+      kinds.add(`${kind.group}/${kind.version}/${kind.kind}`);
+    }
   }
   return kinds;
 }
@@ -138,7 +142,9 @@ export function versionRanks(resources: readonly ServedResource[]): (group: stri
   const versions = new Map<string, string[]>();
   for (const { group, version } of resources) {
     const known = versions.get(group) ?? [];
-    if (!known.includes(version)) known.push(version);
+    if (!known.includes(version)) {
+      known.push(version);
+    }
     versions.set(group, known);
   }
   return (group, version) => Math.max(0, versions.get(group)?.indexOf(version) ?? 0);
@@ -152,9 +158,13 @@ export function resourceFile(
   const constants: string[] = [];
   for (const entry of resources) {
     const holder = taken.get(entry.resource);
-    if (holder !== undefined && holder.group === entry.group) continue;
+    if (holder !== undefined && holder.group === entry.group) {
+      continue;
+    }
     const key = holder === undefined ? entry.resource : entry.resource + capitalize(entry.version);
-    if (taken.has(key)) throw new Error(`Two resources have the constant resources.${key}`);
+    if (taken.has(key)) {
+      throw new Error(`Two resources have the constant resources.${key}`);
+    }
     taken.set(key, entry);
     const { group, version, resource, kind, namespaced } = entry;
     const type = typeName(group, version, kind);
@@ -171,7 +181,9 @@ export function resourceFile(
 }
 
 function literal(value: unknown): string {
-  if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
+  if (Array.isArray(value)) {
+    return `[${value.map(literal).join(', ')}]`;
+  }
   if (typeof value === 'object' && value !== null) {
     return `{ ${Object.entries(value)
       .map(([key, item]) => `${key}: ${literal(item)}`)

@@ -63,7 +63,9 @@ export function withRetiredProperties(schemas: Schemas): Schemas {
     const required = new Set(current?.required);
     for (const [name, field] of Object.entries(fields)) {
       properties[name] = schemaOf(field, properties[name]);
-      if (field.omitempty !== 1) required.add(name);
+      if (field.omitempty !== 1) {
+        required.add(name);
+      }
     }
     const sorted = Object.fromEntries(Object.entries(properties).sort(([a], [b]) => (a < b ? -1 : 1)));
     all[definitionOf(message)] = { ...current, properties: sorted, required: [...required] };

@@ -43,7 +43,9 @@ export function typeFiles(definitions: Definitions, flat: ReadonlyMap<string, st
   const names: string[] = [];
   for (const apiPackage of definitions.packages.values()) {
     const own = [...definitions.all.values()].filter((d) => d.package === apiPackage.name && flat.has(d.fullName));
-    if (own.length === 0) continue;
+    if (own.length === 0) {
+      continue;
+    }
     files.set(`types/${apiPackage.file}.ts`, packageFile(definitions, apiPackage, own));
     const exported = own.map((d) =>
       d.name === flat.get(d.fullName) ? d.name : `${d.name} as ${flat.get(d.fullName)}`,
@@ -70,31 +72,51 @@ function packageFile(definitions: Definitions, apiPackage: ApiPackage, own: read
       const type = schema.format === 'int64' && !isSmall ? 'number | bigint' : typeText(schema);
       return `  readonly ${key}${required.has(name) ? '' : '?'}: ${type};\n`;
     });
-    if (fields.length === 0) return `export type ${definition.name} = Readonly<Record<string, never>>;\n`;
+    if (fields.length === 0) {
+      return `export type ${definition.name} = Readonly<Record<string, never>>;\n`;
+    }
     return `export interface ${definition.name} {\n${fields.join('')}}\n`;
   }
 
   function typeText(schema: SchemaDocument): string {
     const ref = refName(schema);
-    if (ref !== undefined) return refText(ref);
-    if (schema.type === 'array') return arrayText(typeText(schema.items ?? {}));
+    if (ref !== undefined) {
+      return refText(ref);
+    }
+    if (schema.type === 'array') {
+      return arrayText(typeText(schema.items ?? {}));
+    }
     if (schema.type === 'object') {
       return `Readonly<Record<string, ${schema.additionalProperties ? typeText(schema.additionalProperties) : 'unknown'}>>`;
     }
-    if (schema.enum !== undefined) return schema.enum.map((value) => JSON.stringify(value)).join(' | ');
-    if (schema.type === 'string') return 'string';
-    if (schema.type === 'integer' || schema.type === 'number') return 'number';
-    if (schema.type === 'boolean') return 'boolean';
+    if (schema.enum !== undefined) {
+      return schema.enum.map((value) => JSON.stringify(value)).join(' | ');
+    }
+    if (schema.type === 'string') {
+      return 'string';
+    }
+    if (schema.type === 'integer' || schema.type === 'number') {
+      return 'number';
+    }
+    if (schema.type === 'boolean') {
+      return 'boolean';
+    }
     return 'unknown';
   }
 
   function refText(ref: string): string {
     const text = inlined[ref];
-    if (text !== undefined) return text;
+    if (text !== undefined) {
+      return text;
+    }
     const target = definitions.all.get(ref);
     const home = definitions.packages.get(target?.package ?? '');
-    if (target === undefined || home === undefined) throw new Error(`Cannot resolve the reference ${ref}`);
-    if (home.name === apiPackage.name) return target.name;
+    if (target === undefined || home === undefined) {
+      throw new Error(`Cannot resolve the reference ${ref}`);
+    }
+    if (home.name === apiPackage.name) {
+      return target.name;
+    }
     imports.add(home.file);
     return `${namespaceOf(home.file)}.${target.name}`;
   }

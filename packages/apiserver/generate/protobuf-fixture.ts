@@ -31,9 +31,15 @@ for (const file of readdirSync(folder).filter((name) => name.endsWith('.json')))
   const named = { apiVersion: group === 'core' ? version : `${group}/${version}`, kind: name };
   const encoded = encodeBody(message, String(apiVersion), String(kind), fields);
   const decoded = decodeProtobuf(bytes, named) as object;
-  if (!encoded.equals(bytes)) problems.push(`${file}: other bytes`);
-  if (!isDeepStrictEqual({ ...named, ...decoded }, { ...named, ...json })) problems.push(`${file}: other JSON`);
-  if (!isDeepStrictEqual(sampleOf(message), fields)) problems.push(`${file}: not what the rule for samples makes`);
+  if (!encoded.equals(bytes)) {
+    problems.push(`${file}: other bytes`);
+  }
+  if (!isDeepStrictEqual({ ...named, ...decoded }, { ...named, ...json })) {
+    problems.push(`${file}: other JSON`);
+  }
+  if (!isDeepStrictEqual(sampleOf(message), fields)) {
+    problems.push(`${file}: not what the rule for samples makes`);
+  }
   const checksum = createHash('sha256').update(bytes).digest('hex').slice(0, 16);
   lines.push(`  ['${named.apiVersion}', '${name}', '${checksum}'],`);
 }

@@ -77,7 +77,9 @@ function print(source: Source): string {
   const packages = new Map<string, string>();
   for (const message of Object.keys(source)) {
     const home = homeOf(packageOf(message));
-    if (home !== undefined) packages.set(packageOf(message), home);
+    if (home !== undefined) {
+      packages.set(packageOf(message), home);
+    }
   }
   const names = Object.keys(source)
     .filter((name) => packages.has(packageOf(name)) && special[name] === undefined)
@@ -134,7 +136,9 @@ function typeCode(type: string, home: string, lineOf: ReadonlyMap<string, number
 }
 
 const [, , fieldsFile, header] = process.argv;
-if (fieldsFile === undefined) throw new Error('The path of the extracted fields is needed');
+if (fieldsFile === undefined) {
+  throw new Error('The path of the extracted fields is needed');
+}
 const text = print(JSON.parse(readFileSync(fieldsFile, 'utf8')));
 writeFileSync(
   new URL('../src/codecs/protobuf/generated/fields.ts', import.meta.url),

@@ -16,8 +16,12 @@ runDaemon({
   cachesPods: 'serving',
   notifiesSystemd: true,
   check(values) {
-    if (values['etcd-servers'].length === 0) throw new Error('--etcd-servers must be specified');
-    if (values['request-timeout'] <= 0) throw new Error('--request-timeout must be longer than 0');
+    if (values['etcd-servers'].length === 0) {
+      throw new Error('--etcd-servers must be specified');
+    }
+    if (values['request-timeout'] <= 0) {
+      throw new Error('--request-timeout must be longer than 0');
+    }
     if (
       values['enable-priority-and-fairness'] &&
       values['max-requests-inflight'] + values['max-mutating-requests-inflight'] === 0

@@ -51,7 +51,9 @@ function filesIn(folder: string): { readonly cert: string; readonly key: string 
 
 /** The one address that it listens on, or else the first of the machine. */
 function ownAddress(bound = '0.0.0.0'): string {
-  if (bound !== '0.0.0.0' && /^[\d.]+$/.test(bound)) return bound;
+  if (bound !== '0.0.0.0' && /^[\d.]+$/.test(bound)) {
+    return bound;
+  }
   const addresses = Object.values(networkInterfaces()).flatMap((ofInterface) => ofInterface ?? []);
   return addresses.find(({ family, internal }) => family === 'IPv4' && !internal)?.address ?? '127.0.0.1';
 }
@@ -59,7 +61,9 @@ function ownAddress(bound = '0.0.0.0'): string {
 /** Writes a self-signed certificate if the server is to use that of --cert-dir, and there is none. */
 export async function ensureCertificate(values: ApiserverFlags, { clock, random, logger }: Host): Promise<void> {
   const files = filesIn(values['cert-dir']);
-  if (values['tls-cert-file'] !== files.cert || existsSync(files.cert) || existsSync(files.key)) return;
+  if (values['tls-cert-file'] !== files.cert || existsSync(files.cert) || existsSync(files.key)) {
+    return;
+  }
   const [range] = parseServiceRanges(values['service-cluster-ip-range']);
   const names = ['kubernetes.default.svc', 'kubernetes.default', 'kubernetes', 'localhost'];
   const { cert, key } = selfSignedPair(

@@ -21,7 +21,9 @@ export function checkAsUpstream(given: (name: string) => string | undefined): vo
     throw new Error('the service-account-max-token-expiration must be between 1 hour and 2^32 seconds');
   }
   const problems: string[] = [];
-  if (!given('etcd-servers')) problems.push('--etcd-servers must be specified');
+  if (!given('etcd-servers')) {
+    problems.push('--etcd-servers must be specified');
+  }
   const mediaType = given('storage-media-type');
   if (mediaType && !storageMediaTypes.some((known) => known === mediaType)) {
     problems.push(`--storage-media-type "${mediaType}" invalid, allowed values: ${storageMediaTypes.join(', ')}`);
@@ -29,7 +31,9 @@ export function checkAsUpstream(given: (name: string) => string | undefined): vo
   if (given('secure-port') === '0') {
     problems.push('--secure-port 0 must be between 1 and 65535, inclusive. It cannot be turned off with 0');
   }
-  if (!given('service-account-issuer')) problems.push('service-account-issuer is a required flag');
+  if (!given('service-account-issuer')) {
+    problems.push('service-account-issuer is a required flag');
+  }
   if (!given('service-account-key-file')) {
     problems.push('either `--service-account-key-file` or `--service-account-signing-endpoint` must be set');
   }
@@ -38,7 +42,9 @@ export function checkAsUpstream(given: (name: string) => string | undefined): vo
       '--service-account-signing-key-file, --service-account-issuer, and --api-audiences should be specified together',
     );
   }
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
   checkRegistered(given('runtime-config')?.split(',') ?? []);
 }
 
@@ -50,7 +56,9 @@ export function checkPublishedValues(
   flags: Pick<ApiserverFlags, 'strict-transport-security-directives' | 'service-account-jwks-uri'>,
 ): void {
   for (const directive of flags['strict-transport-security-directives']) {
-    if (directive.trim() === '') throw new Error('empty value in strict-transport-security-directives');
+    if (directive.trim() === '') {
+      throw new Error('empty value in strict-transport-security-directives');
+    }
     if (!/^(includeSubDomains|preload|max-age=[^=]*)$/.test(directive)) {
       throw new Error(
         '--strict-transport-security-directives invalid, allowed values: max-age=expireTime, includeSubDomains, preload',

@@ -14,8 +14,9 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
     cert && key ? followCredentials({ 'client-certificate': cert, 'client-key': key }, '', host) : undefined;
   const { pool, replace, balancer } = assemble(config, values, readAuthority(values['backend-ca-file']), host, client);
   const health = new Health();
-  if (values.kubeconfig === undefined) health.addReady('backends', () => pool.problem);
-  else {
+  if (values.kubeconfig === undefined) {
+    health.addReady('backends', () => pool.problem);
+  } else {
     // Ready also without a backend, which the user installs later.
     const { followService } = await import('./discovery/follow-service.ts');
     const onChange = (service: HostPort | undefined) => replace(service ? [service] : config.backends);
@@ -30,7 +31,9 @@ async function start(values: FlagValues<typeof flags>, host: Host): Promise<void
 
 /** Validates the CA file at the start. Otherwise a wrong file would only show as backends that never become ready. */
 function readAuthority(path: string | undefined): string {
-  if (path === undefined) return '';
+  if (path === undefined) {
+    return '';
+  }
   return explaining(`Cannot read the authority in --backend-ca-file ${path}`, () => {
     const text = readText(path);
     parseBundle(text);

@@ -23,7 +23,9 @@ const authorizer = authorizerVariables(
 
 function outcome(source: string, costMax?: number): unknown {
   const compiled = environment.compile(source);
-  if ('error' in compiled) throw new Error(compiled.error);
+  if ('error' in compiled) {
+    throw new Error(compiled.error);
+  }
   const result = compiled.program.evaluate({ object, ...authorizer }, costMax);
   return 'failure' in result ? result.failure : result.value;
 }

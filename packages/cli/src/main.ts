@@ -18,10 +18,14 @@ const INTERRUPTED = 130;
 
 const interruption = new AbortController();
 function interrupt(): void {
-  if (interruption.signal.aborted) process.exit(INTERRUPTED);
+  if (interruption.signal.aborted) {
+    process.exit(INTERRUPTED);
+  }
   interruption.abort(new Failure('interrupted'));
 }
-for (const name of ['SIGINT', 'SIGTERM'] as const) process.on(name, interrupt);
+for (const name of ['SIGINT', 'SIGTERM'] as const) {
+  process.on(name, interrupt);
+}
 
 const terminal = processTerminal();
 const home = resolve(process.env['WHERRY_HOME'] ?? join(homedir(), '.wherry'));
@@ -41,9 +45,13 @@ const context: Context = {
   signal: interruption.signal,
   checkClusterFormat: checkFormat,
   checkKubeconfig(path) {
-    if (basename(path) !== 'kubeconfig') return;
+    if (basename(path) !== 'kubeconfig') {
+      return;
+    }
     const layout = layoutAt(dirname(resolve(path)));
-    if (dirname(layout.folder) === home) cluster = layout;
+    if (dirname(layout.folder) === home) {
+      cluster = layout;
+    }
     rejectCopy(layout);
   },
   machine: visit === undefined ? nodeMachine : { ...nodeMachine, connect: connectInVisit(visit) },
@@ -74,7 +82,9 @@ try {
     terminal.out(`wherry v${release.version} (${describeCommit(release)})`);
   } else {
     const program = createProgram(context).hook('preAction', (_, action) => {
-      if (takesClusterName(action)) cluster = { name: action.opts()['name'] };
+      if (takesClusterName(action)) {
+        cluster = { name: action.opts()['name'] };
+      }
     });
     const run = () => program.parseAsync(normalizeArguments(words, program), { from: 'user' });
     await (visit === undefined
@@ -101,7 +111,9 @@ function connectInVisit(folder: string): Context['machine']['connect'] {
  * @returns its exit code
  */
 function report(error: unknown): number {
-  if (error instanceof Exit) return error.code;
+  if (error instanceof Exit) {
+    return error.code;
+  }
   const isInterrupted = interruption.signal.aborted;
   const text = isInterrupted ? 'wherry: interrupted' : failureText(error, cluster);
   // The errors of kubectl's commands stay as kubectl prints them.

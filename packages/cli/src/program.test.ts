@@ -35,7 +35,9 @@ it.each([
   ['join', '--discovery-token-ca-cert-hash'],
 ])('%s takes a list with commas in %s', (path, flag) => {
   let command = createProgram({ environment: {}, machine: nodeMachine });
-  for (const word of path.split(' ')) command = command.commands.find((each) => each.name() === word);
+  for (const word of path.split(' ')) {
+    command = command.commands.find((each) => each.name() === word);
+  }
   command.parseOptions([flag, 'a,b', flag, 'c']);
   expect(Object.values(command.opts())).toContainEqual(['a', 'b', 'c']);
 });

@@ -30,16 +30,22 @@ export function createProgram(context: Context): Command {
   const withOwnCluster: Command[] = [];
   for (const define of mayListCommands ? commands : commandsByUse) {
     define(program, context);
-    if (define === withClusterCommand || define === envtestCommand) withOwnCluster.push(...program.commands.slice(-1));
+    if (define === withClusterCommand || define === envtestCommand) {
+      withOwnCluster.push(...program.commands.slice(-1));
+    }
     // Defining all takes 15 ms, and only "completion" reads the other commands.
-    if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) break;
+    if (words[0] !== 'completion' && program.commands.some((command) => command.name() === words[0])) {
+      break;
+    }
   }
   program.hook('preAction', (_, action) => (takesClusterName(action) ? fillInName(context, action) : undefined));
   return program.hook('preAction', (_, action) => {
     // The other commands check the format when they read the kubeconfig.
-    if (takesClusterName(action)) checkFormat(clusterLayout(context.home, action.opts<ClusterFlag>().name).folder);
-    else if (!withOwnCluster.some((command) => command === action || command === action.parent))
+    if (takesClusterName(action)) {
+      checkFormat(clusterLayout(context.home, action.opts<ClusterFlag>().name).folder);
+    } else if (!withOwnCluster.some((command) => command === action || command === action.parent)) {
       warnAboutHollowNodes(context, clusterLayout(context.home, 'default'));
+    }
   });
 }
 

@@ -192,10 +192,13 @@ export function ObjectActions({ item, related }: { item: Item; related: readonly
   const { daemons, probe, probeRate } = usePage().view;
   if (key.startsWith('nodes/')) {
     const kubelet = daemons.find(({ kind, node }) => kind === 'kubelet' && node === name);
-    if (kubelet !== undefined) return <DaemonActions daemon={kubelet} node={name} />;
+    if (kubelet !== undefined) {
+      return <DaemonActions daemon={kubelet} node={name} />;
+    }
     const hollow = daemons.find(({ kind }) => kind === 'hollow-nodes');
-    if (hollow === undefined || !name.startsWith('hollow-node-'))
+    if (hollow === undefined || !name.startsWith('hollow-node-')) {
       return <p class="soft">Its kubelet runs elsewhere.</p>;
+    }
     return (
       <>
         <p class="soft">All hollow nodes are one process, so a fault hits them all.</p>
@@ -203,8 +206,12 @@ export function ObjectActions({ item, related }: { item: Item; related: readonly
       </>
     );
   }
-  if (key.startsWith('pods/')) return <PodActions pod={item} node={related.find(({ kind }) => kind === 'Node')} />;
-  if (!key.startsWith('services/')) return null;
+  if (key.startsWith('pods/')) {
+    return <PodActions pod={item} node={related.find(({ kind }) => kind === 'Node')} />;
+  }
+  if (!key.startsWith('services/')) {
+    return null;
+  }
   const isProbed = probe?.service === key;
   const hasNodePort = /^(NodePort|LoadBalancer) /.test(status);
   return (

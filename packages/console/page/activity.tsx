@@ -35,8 +35,11 @@ function withWarningsJoined(rows: readonly ActivityRow[]): readonly (readonly Ac
   const groups: ActivityRow[][] = [];
   for (const row of rows) {
     const last = groups.at(-1);
-    if (row.kind === 'problem' && last?.[0]?.kind === 'problem') last.push(row);
-    else groups.push([row]);
+    if (row.kind === 'problem' && last?.[0]?.kind === 'problem') {
+      last.push(row);
+    } else {
+      groups.push([row]);
+    }
   }
   return groups;
 }
@@ -77,9 +80,13 @@ const Logged = ({ atMs, lane, text }: Activity) => (
 );
 
 function Repeats({ repeats }: ActivityRow) {
-  if (repeats === undefined) return null;
+  if (repeats === undefined) {
+    return null;
+  }
   const summary = `${counted(repeats.total, 'more time')}, until ${clockTime(repeats.lastMs)}`;
-  if (repeats.items.length === 0) return <span class="soft figures">{summary}</span>;
+  if (repeats.items.length === 0) {
+    return <span class="soft figures">{summary}</span>;
+  }
   return (
     <details class="repeats">
       <summary class="soft figures">{summary}</summary>

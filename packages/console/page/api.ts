@@ -63,19 +63,26 @@ export function useAnswerOf<T>(backend: Backend, path: string, everyMs?: number,
     let timer: number | undefined;
     const fail = (error: string) => setState((before) => ({ ...before, error }));
     const late = () => {
-      if (latestBackend.current.isStarting?.()) timer = setTimeout(late, LATE_MS);
-      else setState((before) => (before.data === undefined ? before : { ...before, error: 'The answer is late.' }));
+      if (latestBackend.current.isStarting?.()) {
+        timer = setTimeout(late, LATE_MS);
+      } else {
+        setState((before) => (before.data === undefined ? before : { ...before, error: 'The answer is late.' }));
+      }
     };
     const ask = () => {
       timer = setTimeout(late, LATE_MS);
       last.current = last.current.then(async () => {
-        if (!isCurrent) return;
+        if (!isCurrent) {
+          return;
+        }
         await latestBackend.current.request<T>(path).then(
           (data) => setState({ data }),
           ({ message }: Error) => fail(message),
         );
         clearTimeout(timer);
-        if (isCurrent && everyMs !== undefined) timer = setTimeout(ask, everyMs);
+        if (isCurrent && everyMs !== undefined) {
+          timer = setTimeout(ask, everyMs);
+        }
       });
     };
     ask();

@@ -5,7 +5,9 @@ import { counted } from './parts.tsx';
 /** The clients that an experiment has started, on the map. */
 export function Clients() {
   const { clients = [] } = usePage().view;
-  if (clients.length === 0) return null;
+  if (clients.length === 0) {
+    return null;
+  }
   return (
     <section class="crowds">
       <h2>Clients of the API</h2>
@@ -19,7 +21,9 @@ export function Clients() {
 function Crowd({ name, total, served, failing, isStopped }: ClientsView) {
   const outcome = `${served} of ${total} clients ${isStopped ? 'were served when they were stopped' : 'are served'}`;
   const toneOf = (index: number): string => {
-    if (index < served) return 'good';
+    if (index < served) {
+      return 'good';
+    }
     return index < served + failing ? 'bad' : 'idle';
   };
   return (

@@ -55,8 +55,12 @@ export interface ConsoleProps extends PanelProps {
 
 /** "Live" only if everything on the page is current. */
 function modeOf({ past, stale, delays }: View): readonly [string, Tone] {
-  if (past !== undefined) return [`Revision ${past.revision}`, 'busy'];
-  if (stale) return ['Objects may be outdated', 'busy'];
+  if (past !== undefined) {
+    return [`Revision ${past.revision}`, 'busy'];
+  }
+  if (stale) {
+    return ['Objects may be outdated', 'busy'];
+  }
   return delays.length > 0 ? ['Catching up', 'busy'] : ['Live', 'good'];
 }
 
@@ -74,11 +78,15 @@ export function Console(props: ConsoleProps) {
   const { data: view, error } = useAnswerOf<View>(backend, path, everyMs, `${commands} ${refresh}`);
   // The moment in the URL may be too old by now.
   useEffect(() => {
-    if (view !== undefined || error === undefined || isPresent) return;
+    if (view !== undefined || error === undefined || isPresent) {
+      return;
+    }
     setRefusal(error);
     setMoment({});
   }, [error]);
-  if (view === undefined) return <Pending error={error} />;
+  if (view === undefined) {
+    return <Pending error={error} />;
+  }
 
   const act: Page['act'] = async (path, body) => {
     setRefusal(undefined);

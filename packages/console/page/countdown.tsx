@@ -13,7 +13,9 @@ export function Countdowns({ targets }: { targets: readonly string[] }) {
   const atMs = past?.atMs ?? nowMs;
   const own = countdowns.filter(({ target }) => targets.includes(target)).sort((a, b) => a.toMs - b.toMs);
   return [...Map.groupBy(own, ({ outcome }) => outcome).values()].map(([first, ...others]) => {
-    if (first === undefined) return null;
+    if (first === undefined) {
+      return null;
+    }
     const { outcome, reason, setting, fromMs, toMs } = first;
     const leftMs = Math.max(0, toMs - atMs);
     return (

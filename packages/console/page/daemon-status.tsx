@@ -10,13 +10,25 @@ export function daemonStatus(daemon: DaemonView): { status: string; tone: Tone }
 
 function presentStatus(daemon: DaemonView): { status: string; tone: Tone } {
   const { state, backingOff, healthy, isUnanswered, leader, kind, raft } = daemon;
-  if (backingOff) return { status: 'in back-off', tone: 'bad' };
-  if (state === 'gone') return { status: 'not running', tone: 'bad' };
-  if (state === 'paused') return { status: 'paused', tone: 'busy' };
-  if (state === 'unknown') return { status: 'not recorded', tone: 'idle' };
+  if (backingOff) {
+    return { status: 'in back-off', tone: 'bad' };
+  }
+  if (state === 'gone') {
+    return { status: 'not running', tone: 'bad' };
+  }
+  if (state === 'paused') {
+    return { status: 'paused', tone: 'busy' };
+  }
+  if (state === 'unknown') {
+    return { status: 'not recorded', tone: 'idle' };
+  }
   const role = raft && `${raft.role}${raft.term === undefined ? '' : `, term ${raft.term}`}`;
-  if (isUnanswered) return { status: role ?? 'no answer within 1 s', tone: 'busy' };
-  if (!healthy) return { status: role ?? 'unhealthy', tone: 'busy' };
+  if (isUnanswered) {
+    return { status: role ?? 'no answer within 1 s', tone: 'busy' };
+  }
+  if (!healthy) {
+    return { status: role ?? 'unhealthy', tone: 'busy' };
+  }
   const leaseRole = leader ? 'leader' : 'standby';
   return { status: role ?? (holdsElections({ kind }) ? leaseRole : ''), tone: 'good' };
 }
@@ -24,7 +36,9 @@ function presentStatus(daemon: DaemonView): { status: string; tone: Tone } {
 /** The names of the faults that are aimed at a daemon or a node. */
 export function FaultTags({ target }: { target: string }) {
   const faults = usePage().view.faults.filter(({ targets }) => targets.includes(target));
-  if (faults.length === 0) return null;
+  if (faults.length === 0) {
+    return null;
+  }
   return (
     <span class="tags">
       {faults.map(({ id, kind }) => (

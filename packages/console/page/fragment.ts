@@ -34,7 +34,9 @@ export function useSelection(): readonly [string, Page['select']] {
     const gone = new AbortController();
     addEventListener('popstate', () => setSelected(valueInUrl('show')), gone);
     const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key === 'Escape' && !event.defaultPrevented) select('');
+      if (event.key === 'Escape' && !event.defaultPrevented) {
+        select('');
+      }
     };
     addEventListener('keydown', onKeyDown, gone);
     return () => gone.abort();
@@ -45,7 +47,9 @@ export function useSelection(): readonly [string, Page['select']] {
 function momentInUrl(): Moment {
   const revision = Number(valueInUrl('revision'));
   const atMs = Number(valueInUrl('atMs'));
-  if (revision > 0) return { revision };
+  if (revision > 0) {
+    return { revision };
+  }
   return atMs > 0 ? { atMs } : {};
 }
 
@@ -53,7 +57,9 @@ export function useMoment(): readonly [Moment, (moment: Moment) => void] {
   const [moment, setMoment] = useState(momentInUrl);
   const write = () => {
     const url = urlWith({ revision: String(moment.revision ?? ''), atMs: String(moment.atMs ?? '') });
-    if (url.href !== location.href) history.replaceState(history.state, '', url);
+    if (url.href !== location.href) {
+      history.replaceState(history.state, '', url);
+    }
   };
   useEffect(() => {
     const timer = setTimeout(write, moment.atMs === undefined ? 0 : SETTLED_MS);

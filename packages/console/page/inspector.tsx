@@ -49,7 +49,9 @@ function DaemonDetails({ daemon }: { daemon: DaemonView }) {
   const load = view.load?.find((history) => history.daemon === name);
   const atMs = view.past?.atMs === undefined ? undefined : Math.floor(view.past.atMs);
   const stateOf = (index: number): string => {
-    if (index > (raft?.committed ?? 0)) return 'not committed';
+    if (index > (raft?.committed ?? 0)) {
+      return 'not committed';
+    }
     return index > (raft?.applied ?? 0) ? 'committed' : 'applied';
   };
   return (
@@ -87,7 +89,9 @@ function ObjectDetails() {
   const revision = view.past?.revision;
   const [tab, setTab] = useState<(typeof tabs)[number]>(revision === undefined ? 'YAML' : 'Changes');
   const { data, error } = useAnswer<ObjectView>(query('object', { key, revision }), OBJECT_EVERY_MS);
-  if (data === undefined) return <Pending error={error} />;
+  if (data === undefined) {
+    return <Pending error={error} />;
+  }
   const { item, note, stale, yaml, changes, diffToNow, events, related } = data;
   return (
     <>

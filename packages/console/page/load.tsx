@@ -33,7 +33,9 @@ const isLimit = ({ text }: BandView): boolean => text.startsWith('limit-');
 export function LoadSection() {
   const { load = [], bands } = usePage().view;
   const fromMs = load[0]?.points[0]?.atMs ?? 0;
-  if (!bands.some((band) => isLimit(band) && band.toMs >= fromMs)) return null;
+  if (!bands.some((band) => isLimit(band) && band.toMs >= fromMs)) {
+    return null;
+  }
   return load.map((history) => (
     <section key={history.daemon} class="loads">
       <h2>
@@ -88,7 +90,9 @@ function pathOf(
 ): string {
   const parts = points.map((point, index) => {
     const value = point[figure];
-    if (value === undefined) return '';
+    if (value === undefined) {
+      return '';
+    }
     const y = HEIGHT - 1 - (most === 0 ? 0 : ((HEIGHT - 2) * value) / most);
     return `${points[index - 1]?.[figure] === undefined ? 'M' : 'L'}${x(point.atMs).toFixed(1)} ${y.toFixed(1)}`;
   });

@@ -10,7 +10,9 @@ const backend: Backend = {
       throw new Error('No connection to “wherry console”. If it was started again, open its new link.', { cause });
     });
     const answer = await response.json();
-    if (!response.ok) throw new Error(answer.message);
+    if (!response.ok) {
+      throw new Error(answer.message);
+    }
     return answer;
   },
 };

@@ -10,7 +10,9 @@ export function Namespaces({ isSubject }: { isSubject: boolean }) {
   const { map, stale } = usePage().view;
   const { namespaces = [] } = map;
   const shown = namespaces.filter(({ status }) => isSubject || status === 'Terminating');
-  if (shown.length === 0 && !isSubject) return null;
+  if (shown.length === 0 && !isSubject) {
+    return null;
+  }
   return (
     <section class="namespaces">
       <h2>Namespaces</h2>

@@ -83,7 +83,9 @@ function NodeCard({ node }: { node: NodeView }) {
 function Heartbeat({ node, silent }: { node: string; silent: boolean }) {
   const { heartbeats, nowMs, stale } = usePage().view;
   const heartbeat = heartbeats?.[node];
-  if (heartbeat === undefined || stale) return null;
+  if (heartbeat === undefined || stale) {
+    return null;
+  }
   const age = timeText(Math.floor(Math.max(0, nowMs - heartbeat.atMs) / 1000));
   return (
     <span class="heartbeat" title="The last renewal of its Lease">
@@ -152,7 +154,9 @@ function NodeCells({ nodes }: { nodes: readonly NodeView[] }) {
   }, [nodes, selected, select, cursor]);
   const onKeyDown = (event: KeyboardEvent & { currentTarget: HTMLElement }) => {
     const step = keySteps[event.key];
-    if (step === undefined) return;
+    if (step === undefined) {
+      return;
+    }
     event.preventDefault();
     const all = [...event.currentTarget.children] as HTMLElement[];
     const columns = all.filter(({ offsetTop }) => offsetTop === all[0]?.offsetTop).length;

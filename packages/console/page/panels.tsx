@@ -95,7 +95,9 @@ function Search() {
 function Experiments() {
   const { run, simulation } = usePage().view;
   const { data, error } = useAnswer<readonly ExperimentView[]>('experiments', EXPERIMENTS_EVERY_MS);
-  if (data === undefined) return <Pending error={error} />;
+  if (data === undefined) {
+    return <Pending error={error} />;
+  }
   const isRunning = run !== undefined && run.verdict === undefined;
   const fits = ({ lacks, needsOwnCluster }: ExperimentView) => lacks.length === 0 && needsOwnCluster !== true;
   const entry = (experiment: ExperimentView) => {

@@ -39,7 +39,9 @@ export function Act(props: {
   const [isBusy, setBusy] = useState(false);
   const { path, body = {}, ask, ...rest } = props;
   const onClick = async () => {
-    if (isBusy || (ask !== undefined && !confirm(ask))) return;
+    if (isBusy || (ask !== undefined && !confirm(ask))) {
+      return;
+    }
     setBusy(true);
     await act(path, body);
     setBusy(false);
@@ -95,7 +97,9 @@ export function Log({ text }: { text: string }) {
   const element = useRef<HTMLPreElement>(null);
   const follows = useRef(true);
   useLayoutEffect(() => {
-    if (follows.current) element.current?.scrollTo({ top: element.current.scrollHeight });
+    if (follows.current) {
+      element.current?.scrollTo({ top: element.current.scrollHeight });
+    }
   }, [text]);
   const onScroll = ({ currentTarget: at }: { currentTarget: HTMLElement }) => {
     follows.current = at.scrollHeight - at.scrollTop - at.clientHeight < 8;
@@ -113,7 +117,9 @@ export const Pending = ({ error }: { error: string | undefined }) =>
 /** @param everyMs given for logs, which are read again and again */
 export function Sections({ path, everyMs }: { path: string; everyMs?: number }) {
   const { data, error } = useAnswer<readonly Section[]>(path, everyMs);
-  if (data === undefined) return <Pending error={error} />;
+  if (data === undefined) {
+    return <Pending error={error} />;
+  }
   return data.map(({ title, text }) => (
     <div key={title}>
       <h3>{title}</h3>

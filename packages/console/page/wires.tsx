@@ -16,8 +16,9 @@ function curve(a: DOMRect, b: DOMRect): readonly Point[] {
   const by = b.y + b.height / 2;
   const bulge = Math.min(BEND_PX, Math.abs(ay - by) / 4);
   const points = (xs: readonly number[], ys: readonly number[]) => xs.map((x, i) => [x, ys[i] ?? 0] as const);
-  if (Math.abs(a.x - b.x) < 1 && Math.abs(a.width - b.width) < 1)
+  if (Math.abs(a.x - b.x) < 1 && Math.abs(a.width - b.width) < 1) {
     return points([a.x, a.x - bulge, b.x - bulge, b.x], [ay, ay, by, by]);
+  }
   const [x1, x2] = ax < bx ? [a.right, b.left] : [a.left, b.right];
   return points([x1, (x1 + x2) / 2, (x1 + x2) / 2, x2], [ay, ay, by, by]);
 }
@@ -61,13 +62,19 @@ function wireOfCards(map: HTMLElement, a: Element, b: Element): readonly Point[]
   const start = a.getBoundingClientRect();
   const end = b.getBoundingClientRect();
   const onMap = (points: readonly Point[]) => points.map(([x, y]): Point => [x - origin.x, y - origin.y]);
-  if (a.closest('.machine') && b.closest('.machine')) return onMap(curve(start, end));
-  if (a.matches('.member') || b.matches('.member')) return onMap(straight(start, end));
+  if (a.closest('.machine') && b.closest('.machine')) {
+    return onMap(curve(start, end));
+  }
+  if (a.matches('.member') || b.matches('.member')) {
+    return onMap(straight(start, end));
+  }
   const sectionTop = (card: Element) => card.closest('section')?.getBoundingClientRect().top;
   const isLevel = b.matches('[data-owner]')
     ? getComputedStyle(a.parentElement as Element).flexDirection === 'row'
     : sectionTop(a) === sectionTop(b) && (start.x === end.x || a.parentElement !== b.parentElement);
-  if (isLevel) return onMap(curve(start, end));
+  if (isLevel) {
+    return onMap(curve(start, end));
+  }
   const points = onMap(drop(start, end));
   return start.y < end.y ? points : points.toReversed();
 }

@@ -17,7 +17,9 @@ const LATER_MS = 4_000;
 export function Workloads() {
   const { map, stale } = usePage().view;
   const { workloads, unowned } = map;
-  if (workloads === undefined || unowned === undefined) return null;
+  if (workloads === undefined || unowned === undefined) {
+    return null;
+  }
   return (
     <section class="workloads">
       <h2>Workloads</h2>
@@ -112,7 +114,9 @@ function revisionOfPods(workload: WorkloadView, group: PodGroup): ComponentChild
 export function RevisionOf({ pod }: { pod: string }) {
   for (const workload of usePage().view.map.workloads?.items ?? []) {
     const group = workload.groups.find(({ pods }) => pods.items.some(({ key }) => key === pod));
-    if (group !== undefined) return revisionOfPods(workload, group);
+    if (group !== undefined) {
+      return revisionOfPods(workload, group);
+    }
   }
   return null;
 }

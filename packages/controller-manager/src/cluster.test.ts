@@ -144,7 +144,9 @@ describe('garbage collector', () => {
     world = new World('garbage-collector-controller');
     world.send = (request) => {
       const isStalled = request.path.includes('/configmaps') && JSON.stringify(request).includes('watch');
-      if (!isStalled) return world.api.request(request);
+      if (!isStalled) {
+        return world.api.request(request);
+      }
       return new Promise((_, reject) => request.signal.addEventListener('abort', () => reject(request.signal.reason)));
     };
     await world.run(31_000, 1_000);

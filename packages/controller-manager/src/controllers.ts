@@ -435,8 +435,12 @@ export function chosenControllers(
 ): Map<ControllerName, ControllerDescriptor> {
   const chosen = descriptors.filter(({ name, aliases = [], isDisabledByDefault, requiredGate }) => {
     const names = [name, ...aliases];
-    if (requiredGate !== undefined && !isGateOn(gated, requiredGate)) return false;
-    if (names.some((each) => entries.includes(`-${each}`))) return false;
+    if (requiredGate !== undefined && !isGateOn(gated, requiredGate)) {
+      return false;
+    }
+    if (names.some((each) => entries.includes(`-${each}`))) {
+      return false;
+    }
     return names.some((each) => entries.includes(each)) || (entries.includes('*') && !isDisabledByDefault);
   });
   return new Map(chosen.map((descriptor) => [descriptor.name, descriptor]));

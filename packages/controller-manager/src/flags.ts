@@ -263,7 +263,9 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
       | 'horizontal-pod-autoscaler-tolerance',
   ): number => {
     const value = Number(values[name]);
-    if (!Number.isFinite(value) || value < 0) problems.push(`--${name} is "${values[name]}", must be a number from 0`);
+    if (!Number.isFinite(value) || value < 0) {
+      problems.push(`--${name} is "${values[name]}", must be a number from 0`);
+    }
     return value;
   };
   if (values['leader-elect-renew-deadline'] >= values['leader-elect-lease-duration']) {
@@ -280,11 +282,15 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
     IPv6: values['node-cidr-mask-size-ipv6'],
   };
   const { sizes, problem } = nodeMaskSizes(maskSizes, values['cluster-cidr'] ?? '');
-  if (problem !== undefined) problems.push(problem);
+  if (problem !== undefined) {
+    problems.push(problem);
+  }
   if (values['allocate-node-cidrs'] && values['cluster-cidr'] === undefined) {
     problems.push('--allocate-node-cidrs needs --cluster-cidr');
   }
-  if (values['cluster-signing-duration'] <= 0) problems.push('--cluster-signing-duration must be longer than 0');
+  if (values['cluster-signing-duration'] <= 0) {
+    problems.push('--cluster-signing-duration must be longer than 0');
+  }
   for (const entry of values.controllers) {
     if (entry !== '*' && !disablesAbsentController(entry) && findController(entry.replace(/^-/, '')) === undefined) {
       const known = descriptors.map(({ name }) => name).join(', ');
@@ -343,6 +349,8 @@ export function parseOptions(values: Flags, files: Files, gated: Gated = {}): Op
       descriptors.map(({ name, workers }) => [name, typeof workers === 'object' ? values[workers.flag] : workers]),
     ),
   };
-  if (problems.length > 0) throw new Error(problems.join('\n'));
+  if (problems.length > 0) {
+    throw new Error(problems.join('\n'));
+  }
   return options;
 }

@@ -29,7 +29,9 @@ async function endAfter(
   writes: number,
 ): Promise<{ readonly end: unknown; readonly died: boolean }> {
   const world = new World(...scenario.controllers);
-  if (scenario.outcome !== undefined) world.outcome = scenario.outcome;
+  if (scenario.outcome !== undefined) {
+    world.outcome = scenario.outcome;
+  }
   try {
     await scenario.before?.(world);
     world.writesLeft = writes;
@@ -37,7 +39,9 @@ async function endAfter(
     let died = false;
     for (let passedMs = 0; passedMs < scenario.runMs; passedMs += 200) {
       await world.run(200);
-      if (world.writesLeft > 0) continue;
+      if (world.writesLeft > 0) {
+        continue;
+      }
       died = true;
       await world.restart();
     }
@@ -132,7 +136,9 @@ describe('a leader that dies after any of its writes does not change the final s
     for (; ; writes++) {
       const { end, died } = await endAfter(scenario, writes);
       expect(end, `after ${writes} writes`).toEqual(expected);
-      if (!died) break;
+      if (!died) {
+        break;
+      }
     }
     expect(writes).toBeGreaterThan(8);
   });

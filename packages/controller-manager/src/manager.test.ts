@@ -275,7 +275,9 @@ describe('DaemonSet', () => {
         template: { metadata: { labels: { app: 'agent' } }, spec: { containers: [{ name: 'c', image }] } },
       },
     });
-    for (const name of ['a', 'b']) await world.addNode(name);
+    for (const name of ['a', 'b']) {
+      await world.addNode(name);
+    }
     await world.client.create(resources.daemonsets, daemon('v1'));
     await world.run(500);
     await world.addNode('c');

@@ -34,7 +34,9 @@ async function report(name: string, status = 'True') {
 
 async function pass(seconds: number, ...alive: readonly string[]) {
   for (let passed = 0; passed < seconds; passed++) {
-    for (const name of alive) await report(name);
+    for (const name of alive) {
+      await report(name);
+    }
     await world.run(1_000, 1_000);
   }
 }
@@ -134,7 +136,9 @@ describe('the Lease of a silent node is read from the API server', () => {
 
   async function renewLeases(seconds: number, ...alive: readonly string[]) {
     for (let passed = 0; passed < seconds; passed++) {
-      for (const name of alive) await world.client.patch(resources.leases, name, { spec: spec() }, { namespace });
+      for (const name of alive) {
+        await world.client.patch(resources.leases, name, { spec: spec() }, { namespace });
+      }
       await world.run(1_000, 1_000);
     }
   }
@@ -150,7 +154,9 @@ describe('the Lease of a silent node is read from the API server', () => {
   function refuse(paths: RegExp): () => void {
     const { send } = world;
     world.send = async (request) => {
-      if (paths.test(request.path)) throw new Error('connect ECONNREFUSED');
+      if (paths.test(request.path)) {
+        throw new Error('connect ECONNREFUSED');
+      }
       return send(request);
     };
     return () => {
@@ -165,7 +171,9 @@ describe('the Lease of a silent node is read from the API server', () => {
     await startWithLeases({ gates: new Map([['NodeControllerLeaseCircuitBreaker', isOn]]) });
     const { send } = world;
     world.send = async (request) => {
-      if (/leases\?.*watch=true/.test(request.path)) await world.clock.sleep(600_000, request.signal);
+      if (/leases\?.*watch=true/.test(request.path)) {
+        await world.clock.sleep(600_000, request.signal);
+      }
       return send(request);
     };
     await world.restart();

@@ -69,8 +69,12 @@ it('a quota counts what it can while an aggregated API server is unavailable', a
   const served = [{ resource: 'foos', scope: 'Namespaced', verbs, responseKind: { kind: 'Foo' } }];
   const groups = { items: [{ metadata: { name: 'example.com' }, versions: [{ version: 'v1', resources: served }] }] };
   api.request = async (request) => {
-    if (request.path.startsWith('/apis/example.com')) throw new Error('it is silent');
-    if (request.path !== '/apis') return answer(request);
+    if (request.path.startsWith('/apis/example.com')) {
+      throw new Error('it is silent');
+    }
+    if (request.path !== '/apis') {
+      return answer(request);
+    }
     const body = (async function* () {
       yield Buffer.from(JSON.stringify(groups));
     })();

@@ -54,14 +54,18 @@ export async function runControllerManager(values: Flags, host: Host, platform: 
   const { checkFiles, ...files } = readFiles(values, host, platform);
   const options = parseOptions(values, files, host);
   const controllers = chosenControllers(values.controllers, host);
-  if (!values['enable-garbage-collector']) controllers.delete('garbage-collector-controller');
+  if (!values['enable-garbage-collector']) {
+    controllers.delete('garbage-collector-controller');
+  }
   const start = async (waitMsMax: number | undefined): Promise<void> => {
     await prepareAccounts(clients, [...controllers.values()], host, waitMsMax).catch((error: unknown) => {
       host.scope.signal.throwIfAborted();
       host.logger.warn({ err: error }, 'cannot prepare the accounts, starting without them');
     });
     // As upstream's, these checks tell only which controllers run.
-    for (const name of controllers.keys()) health.addReady(name, () => undefined);
+    for (const name of controllers.keys()) {
+      health.addReady(name, () => undefined);
+    }
     startControllers({
       ...host,
       ...rules,
@@ -136,8 +140,12 @@ function readFiles(values: Flags, host: Host, platform: ManagerPlatform): Files 
     serviceAccountKey: key,
     clusterSigning: readSigningFiles(values, host, platform),
     checkFiles() {
-      if (key !== undefined) explaining(keyFailure, () => platform.cryptography.tokenSigner(key));
-      if (rootCa !== undefined) explaining(caFailure, () => parseCertificates(rootCa));
+      if (key !== undefined) {
+        explaining(keyFailure, () => platform.cryptography.tokenSigner(key));
+      }
+      if (rootCa !== undefined) {
+        explaining(caFailure, () => parseCertificates(rootCa));
+      }
     },
   };
 }

@@ -25,7 +25,9 @@ export function readSigningFiles(values: Flags, host: Host, platform: Platform):
     if (prefix !== 'cluster-signing' && (certPath === '') !== (keyPath === '')) {
       throw new Error(`"${prefix}": cannot specify ${certPath === '' ? 'key without cert' : 'cert without key'}`);
     }
-    if (certPath === '' || keyPath === '') return;
+    if (certPath === '' || keyPath === '') {
+      return;
+    }
     if (names.some((name) => pairs.has(name))) {
       throw new Error(
         'cannot specify --cluster-signing-{cert,key}-file and other --cluster-signing-*-file flags at the same time',
@@ -34,8 +36,12 @@ export function readSigningFiles(values: Flags, host: Host, platform: Platform):
     const use = (pair: PemPair): void => {
       const count = parseBundle(pair.cert).length;
       // `wherry up` passes the bundle itself, which has two CAs during a rotation.
-      if (count > 1 && values['strict-flags']) throw new Error(`expected 1 certificate, found ${count}`);
-      for (const name of names) pairs.set(name, pair);
+      if (count > 1 && values['strict-flags']) {
+        throw new Error(`expected 1 certificate, found ${count}`);
+      }
+      for (const name of names) {
+        pairs.set(name, pair);
+      }
     };
     explaining(`error reading CA cert file "${certPath}"`, () => {
       const pair = certificatesOf(platform).openKeyPair('csr-controller', certPath, keyPath);
@@ -47,6 +53,8 @@ export function readSigningFiles(values: Flags, host: Host, platform: Platform):
     'cluster-signing',
     signers.map(([, name]) => name),
   );
-  for (const [prefix, name] of signers) follow(prefix, [name]);
+  for (const [prefix, name] of signers) {
+    follow(prefix, [name]);
+  }
   return pairs.size === 0 ? undefined : pairs;
 }

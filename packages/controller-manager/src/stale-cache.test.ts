@@ -27,8 +27,12 @@ it.each([
     const { send } = world;
     let count = 0;
     world.send = async (request) => {
-      if (/pods\?.*watch=true/.test(request.path)) await world.clock.sleep(3_600_000, request.signal);
-      if (request.method === 'POST' && /\/pods(\?|$)/.test(request.path)) count++;
+      if (/pods\?.*watch=true/.test(request.path)) {
+        await world.clock.sleep(3_600_000, request.signal);
+      }
+      if (request.method === 'POST' && /\/pods(\?|$)/.test(request.path)) {
+        count++;
+      }
       return send(request);
     };
     await world.restart();

@@ -57,24 +57,34 @@ export async function startChecked(manager: Manager, host: Host, start: () => Pr
       clients.informers().raw({ method: 'GET', path: '/healthz', whole: true, signal }).then(readBody);
     await poll(askHealth, HEALTH_RETRY, HEALTHY_MS_MAX, 'failed to wait for apiserver being healthy', host);
     manager.checkFiles();
-    if (controllers.has('node-ipam-controller')) await checkNodes(manager, host);
+    if (controllers.has('node-ipam-controller')) {
+      await checkNodes(manager, host);
+    }
     signal.throwIfAborted();
     await start();
     const namespaces = controllers.get('namespace-controller');
-    if (namespaces !== undefined) await checkCredentials(clients.of(namespaces), host);
+    if (namespaces !== undefined) {
+      await checkCredentials(clients.of(namespaces), host);
+    }
   } catch (error) {
-    if (!signal.aborted) host.exit(1, `Error building controllers: ${inGoWording(describeError(error))}`);
+    if (!signal.aborted) {
+      host.exit(1, `Error building controllers: ${inGoWording(describeError(error))}`);
+    }
   }
 }
 
 async function checkNodes({ clients, options }: Manager, host: Host): Promise<void> {
-  if (!options.allocateNodeCidrs || options.clusterCidr === undefined) return;
+  if (!options.allocateNodeCidrs || options.clusterCidr === undefined) {
+    return;
+  }
   const ranges = parseClusterRanges(options.clusterCidr, options.nodeMaskSizes);
   const list = () => clients.informers().list(resources.nodes, { signal: host.scope.signal });
   const { items } = await poll(list, NODES_RETRY, NODES_MS_MAX, 'failed to list all nodes', host);
   for (const node of items) {
     const problem = foreignCidrProblem(node, ranges);
-    if (problem !== undefined) throw new Error(problem);
+    if (problem !== undefined) {
+      throw new Error(problem);
+    }
   }
 }
 
@@ -85,8 +95,9 @@ async function checkCredentials(client: ApiClient, { scope, logger }: Host): Pro
     await discover(client, scope.signal);
   } catch (error) {
     scope.signal.throwIfAborted();
-    if (statusErrorOf(error)?.code === 401)
+    if (statusErrorOf(error)?.code === 401) {
       throw new Error(`${failure}: the server has asked for the client to provide credentials`);
+    }
     logger.warn({ err: error }, failure);
   }
 }

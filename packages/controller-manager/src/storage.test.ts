@@ -23,8 +23,12 @@ const createVolume = (one: PersistentVolume) => world.client.create(resources.pe
 describe('claims and volumes', () => {
   it('are bound one to one, however often the controller is restarted', async () => {
     world = new World('persistentvolume-binder-controller');
-    for (const name of ['a', 'b', 'c']) await createClaim(name);
-    for (const name of ['v1', 'v2']) await createVolume({ ...volume(name), status: { phase: 'Pending' } });
+    for (const name of ['a', 'b', 'c']) {
+      await createClaim(name);
+    }
+    for (const name of ['v1', 'v2']) {
+      await createVolume({ ...volume(name), status: { phase: 'Pending' } });
+    }
     for (let turn = 0; turn < 15; turn++) {
       await world.run(10, 5);
       await world.restart();

@@ -82,13 +82,17 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
     logger.warn({ addresses: published }, 'not published: the API refuses loopback addresses as endpoints');
   }
   const own = ownSlices(flags['publish-name'], usable, port, flags['metrics-port']);
-  if (own.length === 0) return;
+  if (own.length === 0) {
+    return;
+  }
   const { silentMsMax, lameDuckMs } = choices;
   const ownKeys = own.map(objectKey);
   const watch = new PeerWatch({ client, slices, ownKeys, exchange: exchanges.udp, silentMsMax, clock, random, logger });
   // Closing goes in reverse order: the endpoint is withdrawn, the proxies get time to notice, and the listeners close.
   scope.onClose(async () => {
-    if (lameDuckMs > 0 && watch.peers.length > 0) await clock.sleep(lameDuckMs);
+    if (lameDuckMs > 0 && watch.peers.length > 0) {
+      await clock.sleep(lameDuckMs);
+    }
   });
   for (const wanted of own) {
     new EndpointPublisher({ name: 'dns-endpoint', client, slices, wanted, clock, logger }).run(scope);
@@ -99,10 +103,16 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
 /** As CoreDNS's kubernetes plugin, which then serves with what it has. */
 async function waitForCaches(view: InformerView, waitMsMax: number, { clock, logger, scope }: Host): Promise<void> {
   for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += SYNC_CHECK_MS) {
-    if (!(await pause(clock, SYNC_CHECK_MS, scope.signal))) return;
-    if (view.isComplete) return;
+    if (!(await pause(clock, SYNC_CHECK_MS, scope.signal))) {
+      return;
+    }
+    if (view.isComplete) {
+      return;
+    }
   }
-  if (waitMsMax > 0) logger.warn({}, 'starting server with unsynced Kubernetes API');
+  if (waitMsMax > 0) {
+    logger.warn({}, 'starting server with unsynced Kubernetes API');
+  }
 }
 
 /** Watches the ConfigMap with stub domains and upstream servers. Without it, the host's resolvers are used. */
@@ -116,7 +126,9 @@ function followConfig(informers: InformerFactory, logger: Logger): () => DnsConf
     config = readDnsConfig(kind === 'deleted' ? undefined : object);
     const { problems, stubDomains } = config;
     logger.info({ stubDomains: [...stubDomains.keys()] }, 'configuration read from ConfigMap kube-system/kube-dns');
-    if (problems.length > 0) logger.warn({ problems }, 'ConfigMap kube-system/kube-dns has invalid entries');
+    if (problems.length > 0) {
+      logger.warn({ problems }, 'ConfigMap kube-system/kube-dns has invalid entries');
+    }
   });
   return () => config;
 }
@@ -138,15 +150,21 @@ function followUpstreams(
   let upstreams: readonly Upstream[] = [];
   const read = () => {
     const latest = readResolvConf(platform, path, logger, text);
-    if (latest === text) return;
+    if (latest === text) {
+      return;
+    }
     text = latest;
     upstreams = upstreamsOf(latest ?? '', own);
     logger.info({ path, upstreams: upstreams.map(({ address }) => address) }, 'upstream resolvers');
-    if (upstreams.length === 0) logger.warn({ path }, 'no upstream resolver: names outside the cluster fail');
+    if (upstreams.length === 0) {
+      logger.warn({ path }, 'no upstream resolver: names outside the cluster fail');
+    }
   };
   read();
   scope.run('resolv.conf', async (signal) => {
-    while (await pause(routineClock(clock), RESOLV_CONF_MS, signal)) read();
+    while (await pause(routineClock(clock), RESOLV_CONF_MS, signal)) {
+      read();
+    }
   });
   return () => upstreams;
 }
@@ -161,7 +179,9 @@ function readResolvConf(
   try {
     return String(platform.readFile(path));
   } catch (error) {
-    if (known === undefined) logger.warn({ err: error, path }, 'cannot read the upstream resolvers');
+    if (known === undefined) {
+      logger.warn({ err: error, path }, 'cannot read the upstream resolvers');
+    }
     return known;
   }
 }
@@ -173,7 +193,9 @@ async function serveHealth(flags: Flags, { metrics }: Host, platform: Platform, 
   health.addReady('kubernetes', () => (view.isComplete ? undefined : 'services and endpoints are not known yet'));
   const port = flags['metrics-port'];
   if (port !== undefined) {
-    for (const host of flags['bind-address']) await platform.serveOps({ host, port, health, metrics });
+    for (const host of flags['bind-address']) {
+      await platform.serveOps({ host, port, health, metrics });
+    }
   }
   await platform.serveOps({
     ...address,
@@ -191,8 +213,12 @@ function coreDnsHealth(
   url: string | undefined,
   view: InformerView,
 ): { readonly status: number; readonly body: string } {
-  if (url === '/health') return { status: 200, body: 'OK' };
-  if (url !== '/ready') return { status: 404, body: '404 page not found\n' };
+  if (url === '/health') {
+    return { status: 200, body: 'OK' };
+  }
+  if (url !== '/ready') {
+    return { status: 404, body: '404 page not found\n' };
+  }
   // CoreDNS names the plugin that is not ready.
   return view.isComplete ? { status: 200, body: 'OK' } : { status: 503, body: 'kubernetes' };
 }

@@ -78,6 +78,8 @@ export async function imageArchive(
 
 function sha256(pieces: readonly Uint8Array[]): string {
   const hash = createHash('sha256');
-  for (const piece of pieces) hash.update(piece);
+  for (const piece of pieces) {
+    hash.update(piece);
+  }
   return hash.digest('hex');
 }

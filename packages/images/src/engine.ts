@@ -21,18 +21,23 @@ export interface ImageEngine {
 export async function ensureImages(engine: ImageEngine, sources: readonly ImageSource[]): Promise<readonly string[]> {
   const present = await Promise.all(sources.map((source) => isPresent(engine, source)));
   const missing = sources.filter((_, index) => present[index] === false);
-  if (missing.length === 0) return [];
+  if (missing.length === 0) {
+    return [];
+  }
   const architecture = architectureOf((await engine.version()).Arch);
   const references = missing.map((source) => source.reference);
   const failed = `Cannot load images ${references.join(', ')}`;
   const other = missing.find((source) => (source.architecture ?? architecture) !== architecture)?.architecture;
-  if (other !== undefined)
+  if (other !== undefined) {
     throw new Error(`${failed}: their programs are for ${other}, the engine runs on ${architecture}`);
+  }
   const pieces = await imageArchive(missing, architecture);
   try {
     await readProgress(await engine.loadImage(Readable.from(pieces, { objectMode: false })));
   } catch (cause) {
-    if (!(cause instanceof ProgressError)) throw cause;
+    if (!(cause instanceof ProgressError)) {
+      throw cause;
+    }
     // Remove images that failed to unpack: they carry the content label, so the next call would skip them.
     const removals = await Promise.allSettled(cause.notUnpacked.map((name) => engine.getImage(name).remove()));
     const left = cause.notUnpacked.filter((_, index) => removals[index]?.status === 'rejected');
@@ -47,13 +52,19 @@ async function isPresent(engine: ImageEngine, source: ImageSource): Promise<bool
     const image = await engine.getImage(source.reference).inspect();
     return image.Config?.Labels?.[CONTENT_LABEL] === source.contentKey;
   } catch (error) {
-    if (error instanceof Error && 'statusCode' in error && error.statusCode === 404) return false;
+    if (error instanceof Error && 'statusCode' in error && error.statusCode === 404) {
+      return false;
+    }
     throw error;
   }
 }
 
 export function architectureOf(name: string): Architecture {
-  if (name === 'amd64' || name === 'x86_64' || name === 'x64') return 'amd64';
-  if (name === 'arm64' || name === 'aarch64') return 'arm64';
+  if (name === 'amd64' || name === 'x86_64' || name === 'x64') {
+    return 'amd64';
+  }
+  if (name === 'arm64' || name === 'aarch64') {
+    return 'arm64';
+  }
   throw new Error(`Cannot make images for architecture "${name}": only amd64 and arm64 are known`);
 }

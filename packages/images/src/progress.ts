@@ -44,17 +44,24 @@ export async function readProgress(
 ): Promise<void> {
   const notUnpacked = new Map<string, string>();
   for await (const line of readLines(stream)) {
-    if (line.trim() === '') continue;
+    if (line.trim() === '') {
+      continue;
+    }
     const message = parse(line);
     if (message.errorDetail !== undefined || message.error) {
       throw new ProgressError(message.errorDetail?.message || message.error || 'the engine gives no reason');
     }
     const image = unpackFailure.exec(message.stream ?? '')?.[1];
     // Keep reading: other images in the archive may follow.
-    if (image === undefined) onMessage(message);
-    else notUnpacked.set(image, message.stream?.trim() ?? '');
+    if (image === undefined) {
+      onMessage(message);
+    } else {
+      notUnpacked.set(image, message.stream?.trim() ?? '');
+    }
   }
-  if (notUnpacked.size > 0) throw new ProgressError([...notUnpacked.values()].join('; '), [...notUnpacked.keys()]);
+  if (notUnpacked.size > 0) {
+    throw new ProgressError([...notUnpacked.values()].join('; '), [...notUnpacked.keys()]);
+  }
 }
 
 function parse(line: string): ProgressMessage {
@@ -72,7 +79,9 @@ async function* readLines(stream: AsyncIterable<string | Uint8Array>): AsyncGene
     const lines = (pending + (typeof piece === 'string' ? piece : decoder.decode(piece, { stream: true }))).split('\n');
     pending = lines.pop() ?? '';
     yield* lines;
-    if (pending.length > LINE_CHARACTERS_MAX) throw new ProgressError('a line of the output is longer than 1 MiB');
+    if (pending.length > LINE_CHARACTERS_MAX) {
+      throw new ProgressError('a line of the output is longer than 1 MiB');
+    }
   }
   yield pending;
 }

@@ -28,13 +28,17 @@ export async function tarPieces(entries: readonly LayerEntry[]): Promise<readonl
       const content = entry.content instanceof Uint8Array ? [entry.content] : entry.content;
       const size = content.reduce((total, piece) => total + piece.length, 0);
       const file = archive.entry({ ...common, type: 'file', mode: entry.mode, size });
-      for (const piece of content) file.write(piece);
+      for (const piece of content) {
+        file.write(piece);
+      }
       file.end(undefined);
     }
   }
   archive.finalize();
   const pieces: Uint8Array[] = [];
-  for await (const piece of archive as AsyncIterable<Uint8Array>) pieces.push(piece);
+  for await (const piece of archive as AsyncIterable<Uint8Array>) {
+    pieces.push(piece);
+  }
   return pieces;
 }
 
@@ -45,7 +49,9 @@ function withParents(entries: readonly LayerEntry[]): readonly LayerEntry[] {
     const parts = entry.path.split('/');
     for (let depth = 1; depth < parts.length; depth++) {
       const path = parts.slice(0, depth).join('/');
-      if (seen.has(path)) continue;
+      if (seen.has(path)) {
+        continue;
+      }
       seen.add(path);
       all.push({ kind: 'folder', path, mode: 0o755 });
     }

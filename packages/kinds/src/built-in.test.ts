@@ -25,13 +25,17 @@ describe.each(
 
   it('has rules for its subresources', () => {
     const hasStatus = resource.subresources.some(({ name }) => name === 'status');
-    if (hasStatus) expect(strategy.subresources).toHaveProperty('status');
+    if (hasStatus) {
+      expect(strategy.subresources).toHaveProperty('status');
+    }
   });
 
   it('has distinct column names and a name column', () => {
     const columns = strategy.columns ?? [];
     const names = columns.map(({ name }) => name);
     expect(new Set(names).size).toBe(names.length);
-    if (columns.length > 0) expect(columns.some(({ format }) => format === 'name')).toBe(true);
+    if (columns.length > 0) {
+      expect(columns.some(({ format }) => format === 'name')).toBe(true);
+    }
   });
 });

@@ -143,6 +143,8 @@ function entry<T extends ApiObject>(group: string, resource: string, strategy: S
  * error in its IP families, so dropping that error would let it pass without the other rules.
  */
 function isRatcheted(group: string, resource: string): boolean {
-  if (group === '') return resource !== 'services';
+  if (group === '') {
+    return resource !== 'services';
+  }
   return group !== 'admissionregistration.k8s.io' && group !== 'apiextensions.k8s.io';
 }

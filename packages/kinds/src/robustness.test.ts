@@ -35,7 +35,9 @@ function randomFrom(seed: number): Random {
 
 function pick<T>(random: Random, values: readonly T[]): T {
   const value = values[Math.floor(random() * values.length)];
-  if (value === undefined) throw new Error('Nothing to pick from');
+  if (value === undefined) {
+    throw new Error('Nothing to pick from');
+  }
   return value;
 }
 
@@ -79,7 +81,9 @@ function anyObject(random: Random, node: ObjectNode, depth: number): Record<stri
   const share = depth === 0 ? 0.95 : 0.5;
   const object: Record<string, unknown> = {};
   for (const field of node.fields.values()) {
-    if (depth > depthMax || random() > share) continue;
+    if (depth > depthMax || random() > share) {
+      continue;
+    }
     object[field.name] =
       field.enum.length > 0 && random() < 0.7 ? pick(random, field.enum) : anyValue(random, field.node, depth + 1);
   }
@@ -90,7 +94,9 @@ function anyObject(random: Random, node: ObjectNode, depth: number): Record<stri
 function receivedOf(resource: Resource, node: ObjectNode, random: Random): ApiObject {
   const raw = { ...anyObject(random, node, 0), metadata: { name: 'x', namespace: 'default', uid: 'u' } };
   const { error, object } = decodeObject(node, raw, { fieldValidation: 'Ignore' });
-  if (error !== undefined) throw new Error(error);
+  if (error !== undefined) {
+    throw new Error(error);
+  }
   const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
   const typed = { ...object, apiVersion, kind: resource.kind } as ApiObject;
   const complete = applyDefaults(resource.group, resource.version, resource.kind, typed);
@@ -105,7 +111,9 @@ describe.each(served.map((resource) => [`${resource.group}/${resource.version}/$
   (_name, resource) => {
     const strategy = strategyFor(resource);
     const node = facts.ofKind(resource.group, resource.version, resource.kind);
-    if (node === undefined) throw new Error(`No facts about ${resource.kind}`);
+    if (node === undefined) {
+      throw new Error(`No facts about ${resource.kind}`);
+    }
 
     it('neither throws nor mutates its arguments on any well-typed object', () => {
       const random = randomFrom(resource.resource.length * 7919 * fc.readConfigureGlobal().seed);
@@ -124,15 +132,21 @@ describe.each(served.map((resource) => [`${resource.group}/${resource.version}/$
           }
         }
         strategy.warnings?.(object, previous);
-        for (const value of Object.values(strategy.fieldSelectors ?? {})) expect(typeof value(object)).toBe('string');
-        for (const { cell } of strategy.columns ?? []) cell(object, testContext.nowMs);
+        for (const value of Object.values(strategy.fieldSelectors ?? {})) {
+          expect(typeof value(object)).toBe('string');
+        }
+        for (const { cell } of strategy.columns ?? []) {
+          cell(object, testContext.nowMs);
+        }
         strategy.rowConditions?.(object);
         strategy.gracefulDeletion?.(object, undefined);
         // Some of upstream's own messages contain "undefined".
         const texts = errors.map((fieldError) =>
           fieldErrorText(fieldError).replace(/must be (?:true or )?undefined/, ''),
         );
-        for (const text of texts) expect(text).not.toContain('undefined');
+        for (const text of texts) {
+          expect(text).not.toContain('undefined');
+        }
         expect(JSON.stringify(object)).toBe(before);
         previous = object;
       }

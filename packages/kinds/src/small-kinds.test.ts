@@ -19,7 +19,9 @@ describe('a PriorityClass', () => {
   });
 
   it('with the system prefix must be a built-in one', () => {
-    for (const known of systemPriorityClasses) expect(createErrors(priorityClassStrategy, known)).toEqual([]);
+    for (const known of systemPriorityClasses) {
+      expect(createErrors(priorityClassStrategy, known)).toEqual([]);
+    }
     const reserved =
       "metadata.name: Forbidden: priority class names with 'system-' prefix are reserved for system use only.";
     expect(createErrors(priorityClassStrategy, priorityClass(1, 'system-x'))).toEqual([

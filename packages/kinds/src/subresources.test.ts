@@ -131,7 +131,10 @@ describe('a status update', () => {
     ['volumeattachments', {}, { attachError: { errorCode: -1 } }, 'status.attachError.errorCode: Invalid value: -1'],
   ])('of %s from %j to %j', (resource, before, after, problem) => {
     const errors = subresourceErrors(strategyOf(resource), 'status', { spec, status: before }, { spec, status: after });
-    if (problem === undefined) expect(errors).toEqual([]);
-    else expect(errors.join('\n')).toContain(problem);
+    if (problem === undefined) {
+      expect(errors).toEqual([]);
+    } else {
+      expect(errors.join('\n')).toContain(problem);
+    }
   });
 });

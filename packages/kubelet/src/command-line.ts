@@ -22,7 +22,9 @@ export const kubeletCommandLine: CommandLine<typeof kubeletFlags> = {
 /** Here the error gets the file that names the CA. `--check-flags` may run before the CA is written. */
 function checkClientCa(flags: Flags & { readonly 'check-flags'?: boolean }): void {
   const path = flags['client-ca-file'];
-  if (path === '' || flags['check-flags'] || existsSync(path)) return;
+  if (path === '' || flags['check-flags'] || existsSync(path)) {
+    return;
+  }
   throw new Error(
     `failed to construct kubelet dependencies: unable to load client CA file ${path}: open ${path}: no such file or directory; see --client-ca-file`,
   );

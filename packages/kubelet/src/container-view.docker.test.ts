@@ -16,7 +16,9 @@ const image = 'wherry-test/accounts:1';
 /** `USER app`, a member of group 50; /etc/group is a symlink. */
 async function makeImage(): Promise<void> {
   const docker = new Docker();
-  if ((await docker.listImages({ filters: { reference: [image] } })).length > 0) return;
+  if ((await docker.listImages({ filters: { reference: [image] } })).length > 0) {
+    return;
+  }
   const file = (path: string, content: Uint8Array) => ({ kind: 'file', path, mode: 0o755, content }) as const;
   const pieces = await tarPieces([
     file('busybox', readFileSync((await runCommand('sh', ['-c', 'command -v busybox'])).trim())),
@@ -96,8 +98,9 @@ beforeAll(async () => {
   test = await node.kubelet();
   test.api.put('configmaps', { metadata: { name: 'c', namespace: 'default' }, data: { a: 'outer ' } });
   test.api.put('secrets', { metadata: { name: 's', namespace: 'default' }, data: { k: btoa('inner ') } });
-  for (const [name, spec] of Object.entries(pods))
+  for (const [name, spec] of Object.entries(pods)) {
     putPod(test.api, { name, spec: { restartPolicy: 'Never', ...spec } });
+  }
 });
 
 afterAll(async () => {

@@ -85,7 +85,9 @@ it('gets the same files from an archive, for engines that expose no layers', asy
     expect(readFileSync(join(copied, 'changed'), 'utf8')).toBe('2\n');
     const driver = await runCommand('docker', ['info', '--format', '{{.Driver}}']);
     expect(layers !== undefined).toBe(driver.trim() === 'overlay2');
-    if (layers === undefined) return;
+    if (layers === undefined) {
+      return;
+    }
     await mountLayers(runCommand, layers, mounted);
     await runCommand('diff', ['--recursive', '--no-dereference', mounted, copied]);
   } finally {

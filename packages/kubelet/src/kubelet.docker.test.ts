@@ -137,7 +137,9 @@ describe('kubelet on a real runtime', () => {
     const page = await get(`[${second}]`);
     expect(page).toContain(`${first},${second}\n`);
     expect(page).toContain(`\n${first}\tdual\n${second}\tdual`);
-    for (const address of ['127.0.0.1:28080', '[fd00:10:251:7::1]:28080']) expect(await get(address)).toBe(page);
+    for (const address of ['127.0.0.1:28080', '[fd00:10:251:7::1]:28080']) {
+      expect(await get(address)).toBe(page);
+    }
     await end(test);
   });
 
@@ -239,7 +241,9 @@ describe('kubelet on a real runtime', () => {
     const first = (await runtime.list())[0]?.containers[0]?.id ?? '';
     await runtime.stopContainer(first, 0);
     const running = async () => (await runtime.list())[0]?.containers.find(({ phase }) => phase === 'running');
-    for (let tries = 0; tries < 100 && (await running()) === undefined; tries++) await systemClock.sleep(50);
+    for (let tries = 0; tries < 100 && (await running()) === undefined; tries++) {
+      await systemClock.sleep(50);
+    }
     expect((await running())?.attempt).toBe(1);
     api.away = false;
     await until('the API knows', () => containerOf(api, 'lonely')?.restartCount === 1);
@@ -268,8 +272,11 @@ describe('kubelet on a real runtime', () => {
     await until('it runs', () => isReady(api, 'web'));
     const { id: first, pid } = (await runtime.list())[0].sandboxes[0];
     // CRI's call would kill the containers first.
-    if (onDocker) await runtime.stopSandbox(first);
-    else process.kill(pid, 'SIGKILL');
+    if (onDocker) {
+      await runtime.stopSandbox(first);
+    } else {
+      process.kill(pid, 'SIGKILL');
+    }
     await until('it runs again', () => containerOf(api, 'web')?.restartCount === 1 && isReady(api, 'web'));
     const [sandbox, ...others] = (await runtime.list())[0]?.sandboxes ?? [];
     expect(sandbox?.attempt).toBe(1);
@@ -299,8 +306,9 @@ describe('kubelet on a real runtime', () => {
     const current = podOf(api, 'reader') ?? pod;
     api.put('pods', { ...current, metadata: { ...current.metadata, labels: { touched: 'yes' } } });
     const path = join(test.rootDirectory, 'pods', pod.metadata?.uid ?? '', 'volumes/kubernetes.io~configmap/c');
-    for (let tries = 0; tries < 100 && (await readFile(join(path, 'color'), 'utf8')) === 'blue'; tries++)
+    for (let tries = 0; tries < 100 && (await readFile(join(path, 'color'), 'utf8')) === 'blue'; tries++) {
       await systemClock.sleep(20);
+    }
     const container = (await runtime.list())[0]?.containers[0];
     const { output } = await runtime.exec(container?.id ?? '', ['/busybox', 'cat', '/c/color', '/c/shade'], 5_000);
     expect(output).toBe('reddark');

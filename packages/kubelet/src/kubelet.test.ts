@@ -42,13 +42,17 @@ async function eventually(what: string, holds: () => Promise<boolean>): Promise<
 async function onlyContainer(runtime: HollowRuntime) {
   const pods = await runtime.list();
   const container = pods[0]?.containers[0];
-  if (container === undefined) throw new Error('no container runs');
+  if (container === undefined) {
+    throw new Error('no container runs');
+  }
   return container;
 }
 
 describe('kubelet', () => {
   afterEach(async () => {
-    for (const kubelet of running.splice(0)) await kubelet[Symbol.asyncDispose]();
+    for (const kubelet of running.splice(0)) {
+      await kubelet[Symbol.asyncDispose]();
+    }
   });
 
   it('registers its node, reports it ready and keeps its lease', async () => {

@@ -161,11 +161,18 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
   const networkProblem = (): string | undefined =>
     informers.nodes.hasSynced ? network?.problem : network?.problemBeforeList(podCidrs());
   reportStatus = () => nodeStatus.reportNow();
-  if (devices !== undefined) devices.onChange = () => nodeStatus.checkNow();
+  if (devices !== undefined) {
+    devices.onChange = () => nodeStatus.checkNow();
+  }
   informers.nodes.onChange(({ kind, key, object }) => {
-    if (key !== config.nodeName) return;
-    if (kind === 'deleted') nodeStatus.nodeDeleted();
-    else adapters.onNode?.(object);
+    if (key !== config.nodeName) {
+      return;
+    }
+    if (kind === 'deleted') {
+      nodeStatus.nodeDeleted();
+    } else {
+      adapters.onNode?.(object);
+    }
   });
   const onConditions = () => nodeStatus.checkNow();
   const nodeProblem = () => nodeStatus.nodeProblem;
@@ -189,9 +196,11 @@ export async function startKubelet(config: KubeletConfig, adapters: KubeletAdapt
     workers.wakeAll();
   };
   const following = { podCidrs, onReady, clock, logger };
-  if (network === undefined)
+  if (network === undefined) {
     scope.run('runtime network', (signal) => followRuntimeNetwork({ ...following, runtime }, signal));
-  else syncRoutes({ ...config, ...following, network, nodes: informers.nodes, client, scope });
+  } else {
+    syncRoutes({ ...config, ...following, network, nodes: informers.nodes, client, scope });
+  }
   const lease = { nodeName: config.nodeName, durationSeconds: config.leaseSeconds, node: () => nodeStatus.node };
   scope.run('node status', (signal) => nodeStatus.run(signal));
   scope.run('node lease', async (signal) => {

@@ -51,13 +51,23 @@ function certificateDirectory(flags: Flags): string {
 }
 
 async function prepareHost(flags: Flags, { clock, logger, scope }: Host): Promise<void> {
-  if (flags.runtime === 'hollow') return;
-  if (flags['fail-cgroupv1']) await requireCgroupV2();
-  if (flags['fail-swap-on']) await requireNoSwap();
-  if (flags['protect-kernel-defaults']) await requireKernelTunables();
-  else if (flags['set-kernel-tunables']) await setKernelTunables();
-  if (flags['make-iptables-util-chains'])
+  if (flags.runtime === 'hollow') {
+    return;
+  }
+  if (flags['fail-cgroupv1']) {
+    await requireCgroupV2();
+  }
+  if (flags['fail-swap-on']) {
+    await requireNoSwap();
+  }
+  if (flags['protect-kernel-defaults']) {
+    await requireKernelTunables();
+  } else if (flags['set-kernel-tunables']) {
+    await setKernelTunables();
+  }
+  if (flags['make-iptables-util-chains']) {
     scope.run('iptables chains', (signal) => keepUtilChains(commandRunner(), clock, logger, signal));
+  }
 }
 
 function startWatchdog({ clock, logger, scope }: Host, health: () => Health | undefined): void {
@@ -93,7 +103,9 @@ async function nodeConfig(flags: Flags, host: Host): Promise<KubeletConfig> {
 
 function staticPods(flags: Flags, { manifestPath: path, nodeName }: KubeletConfig, host: Host): StaticPods | undefined {
   const url = flags['manifest-url'] || undefined;
-  if (path === undefined && url === undefined) return undefined;
+  if (path === undefined && url === undefined) {
+    return undefined;
+  }
   const checks = { pathCheckMs: flags['file-check-frequency'], urlCheckMs: flags['http-check-frequency'] };
   return new StaticPods({ ...host, ...checks, path, url, nodeName });
 }
@@ -146,7 +158,9 @@ async function start(flags: Flags, host: Host): Promise<void> {
       host.scope.onClose(readOnly.close);
     }
     // `wherry join` takes a healthy kubelet for one that has joined. kubeadm expects it to be healthy before that.
-    if (!flags['kubeadm-bootstrap']) await connection.bootstrapped;
+    if (!flags['kubeadm-bootstrap']) {
+      await connection.bootstrapped;
+    }
     await serveHealthz(flags, serving.health, host);
   });
 }

@@ -21,7 +21,9 @@ const mebibyte = 1 << 20;
 function foldersOf(pid: number): readonly string[] {
   const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
   const place = cgroupPaths(mounts, readFileSync(`/proc/${pid}/cgroup`, 'utf8'));
-  if (place === undefined) throw new Error('no control groups');
+  if (place === undefined) {
+    throw new Error('no control groups');
+  }
   return (place.version === 1 ? [place.cpu, place.memory] : [place.path]).map((folder) => dirname(folder));
 }
 

@@ -267,7 +267,9 @@ it('a hook that never ends blocks only its own pod, and only for the grace perio
   putPod(api, { name: 'starts', spec, container: { ...shell(idle), lifecycle: { postStart: forever } } });
   await until('one runs', () => isReady(api, 'stops'));
   await until('the other is there', () => statusOf(api, 'starts').podIP !== undefined);
-  for (const name of ['stops', 'starts']) api.delete('pods', 'default', name);
+  for (const name of ['stops', 'starts']) {
+    api.delete('pods', 'default', name);
+  }
   putPod(api, { name: 'other', container: shell(idle) });
   await until('another one runs', () => isReady(api, 'other'));
   await until('both are gone', () => podOf(api, 'stops') === undefined && podOf(api, 'starts') === undefined, 15_000);
@@ -299,7 +301,9 @@ it('later mounts propagate in the directions that a container’s mountPropagati
     putPod(api, { name: mountPropagation.toLowerCase(), spec: { volumes }, container });
   }
   const names = ['none', 'hosttocontainer', 'bidirectional'];
-  for (const name of names) await until(`${name} runs`, () => isReady(api, name), 30_000);
+  for (const name of names) {
+    await until(`${name} runs`, () => isReady(api, name), 30_000);
+  }
   const processOf = async (name: string) => {
     const id = containerOf(api, name)?.containerID?.split('://')[1] ?? '';
     if (!onDocker) {
@@ -312,13 +316,17 @@ it('later mounts propagate in the directions that a container’s mountPropagati
     const tables = names.map(async (name) => readFile(`/proc/${await processOf(name)}/mounts`, 'utf8'));
     return (await Promise.all(tables)).map((table) => table.includes(` ${path} `));
   };
-  for (const name of ['node', 'pod']) await mkdir(join(folder, name));
+  for (const name of ['node', 'pod']) {
+    await mkdir(join(folder, name));
+  }
   await runCommand('mount', ['-t', 'tmpfs', 'none', join(folder, 'node')]);
   expect(await seen('/h/node')).toEqual([false, true, true]);
   const inside = ['--target', await processOf('bidirectional'), '--mount', '/busybox'];
   await runCommand('nsenter', [...inside, 'mount', '-t', 'tmpfs', 'none', '/h/pod']);
   expect(await seen('/h/pod')).toEqual([false, true, true]);
-  for (const name of ['node', 'pod']) await runCommand('umount', [join(folder, name)]);
+  for (const name of ['node', 'pod']) {
+    await runCommand('umount', [join(folder, name)]);
+  }
 });
 
 it('a read-only mount leaves the mounts below it writable', async () => {

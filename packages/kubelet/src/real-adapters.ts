@@ -86,9 +86,13 @@ function networkAdapters(
 /** @returns 0 for no limit, if none are reserved */
 async function processesOfPods({ reserved, rootDirectory }: KubeletConfig): Promise<number> {
   const kept = reserved?.amounts.processes ?? 0;
-  if (kept === 0) return 0;
+  if (kept === 0) {
+    return 0;
+  }
   const { processesMax } = await measureHost(rootDirectory);
-  if (kept >= processesMax) throw new Error(`Cannot reserve ${kept} of "pid": the node has ${processesMax}`);
+  if (kept >= processesMax) {
+    throw new Error(`Cannot reserve ${kept} of "pid": the node has ${processesMax}`);
+  }
   return processesMax - kept;
 }
 
@@ -132,7 +136,9 @@ async function connectRuntime(flags: Flags, config: KubeletConfig, machine: Mach
       }
       const what = (flags.runtime ?? options.endpoint).includes('docker') ? 'Docker engine' : 'container runtime';
       host.logger.error({ err: error, endpoint: options.endpoint }, `the ${what} does not answer, trying again`);
-      if (!(await pause(host.clock, ENGINE_RETRY_MS, host.scope.signal))) throw error;
+      if (!(await pause(host.clock, ENGINE_RETRY_MS, host.scope.signal))) {
+        throw error;
+      }
     }
   }
 }

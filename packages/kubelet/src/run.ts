@@ -77,7 +77,9 @@ export function checkFlags(flags: Flags, gated: Gated = {}): readonly string[] {
   if (flags['engine-missing'] && flags.runtime !== 'hollow') {
     problems.push('--engine-missing needs --runtime hollow');
   }
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
   return [...accessWarnings(flags), ...thresholdWarnings(flags)];
 }
 
@@ -115,7 +117,9 @@ function runParsers(parsers: Readonly<Record<string, () => unknown>>): void {
       problems.push(`--${name} is invalid: ${messageOf(error)}`);
     }
   }
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
 }
 
 function reservedOf(flags: Flags): ReservedAmounts {

@@ -60,7 +60,9 @@ function timelines() {
     Object.assign(timeline.run, { startedMs: origins[side] - beforeMs, endedMs: origins[side] + afterMs });
     timeline.to = timeline.lengthMs;
     timeline.show = (from, to) => {
-      for (const each of both) Timeline.prototype.show.call(each, from, to);
+      for (const each of both) {
+        Timeline.prototype.show.call(each, from, to);
+      }
     };
     return timeline;
   });
@@ -75,14 +77,18 @@ const marks = { held: ['good', '✓ '], missed: ['bad', '✗ '], measured: ['', 
 const figures = comparison.expectations.map(({ what, wanted, figures: both }) => [
   what,
   ...both.map((figure) => {
-    if (figure === null) return '-';
+    if (figure === null) {
+      return '-';
+    }
     const [tone, mark] = marks[figure.verdict];
     return make('span', { class: tone }, mark + figure.text);
   }),
   wanted || 'only measured',
 ]);
 function yesOrNo(value) {
-  if (value === null) return 'not known';
+  if (value === null) {
+    return 'not known';
+  }
   return value ? 'yes' : 'no';
 }
 

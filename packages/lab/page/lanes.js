@@ -10,9 +10,15 @@ const ZIGZAG = 6;
 
 /** The page has no modules, so this repeats `roughly` of @wherry/formats for the axes. A test compares the two. */
 function time(ms) {
-  if (ms === undefined) return '–';
-  if (Math.round(ms) < 0) return `-${time(-ms)}`;
-  if (Math.round(ms) < 1000) return Math.round(ms) === 0 ? '0s' : `${Math.round(ms)}ms`;
+  if (ms === undefined) {
+    return '–';
+  }
+  if (Math.round(ms) < 0) {
+    return `-${time(-ms)}`;
+  }
+  if (Math.round(ms) < 1000) {
+    return Math.round(ms) === 0 ? '0s' : `${Math.round(ms)}ms`;
+  }
   const tenths = Math.round(ms / 100);
   const hours = Math.floor(tenths / 36_000);
   const minutes = Math.floor((tenths % 36_000) / 600);
@@ -25,8 +31,12 @@ function fitText({ pen, left, right }, text, from, to, y) {
   const room = Math.min(to, right) - start - 3;
   let length = text.length;
   const cut = () => (length === text.length ? text : `${text.slice(0, length)}…`);
-  while (length > 3 && pen.measureText(cut()).width > room) length--;
-  if (length > 3 || (length === text.length && pen.measureText(text).width <= room)) pen.fillText(cut(), start, y);
+  while (length > 3 && pen.measureText(cut()).width > room) {
+    length--;
+  }
+  if (length > 3 || (length === text.length && pen.measureText(text).width <= room)) {
+    pen.fillText(cut(), start, y);
+  }
 }
 
 function tint(pen, colour, alpha, ...rectangle) {
@@ -88,7 +98,9 @@ function paintTimer(view, timer, y, labelEndMs) {
   for (const label of labels) {
     const width = pen.measureText(label).width + 9;
     const place = places.find(([start, end]) => Math.min(end, view.right) - Math.max(start, view.left) >= width);
-    if (place === undefined) continue;
+    if (place === undefined) {
+      continue;
+    }
     fitText(view, label, place[2] ? from - width : place[0], place[1], y + BAR / 2 + 0.5);
     return;
   }
@@ -101,7 +113,9 @@ function paintVotes({ pen, colour, x }, votes, dotsY) {
   pen.lineWidth = 1.5;
   for (const { atMs, voter, candidate } of votes) {
     const [at, from, to] = [x(atMs), dotsY.get(voter), dotsY.get(candidate)];
-    if (from === undefined || to === undefined) continue;
+    if (from === undefined || to === undefined) {
+      continue;
+    }
     pen.beginPath();
     if (voter === candidate) {
       pen.arc(at, to, 7, 0, 7);
@@ -128,7 +142,9 @@ function paintMargins(view, { main, startedMs, endedMs }, top, bottom) {
     ['clean-up', x(main.toMs), x(endedMs)],
   ];
   for (const [label, from, to] of margins) {
-    if (to <= from) continue;
+    if (to <= from) {
+      continue;
+    }
     tint(pen, colour('--grid'), 0.7, from, top, to - from, bottom - top);
     pen.fillStyle = colour('--soft');
     fitText(view, label, from, to, top + 9);
@@ -148,7 +164,9 @@ function paintCut(view, { fromMs, toMs }, top, bottom) {
   pen.globalAlpha = 0.45;
   for (const at of [x(fromMs), x(toMs)]) {
     pen.beginPath();
-    for (let y = 0; y <= bottom; y += ZIGZAG) pen.lineTo(at + (y % (2 * ZIGZAG) === 0 ? -2 : 2), y);
+    for (let y = 0; y <= bottom; y += ZIGZAG) {
+      pen.lineTo(at + (y % (2 * ZIGZAG) === 0 ? -2 : 2), y);
+    }
     pen.stroke();
   }
   pen.globalAlpha = 1;
@@ -163,16 +181,24 @@ function buckets({ left, right, x, timeAt }, run, times, tookMs) {
   for (let fromMs = run.startedMs; x(fromMs) <= right + BUCKET;) {
     const toMs = Math.max(fromMs + BUCKET_MS_MIN, timeAt(x(fromMs) + BUCKET));
     // The run's last bucket is incomplete, and would look like a drop.
-    if (toMs > run.endedMs) break;
-    if (x(toMs) < left) points.length = 0;
+    if (toMs > run.endedMs) {
+      break;
+    }
+    if (x(toMs) < left) {
+      points.length = 0;
+    }
     points.push({ x: x((fromMs + toMs) / 2), fromMs, toMs, rate: 0 });
     fromMs = toMs;
   }
   for (const [index, atMs] of times.entries()) {
     const point = bucketAt(points, atMs);
-    if (point === undefined) continue;
+    if (point === undefined) {
+      continue;
+    }
     point.rate += 1000 / (point.toMs - point.fromMs);
-    if (tookMs[index] !== undefined) point.slowestMs = Math.max(point.slowestMs ?? 0, tookMs[index]);
+    if (tookMs[index] !== undefined) {
+      point.slowestMs = Math.max(point.slowestMs ?? 0, tookMs[index]);
+    }
   }
   return points;
 }
@@ -183,9 +209,13 @@ function bucketAt(points, atMs) {
   let high = points.length;
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (atMs < points[middle].fromMs) high = middle;
-    else if (atMs >= points[middle].toMs) low = middle + 1;
-    else return points[middle];
+    if (atMs < points[middle].fromMs) {
+      high = middle;
+    } else if (atMs >= points[middle].toMs) {
+      low = middle + 1;
+    } else {
+      return points[middle];
+    }
   }
   return undefined;
 }
@@ -194,8 +224,11 @@ function bucketAt(points, atMs) {
 function paintLine({ pen }, points, key, highest, bottom, shade) {
   const parts = [[]];
   for (const point of points) {
-    if (point[key] === undefined) parts.push([]);
-    else parts.at(-1).push([point.x, bottom - (point[key] / highest) * (CURVE - 12)]);
+    if (point[key] === undefined) {
+      parts.push([]);
+    } else {
+      parts.at(-1).push([point.x, bottom - (point[key] / highest) * (CURVE - 12)]);
+    }
   }
   pen.strokeStyle = pen.fillStyle = shade;
   pen.lineWidth = 1.5;
@@ -203,8 +236,12 @@ function paintLine({ pen }, points, key, highest, bottom, shade) {
   for (const part of parts.filter(({ length }) => length > 0)) {
     pen.beginPath();
     // A single point would hardly be seen, so it stands on a stem.
-    if (part.length === 1) pen.moveTo(part[0][0], bottom);
-    for (const [x, y] of part) pen.lineTo(x, y);
+    if (part.length === 1) {
+      pen.moveTo(part[0][0], bottom);
+    }
+    for (const [x, y] of part) {
+      pen.lineTo(x, y);
+    }
     pen.stroke();
     pen.lineTo(part.at(-1)[0], bottom);
     pen.lineTo(part[0][0], bottom);

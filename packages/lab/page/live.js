@@ -16,7 +16,9 @@ function setFollows(on) {
   follow.textContent = on ? 'Pause' : 'Follow';
 }
 place.addEventListener('pointerdown', ({ target }) => {
-  if (target.tagName === 'CANVAS') setFollows(false);
+  if (target.tagName === 'CANVAS') {
+    setFollows(false);
+  }
 });
 
 const source = new EventSource('events');
@@ -28,8 +30,12 @@ source.addEventListener('begin', ({ data }) => {
 source.addEventListener('told', ({ data }) => {
   const { events, nowMs } = JSON.parse(data);
   timeline.add(events, nowMs);
-  if (follows) timeline.showLast(WINDOW_MS);
-  if (timeline.run.events.length < EVENTS_MAX) return;
+  if (follows) {
+    timeline.showLast(WINDOW_MS);
+  }
+  if (timeline.run.events.length < EVENTS_MAX) {
+    return;
+  }
   source.close();
   state.textContent = 'The event limit of this page is reached. Reload it to continue.';
 });

@@ -20,7 +20,9 @@ function loadRows({ curves = [] }) {
   return [...new Set(curves.map(({ of }) => of))].flatMap((of) =>
     loadCharts.flatMap((chart) => {
       const own = curves.filter((curve) => curve.of === of && curve.kind in chart.shades);
-      if (own.length === 0) return [];
+      if (own.length === 0) {
+        return [];
+      }
       const empty = { spans: [], bands: [], statements: [] };
       return [{ ...empty, lane: `load of ${of}`, name: `${of}: ${chart.title}`, curve: 'load', of, chart, own }];
     }),
@@ -59,7 +61,9 @@ function paintLoad(view, { outages = [] }, { of, chart, own, bottom }) {
 /** A line through the rows of the load where each fault ends. A limit is the cluster's capacity, and no trigger. */
 function paintTriggerEnds(view, { outages = [], endedMs }, rows) {
   const { pen, colour, x, right } = view;
-  if (rows.length === 0) return;
+  if (rows.length === 0) {
+    return;
+  }
   const label = 'the trigger ends';
   for (const { toMs } of outages.filter((outage) => !isLimit(outage) && outage.toMs < endedMs)) {
     dashedLine(view, colour('--ink'), [x(toMs), rows[0].top], [x(toMs), rows.at(-1).bottom]);

@@ -5,7 +5,9 @@ run.own = ['writes', ...(run.traffic === undefined ? [] : ['traffic']), 'lab'];
 run.statements = run.story.episodes.flatMap(({ statements, fromMs }) =>
   statements.map((statement) => Object.assign(statement, { sinceMs: fromMs })),
 );
-for (const [index, statement] of run.statements.entries()) statement.number = index + 1;
+for (const [index, statement] of run.statements.entries()) {
+  statement.number = index + 1;
+}
 const root = document.getElementById('report');
 const timeline = new Timeline(run);
 const since = (atMs) => timeline.since(atMs);
@@ -107,7 +109,9 @@ function upstreamFigures({ measured, upstream, source }) {
 }
 
 function incident() {
-  if (run.incident === undefined) return [];
+  if (run.incident === undefined) {
+    return [];
+  }
   const { where, source, read, differences } = run.incident;
   return [
     make('h2', {}, 'The real incident'),
@@ -120,7 +124,9 @@ function incident() {
 const tones = { held: 'good', missed: 'bad', measured: '' };
 
 function expectations() {
-  if (run.expectations.length === 0) return [];
+  if (run.expectations.length === 0) {
+    return [];
+  }
   const rows = run.expectations.map(({ figure, ...each }) =>
     make(
       'tr',
@@ -190,7 +196,9 @@ function partRow({ ms, reason = 'not known', setting = 'none', object, times }, 
 }
 
 function costs() {
-  if (run.costs === undefined) return [];
+  if (run.costs === undefined) {
+    return [];
+  }
   const [header, ...rows] = run.costs.rows;
   const cells = (row) => row.map((text, at) => make('td', at === 0 ? {} : { 'data-name': header[at] }, text));
   return [
@@ -215,7 +223,9 @@ function faultHits() {
 }
 
 function observedFacts() {
-  if (run.facts === undefined) return [];
+  if (run.facts === undefined) {
+    return [];
+  }
   const { observed, incomplete } = run.facts;
   const list = make('ul', {}, ...observed.map((fact) => make('li', {}, fact)));
   const unknown = incomplete && make('p', {}, 'Other facts about the daemons are not known.');

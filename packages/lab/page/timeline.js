@@ -5,8 +5,11 @@
 function make(name, attributes = {}, ...children) {
   const element = document.createElement(name);
   for (const [key, value] of Object.entries(attributes)) {
-    if (key.startsWith('on')) element.addEventListener(key.slice(2), value);
-    else element.setAttribute(key, value);
+    if (key.startsWith('on')) {
+      element.addEventListener(key.slice(2), value);
+    } else {
+      element.setAttribute(key, value);
+    }
   }
   element.append(...children.filter((child) => child !== undefined));
   return element;
@@ -68,7 +71,9 @@ function timerLines(timers, fromMs, toMs) {
   }
   for (const line of lines) {
     line.sort((a, b) => a.fromMs - b.fromMs);
-    for (const [at, timer] of line.entries()) timer.freeFromMs = at === 0 ? fromMs : timer.fromMs;
+    for (const [at, timer] of line.entries()) {
+      timer.freeFromMs = at === 0 ? fromMs : timer.fromMs;
+    }
   }
   return lines;
 }
@@ -155,14 +160,19 @@ class Timeline {
   add(events, endedMs) {
     this.run.endedMs = endedMs;
     for (const event of events) {
-      if (!this.lanes.includes(event.lane)) this.lanes.push(event.lane);
+      if (!this.lanes.includes(event.lane)) {
+        this.lanes.push(event.lane);
+      }
       this.run.events.push(event);
     }
   }
 
   toggle(kind, on) {
-    if (on) this.shown.add(kind);
-    else this.shown.delete(kind);
+    if (on) {
+      this.shown.add(kind);
+    } else {
+      this.shown.delete(kind);
+    }
     this.draw();
   }
 
@@ -216,7 +226,9 @@ class Timeline {
       const row = { lane, name: lane, spans: of(run.spans), statements: of(run.statements) };
       row.bands = of(run.bands).sort((a, b) => a.fromMs - b.fromMs);
       row.timerLines = timerLines(of(run.timers), this.scale.timeAt(this.from), this.scale.timeAt(this.to));
-      if (!run.own.includes(lane) || lane === 'lab') return [row];
+      if (!run.own.includes(lane) || lane === 'lab') {
+        return [row];
+      }
       const what = lane === 'writes' ? 'API writes' : 'App requests';
       const rates = { ...row, name: `${what}: ok, failed`, curve: 'rates' };
       const latency = { ...row, name: `${what}: latency`, curve: 'latency', statements: [], timerLines: [] };
@@ -243,7 +255,9 @@ class Timeline {
       row.dotsY = below + (hasDots ? DOTS / 2 : 6);
       row.barY = below + (hasDots ? DOTS - 1 : 4);
       row.bottom = row.curve ? below + CURVE : row.barY + (row.spans.length > 0 ? BAR + 3 : 1);
-      if (row.curve) row.dotsY = row.bottom - 2;
+      if (row.curve) {
+        row.dotsY = row.bottom - 2;
+      }
       y = row.bottom;
     }
     return rows;
@@ -253,7 +267,9 @@ class Timeline {
     const { canvas, run } = this;
     // Read once per frame: querying the DOM for each event would dominate the drawing time.
     this.width = canvas.clientWidth;
-    if (this.width === 0) return;
+    if (this.width === 0) {
+      return;
+    }
     const { width, left } = this;
     this.rows = this.layOut();
     const height = this.rows.at(-1)?.bottom ?? AXIS;
@@ -282,15 +298,22 @@ class Timeline {
     pen.rect(left, 0, width - left, height);
     pen.clip();
     for (const row of this.rows) {
-      for (const [at, band] of row.bands.entries()) paint.band(view, band, row, row.top + row.bandLines[at] * LINE + 9);
-      for (const span of row.spans) paint.span(view, span, row.barY);
+      for (const [at, band] of row.bands.entries()) {
+        paint.band(view, band, row, row.top + row.bandLines[at] * LINE + 9);
+      }
+      for (const span of row.spans) {
+        paint.span(view, span, row.barY);
+      }
       for (const [line, timers] of row.timerLines.entries()) {
         for (const [at, timer] of timers.entries()) {
           paint.timer(view, timer, row.timersY + line * TIMER, timers[at + 1]?.fromMs ?? Infinity);
         }
       }
-      if (row.curve === 'load') row.scale = paint.load(view, run, row);
-      else if (row.curve) row.scale = paint.curve(view, run, row);
+      if (row.curve === 'load') {
+        row.scale = paint.load(view, run, row);
+      } else if (row.curve) {
+        row.scale = paint.curve(view, run, row);
+      }
     }
     paint.triggerEnds(
       view,
@@ -301,11 +324,17 @@ class Timeline {
     this.chain(view, dotsY);
     this.dots(view, dotsY);
     paint.votes(view, run.votes, dotsY);
-    if (run.main !== undefined) paint.margins(view, run, AXIS, height);
-    for (const cut of this.scale.cuts) paint.cut(view, cut, AXIS, height);
+    if (run.main !== undefined) {
+      paint.margins(view, run, AXIS, height);
+    }
+    for (const cut of this.scale.cuts) {
+      paint.cut(view, cut, AXIS, height);
+    }
     this.numbers = this.rows.flatMap((row) => paint.statements(view, row));
     pen.restore();
-    for (const row of this.rows) this.name(view, row);
+    for (const row of this.rows) {
+      this.name(view, row);
+    }
   }
 
   name({ pen, colour, left, right }, { name, scale = '', start, bottom }) {
@@ -315,8 +344,11 @@ class Timeline {
     pen.fillStyle = colour('--ink');
     pen.fillText(shortened(name, left === 0 ? 50 : 28), 8, y, (left || right) - 14);
     pen.fillStyle = colour('--soft');
-    if (left === 0) pen.fillText(scale, pen.measureText(name).width + 18, y);
-    else pen.fillText(scale, 8, y + LINE);
+    if (left === 0) {
+      pen.fillText(scale, pen.measureText(name).width + 18, y);
+    } else {
+      pen.fillText(scale, 8, y + LINE);
+    }
   }
 
   axis({ pen, colour, left, right, x, timeAt }, height) {
@@ -332,7 +364,9 @@ class Timeline {
         pen.fillStyle = colour('--grid');
         pen.fillRect(at, 0, 1, height);
         pen.fillStyle = colour('--soft');
-        if (at + pen.measureText(label).width + 4 < x(toMs)) pen.fillText(label, at + 4, AXIS / 2);
+        if (at + pen.measureText(label).width + 4 < x(toMs)) {
+          pen.fillText(label, at + 4, AXIS / 2);
+        }
       }
     }
   }
@@ -343,11 +377,15 @@ class Timeline {
     for (const [index, { atMs, lane, kind }] of this.run.events.entries()) {
       const ms = this.scale.placeOf(atMs);
       const y = dotsY.get(lane);
-      if (!this.shown.has(kind) || ms < this.from || ms > this.to || y === undefined) continue;
+      if (!this.shown.has(kind) || ms < this.from || ms > this.to || y === undefined) {
+        continue;
+      }
       const x = xOf(atMs);
       this.places.push({ x, y, index });
       const key = y * this.width + Math.round(x / 2);
-      if (painted.get(kind).has(key)) continue;
+      if (painted.get(kind).has(key)) {
+        continue;
+      }
       painted.get(kind).add(key);
       pen.fillStyle = kinds[kind][1];
       pen.beginPath();
@@ -364,7 +402,9 @@ class Timeline {
     pen.strokeStyle = colour('--accent');
     pen.lineWidth = 1.5;
     pen.beginPath();
-    for (const point of points) pen.lineTo(...point);
+    for (const point of points) {
+      pen.lineTo(...point);
+    }
     for (const [at, y] of points) {
       pen.moveTo(at + 6, y);
       pen.arc(at, y, 6, 0, 7);
@@ -380,8 +420,9 @@ class Timeline {
       let next = events[index ?? statement?.event];
       next !== undefined && next.atMs >= sinceMs && chain.length < CAUSES_MAX && !chain.includes(next);
       next = events[next.cause]
-    )
+    ) {
       chain.unshift(next);
+    }
     return chain;
   }
 
@@ -402,8 +443,10 @@ class Timeline {
       line(this.since(atMs), lane, text, at === chain.length - 1 ? details : []),
     );
     const { statement, period } = target;
-    if (statement && lines.length === 0) lines.push(line(this.since(statement.atMs), statement.lane, statement.text));
-    if (period)
+    if (statement && lines.length === 0) {
+      lines.push(line(this.since(statement.atMs), statement.lane, statement.text));
+    }
+    if (period) {
       lines.push(
         line(
           `${this.since(period.fromMs)} to ${this.since(period.toMs)}`,
@@ -411,6 +454,7 @@ class Timeline {
           period.text ?? period.label ?? period.what,
         ),
       );
+    }
     const title = lines.length > 1 ? 'Chain of causes' : lines.length === 1 ? 'Selected' : 'Nothing is selected';
     this.event.replaceChildren(make('h3', {}, title), make('ol', {}, ...lines));
   }
@@ -418,7 +462,9 @@ class Timeline {
   hover(x, y) {
     const target = this.nearest(x, y);
     const under = target.index ?? target.statement ?? target.period;
-    if (under === this.under) return;
+    if (under === this.under) {
+      return;
+    }
     this.under = under;
     this.canvas.style.cursor = under === undefined ? '' : 'pointer';
     this.showDetails(under === undefined ? this.chosen : target);
@@ -437,14 +483,20 @@ class Timeline {
         return;
       }
       const moved = event.clientX - dragged.x;
-      if (Math.abs(moved) > 3) dragged.moved = true;
-      if (!dragged.moved) return;
+      if (Math.abs(moved) > 3) {
+        dragged.moved = true;
+      }
+      if (!dragged.moved) {
+        return;
+      }
       const span = this.to - this.from;
       const from = dragged.from - (moved / (canvas.clientWidth - this.left)) * span;
       this.show(from, from + span);
     });
     canvas.addEventListener('pointerup', (event) => {
-      if (dragged?.moved === false) this.choose(this.nearest(event.offsetX, event.offsetY));
+      if (dragged?.moved === false) {
+        this.choose(this.nearest(event.offsetX, event.offsetY));
+      }
       dragged = undefined;
     });
     canvas.addEventListener('pointercancel', () => {
@@ -454,7 +506,9 @@ class Timeline {
     canvas.addEventListener(
       'wheel',
       (event) => {
-        if (!event.ctrlKey) return;
+        if (!event.ctrlKey) {
+          return;
+        }
         event.preventDefault();
         this.zoom(event.deltaY > 0 ? 1.25 : 0.8, (event.offsetX - this.left) / (canvas.clientWidth - this.left));
       },
@@ -470,9 +524,13 @@ class Timeline {
         .filter(({ distance }) => distance <= NEAR)
         .sort((a, b) => a.distance - b.distance)[0]?.place;
     const found = closest(this.numbers) ?? closest(this.places);
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
     const row = this.rows.find(({ top, bottom }) => y >= top && y < bottom);
-    if (row === undefined || x < this.left) return {};
+    if (row === undefined || x < this.left) {
+      return {};
+    }
     const atMs = this.view.timeAt(x);
     const timers = row.timerLines[Math.floor((y - row.timersY) / TIMER)] ?? [];
     const periods = y >= row.barY ? [...row.spans, ...row.bands] : [...timers, ...row.bands, ...row.spans];

@@ -21,7 +21,9 @@ function informerOf<T extends ApiObject>() {
   };
   const put = (key: string, object: T) => {
     objects.set(key, object);
-    for (const handler of handlers) handler({ kind: 'added', key, object, previous: undefined });
+    for (const handler of handlers) {
+      handler({ kind: 'added', key, object, previous: undefined });
+    }
   };
   return { informer: informer as unknown as Informer<T>, put };
 }

@@ -57,14 +57,22 @@ export class Provisioner {
   start(): void {
     const { claims, volumes, classes, scope, logger } = this.#options;
     claims.onChange(({ kind, key }) => {
-      if (kind !== 'deleted') this.#queue.add(key);
+      if (kind !== 'deleted') {
+        this.#queue.add(key);
+      }
     });
     volumes.onChange(({ kind, key }) => {
-      if (kind !== 'deleted') this.#queue.add(VOLUME + key);
+      if (kind !== 'deleted') {
+        this.#queue.add(VOLUME + key);
+      }
     });
     // Watches are independent, so a StorageClass may reach the cache after a claim that uses it.
     classes.onChange(({ key }) => {
-      for (const claim of claims.list()) if (claimClass(claim) === key) this.#queue.add(objectKey(claim));
+      for (const claim of claims.list()) {
+        if (claimClass(claim) === key) {
+          this.#queue.add(objectKey(claim));
+        }
+      }
     });
     scope.run('start', async (signal) => {
       await Promise.all([claims, volumes, classes].map((informer) => informer.synced(signal)));
@@ -79,9 +87,13 @@ export class Provisioner {
         ? this.#reconcileVolume(key.slice(VOLUME.length), signal)
         : this.#reconcileClaim(key, signal));
     } catch (error) {
-      if (isNotFound(error)) return undefined;
+      if (isNotFound(error)) {
+        return undefined;
+      }
       // The cache is stale. The retry reads the newer object.
-      if (isConflict(error)) return { requeueAfterMs: 500 };
+      if (isConflict(error)) {
+        return { requeueAfterMs: 500 };
+      }
       throw error;
     }
     return undefined;
@@ -90,7 +102,9 @@ export class Provisioner {
   async #reconcileClaim(key: string, signal: AbortSignal): Promise<void> {
     const { claims, volumes, classes, name, nodes } = this.#options;
     const claim = claims.get(key);
-    if (claim === undefined) return;
+    if (claim === undefined) {
+      return;
+    }
     const plan = planClaim({
       claim,
       volume: volumes.get(claim.spec?.volumeName ?? ''),
@@ -98,13 +112,17 @@ export class Provisioner {
       provisioner: name,
       serves: (node) => nodes.length === 0 || nodes.includes(node),
     });
-    if (plan.kind === 'refuse') this.#failed(claim, plan.reason);
-    else if (plan.kind === 'grow') await this.#grow(claim, plan.size, signal);
-    else if (plan.kind === 'provision' && volumes.get(volumeName(claim)) === undefined) {
+    if (plan.kind === 'refuse') {
+      this.#failed(claim, plan.reason);
+    } else if (plan.kind === 'grow') {
+      await this.#grow(claim, plan.size, signal);
+    } else if (plan.kind === 'provision' && volumes.get(volumeName(claim)) === undefined) {
       try {
         await this.#provision(claim, plan.storageClass, plan.node, signal);
       } catch (error) {
-        if (!signal.aborted) this.#failed(claim, messageOf(error));
+        if (!signal.aborted) {
+          this.#failed(claim, messageOf(error));
+        }
         throw error;
       }
     }
@@ -130,7 +148,9 @@ export class Provisioner {
       await client.create(resources.persistentvolumes, volume, { signal });
     } catch (error) {
       // This provisioner created it before a restart.
-      if (!isAlreadyExists(error)) throw error;
+      if (!isAlreadyExists(error)) {
+        throw error;
+      }
     }
     const made = volumeName(claim);
     logger.info({ claim: key, volume: made, node: nodeName, path }, 'made a volume');
@@ -153,11 +173,15 @@ export class Provisioner {
     const { volumes, client, logger, name, folder, nodes } = this.#options;
     const planOf = (volume: PersistentVolume) => planVolume({ volume, provisioner: name, folder });
     const cached = volumes.get(key);
-    if (cached === undefined || !isOn(cached, nodes) || planOf(cached).kind === 'none') return;
+    if (cached === undefined || !isOn(cached, nodes) || planOf(cached).kind === 'none') {
+      return;
+    }
     // Removing data cannot be undone, and the cache may not show yet that the policy is now Retain.
     let volume = await client.get(resources.persistentvolumes, key, { signal });
     const plan = planOf(volume);
-    if (plan.kind === 'none') return;
+    if (plan.kind === 'none') {
+      return;
+    }
     if (plan.kind === 'delete') {
       await this.#options.directories.remove(plan.path);
       logger.info({ volume: key, path: plan.path }, 'removed the data of a volume');
@@ -167,7 +191,9 @@ export class Provisioner {
     const { finalizers: present = [], resourceVersion } = volume.metadata;
     const others = present.filter((finalizer) => finalizer !== FINALIZER);
     const finalizers = plan.kind === 'add-finalizer' ? [...others, FINALIZER] : others;
-    if (finalizers.length === present.length) return;
+    if (finalizers.length === present.length) {
+      return;
+    }
     await client.patch(resources.persistentvolumes, key, { metadata: { resourceVersion, finalizers } }, { signal });
   }
 

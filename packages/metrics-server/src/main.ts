@@ -42,9 +42,11 @@ async function start(flags: Flags, host: Host): Promise<void> {
 
 function servingPair(flags: Flags, { clock, random }: Host): PemPair {
   const { 'tls-cert-file': certFile, 'tls-private-key-file': keyFile } = flags;
-  if (certFile === undefined && keyFile === undefined)
+  if (certFile === undefined && keyFile === undefined) {
     return selfSignedPair(['localhost', '127.0.0.1'], clock.now(), random);
-  if (certFile === undefined || keyFile === undefined)
+  }
+  if (certFile === undefined || keyFile === undefined) {
     throw new Error('--tls-cert-file and --tls-private-key-file must be given together');
+  }
   return openKeyPair('serving-cert', certFile, keyFile).initial;
 }

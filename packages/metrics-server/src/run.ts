@@ -57,7 +57,9 @@ export async function runMetricsServer(
     for await (const authorities of followAuthorities(client, host, signal)) {
       server.trust(authorities);
       // The endpoint is published only once the front proxy's CA is trusted.
-      if (!isPublished && flags['publish-endpoint']) publish(flags, server.port, client, informers, host);
+      if (!isPublished && flags['publish-endpoint']) {
+        publish(flags, server.port, client, informers, host);
+      }
       isPublished = true;
     }
   });
@@ -67,7 +69,9 @@ function publish(flags: Flags, port: number, client: ApiClient, informers: Infor
   const { clock, logger, scope } = host;
   const address = flags['publish-address'] ?? flags['bind-address'];
   // An endpoint may not be a loopback address. Such a server is reached through an ExternalName Service.
-  if (address.startsWith('127.')) return;
+  if (address.startsWith('127.')) {
+    return;
+  }
   const name = flags['publish-name'];
   const namespace = 'kube-system';
   const wanted = ownSlice({
@@ -93,10 +97,14 @@ async function* followAuthorities(
       const name = 'extension-apiserver-authentication';
       const { data = {} } = await client.get(resources.configmaps, name, { namespace: 'kube-system', signal });
       const text = JSON.stringify(data);
-      if (text !== known) yield authoritiesIn(data);
+      if (text !== known) {
+        yield authoritiesIn(data);
+      }
       known = text;
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       logger.warn({ err: error }, 'cannot read ConfigMap extension-apiserver-authentication');
     }
   } while (await pause(routineClock(clock), known === '' ? RETRY_MS : AUTHORITIES_MS, signal));

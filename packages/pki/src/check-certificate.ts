@@ -31,7 +31,9 @@ export function checkCertificate(
   nowMs: number,
   marginMs = RENEW_BEFORE_EXPIRY_MS,
 ): CertificateCheck {
-  if (pair === undefined) return { fits: false, reason: 'missing' };
+  if (pair === undefined) {
+    return { fits: false, reason: 'missing' };
+  }
   let certificate: Certificate;
   try {
     ({ certificate } = loadKeyPair(pair.cert, pair.key));
@@ -43,15 +45,21 @@ export function checkCertificate(
     };
   }
   const { notAfterMs, subject } = certificate;
-  if (notAfterMs <= nowMs) return { fits: false, reason: `expired ${rfc3339(notAfterMs)}` };
-  if (notAfterMs - nowMs < marginMs) return { fits: false, reason: `expires soon (${rfc3339(notAfterMs)})` };
+  if (notAfterMs <= nowMs) {
+    return { fits: false, reason: `expired ${rfc3339(notAfterMs)}` };
+  }
+  if (notAfterMs - nowMs < marginMs) {
+    return { fits: false, reason: `expires soon (${rfc3339(notAfterMs)})` };
+  }
   if (issuer !== undefined && !isSignedBy(certificate, parseCertificates(issuer)[0])) {
     return { fits: false, reason: 'signed by another authority' };
   }
   const isSameSubject =
     subject.commonName === spec.commonName &&
     jsonEqual(subject.organizations.toSorted(), spec.organizations.toSorted());
-  if (!isSameSubject) return { fits: false, reason: 'different subject' };
+  if (!isSameSubject) {
+    return { fits: false, reason: 'different subject' };
+  }
   const isMissing = (name: string): boolean =>
     !certificate.names.dnsNames.includes(name) && hostnameProblem(certificate, name) !== undefined;
   const missingName = [...spec.dnsNames, ...spec.ipAddresses].find(isMissing);

@@ -56,7 +56,9 @@ export async function certificateNames(folder: string): Promise<readonly string[
  */
 export async function renew(folder: string, name: string, validityMs: number, nowMs: number): Promise<void> {
   const pair = await readPair(folder, name);
-  if (pair === undefined) throw new Error(`There is no certificate ${join(folder, name)}.crt`);
+  if (pair === undefined) {
+    throw new Error(`There is no certificate ${join(folder, name)}.crt`);
+  }
   const certificate = certificateIn(folder, name, pair);
   const signedBy = findSigner(certificate, await readAuthorities(folder));
   const signer = signedBy === undefined ? undefined : await readPair(folder, signedBy);
@@ -82,7 +84,9 @@ async function readAuthorities(folder: string): Promise<ReadonlyMap<AuthorityNam
   const found = new Map<AuthorityName, Certificate>();
   for (const { name } of authorities) {
     const pair = await readPair(folder, name);
-    if (pair !== undefined) found.set(name as AuthorityName, certificateIn(folder, name, pair));
+    if (pair !== undefined) {
+      found.set(name as AuthorityName, certificateIn(folder, name, pair));
+    }
   }
   return found;
 }
@@ -91,9 +95,13 @@ function findSigner(
   certificate: Certificate,
   signers: ReadonlyMap<AuthorityName, Certificate>,
 ): AuthorityName | undefined {
-  if (certificate.isSelfIssued) return undefined;
+  if (certificate.isSelfIssued) {
+    return undefined;
+  }
   for (const [name, authority] of signers) {
-    if (isSignedBy(certificate, authority)) return name;
+    if (isSignedBy(certificate, authority)) {
+      return name;
+    }
   }
   return undefined;
 }

@@ -29,8 +29,9 @@ test('daemons of neighbouring phases accept each other; in the end nothing old i
   const files = await readdir(folder);
   const daemons = [await started()];
   await beginRotation(folder, authorities, nowMs);
-  do daemons.push(await started());
-  while ((await advanceRotation(folder)) !== undefined);
+  do {
+    daemons.push(await started());
+  } while ((await advanceRotation(folder)) !== undefined);
   expect(daemons.map(({ accepts }) => daemons.map(({ own }) => accepts(own)))).toEqual([
     [true, true, false, false],
     [true, true, true, true],

@@ -34,11 +34,15 @@ export async function beginRotation(
   nowMs: number,
 ): Promise<RotationPhase> {
   const existing = await readRotation(folder);
-  if (existing !== undefined) return existing.phase;
+  if (existing !== undefined) {
+    return existing.phase;
+  }
   const successions = await Promise.all(
     specs.map(async (spec) => {
       const old = await readPair(folder, spec.name);
-      if (old === undefined) throw new Error(`Cannot replace ${join(folder, spec.name)}.crt: it is missing`);
+      if (old === undefined) {
+        throw new Error(`Cannot replace ${join(folder, spec.name)}.crt: it is missing`);
+      }
       return { name: spec.name, old, next: issue(spec, undefined, nowMs) };
     }),
   );
@@ -54,10 +58,15 @@ export async function beginRotation(
  */
 export async function advanceRotation(folder: string): Promise<RotationPhase | undefined> {
   const rotation = await readRotation(folder);
-  if (rotation === undefined) return undefined;
+  if (rotation === undefined) {
+    return undefined;
+  }
   const phase = rotationPhases[rotationPhases.indexOf(rotation.phase) + 1];
-  if (phase === undefined) await rm(statePath(folder));
-  else await writeRotation(folder, { ...rotation, phase });
+  if (phase === undefined) {
+    await rm(statePath(folder));
+  } else {
+    await writeRotation(folder, { ...rotation, phase });
+  }
   return phase;
 }
 
@@ -67,7 +76,9 @@ export async function advanceRotation(folder: string): Promise<RotationPhase | u
  */
 export async function applyRotationPhase(folder: string): Promise<boolean> {
   const rotation = await readRotation(folder);
-  if (rotation === undefined) return false;
+  if (rotation === undefined) {
+    return false;
+  }
   for (const replacement of rotation.successions) {
     const { cert, key } = filesForPhase(rotation.phase, replacement);
     await writeAtomically(join(folder, `${replacement.name}.key`), key, 0o600);
@@ -78,7 +89,9 @@ export async function applyRotationPhase(folder: string): Promise<boolean> {
 
 /** Every certificate in a CA file is trusted; the first one signs. */
 function filesForPhase(phase: RotationPhase, { old, next }: Replacement): Pair {
-  if (phase === 'drop') return next;
+  if (phase === 'drop') {
+    return next;
+  }
   const [signer, other] = phase === 'trust' ? [old, next] : [next, old];
   return { key: signer.key, cert: `${signer.cert.trimEnd()}\n${other.cert}` };
 }
@@ -87,13 +100,19 @@ const statePath = (folder: string): string => join(folder, 'rotation.json');
 
 async function readRotation(folder: string): Promise<Rotation | undefined> {
   const text = await readIfExists(statePath(folder));
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   try {
     const rotation: Rotation = JSON.parse(text);
     // Checked before they replace the CAs' files.
     const pairs = rotation.successions.flatMap(({ old, next }) => [old, next]);
-    for (const { cert, key } of pairs) loadKeyPair(cert, key);
-    if (!rotationPhases.includes(rotation.phase)) throw new Error('its phase is wrong');
+    for (const { cert, key } of pairs) {
+      loadKeyPair(cert, key);
+    }
+    if (!rotationPhases.includes(rotation.phase)) {
+      throw new Error('its phase is wrong');
+    }
     return rotation;
   } catch (cause) {
     throw new Error(`Cannot read ${statePath(folder)} (delete it, and begin the rotation again)`, { cause });

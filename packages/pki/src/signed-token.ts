@@ -17,7 +17,9 @@ const curveAlgorithms: Readonly<Record<string, TokenAlgorithm>> = {
 export function tokenAlgorithm(key: KeyObject): TokenAlgorithm {
   const curve = key.asymmetricKeyDetails?.namedCurve;
   const algorithm = key.asymmetricKeyType === 'rsa' ? 'RS256' : curveAlgorithms[curve ?? ''];
-  if (algorithm !== undefined) return algorithm;
+  if (algorithm !== undefined) {
+    return algorithm;
+  }
   const kind = curve ?? key.asymmetricKeyType ?? 'unknown';
   throw new Error(`Cannot use a ${kind} key for service account tokens: RSA, P-256, P-384 or P-521 needed`);
 }
@@ -38,7 +40,9 @@ export function tokenPublicKeys(pem: string): readonly KeyObject[] {
     }
   });
   const usable = keys.filter(({ asymmetricKeyType: type }) => type === 'rsa' || type === 'ec');
-  if (usable.length === 0) throw new Error('data does not contain any valid RSA or ECDSA public keys');
+  if (usable.length === 0) {
+    throw new Error('data does not contain any valid RSA or ECDSA public keys');
+  }
   return usable;
 }
 

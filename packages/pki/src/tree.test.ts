@@ -62,7 +62,9 @@ test('the API server’s certificate carries every name clients use', async () =
   for (const name of ['kubernetes', 'kubernetes.default.svc.cluster.local', 'localhost', 'host-a']) {
     expect(apiserver.checkHost(name), name).toBe(name);
   }
-  for (const address of ['10.96.0.1', '127.0.0.1', '172.30.0.1']) expect(apiserver.checkIP(address)).toBe(address);
+  for (const address of ['10.96.0.1', '127.0.0.1', '172.30.0.1']) {
+    expect(apiserver.checkIP(address)).toBe(address);
+  }
   expect(apiserver.keyUsage).toEqual(['1.3.6.1.5.5.7.3.1']);
   expect(apiserver.ca).toBe(false);
 });

@@ -57,7 +57,9 @@ async function ensureCertificates(
       }
       const pair = found ?? issue(spec, undefined, nowMs);
       issuers.set(name, pair);
-      if (check.fits) return;
+      if (check.fits) {
+        return;
+      }
       await writePair(folder, name, pair);
       issued.push({ name, reason: check.reason });
     }),
@@ -66,11 +68,14 @@ async function ensureCertificates(
   await allSettledOrThrow(
     specs.map(async (spec) => {
       const issuer = spec.signedBy === 'itself' ? undefined : issuers.get(spec.signedBy);
-      if (issuer === undefined)
+      if (issuer === undefined) {
         throw new Error(`Cannot make certificate ${spec.name}: authority ${spec.signedBy} is unknown`);
+      }
       const found = await readPair(folder, spec.name);
       const check = checkCertificate(spec, found, issuer.cert, nowMs);
-      if (check.fits) return;
+      if (check.fits) {
+        return;
+      }
       const copies = await keepIfForeign(join(folder, spec.name), found, issuer);
       const signer = loaded.get(issuer) ?? loadIssuer(issuer);
       loaded.set(issuer, signer);
@@ -102,7 +107,9 @@ async function readAuthority(
 ): Promise<Pair | undefined> {
   const found = await readPair(folder, spec.name);
   const privateKey = found?.cert === '' ? parsed(() => loadPrivateKey(found.key)) : undefined;
-  if (privateKey?.asymmetricKeyDetails?.namedCurve !== 'prime256v1') return found;
+  if (privateKey?.asymmetricKeyDetails?.namedCurve !== 'prime256v1') {
+    return found;
+  }
   const pair = issue(spec, undefined, nowMs, undefined, found?.key);
   await writePair(folder, spec.name, pair);
   issued.push({ name: spec.name, reason: 'only its key was there' });
@@ -126,7 +133,9 @@ async function ensureSigningKeys(folder: string, issued: IssuedCertificate[]): P
       `Cannot use ${keyPath}: it is ${key === undefined ? 'missing' : 'damaged'}. Put it back, or delete sa.key and sa.pub for a new pair, which ends all service account tokens`,
     );
   }
-  if (parsed(() => createPublicKey(pub ?? '')) !== undefined) return;
+  if (parsed(() => createPublicKey(pub ?? '')) !== undefined) {
+    return;
+  }
   await writeAtomically(pubPath, createPublicKey(privateKey).export({ type: 'spki', format: 'pem' }), 0o644);
   issued.push({ name: 'sa', reason: 'only its private key was there' });
 }

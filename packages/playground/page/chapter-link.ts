@@ -8,9 +8,12 @@ const chapters = new Map<string, readonly string[]>(Object.entries(JSON.parse(te
  */
 export function chapterCommands(fragment: string): readonly string[] {
   const name = new URLSearchParams(fragment).get('chapter');
-  if (name === null) return [];
+  if (name === null) {
+    return [];
+  }
   const commands = chapters.get(name);
-  if (commands === undefined)
+  if (commands === undefined) {
     throw new Error(`The book has no such chapter. It has ${[...chapters.keys()].join(', ')}.`);
+  }
   return commands;
 }

@@ -25,7 +25,9 @@ const markedLines = StateField.define<DecorationSet>({
   create: () => Decoration.none,
   update(marks, { effects, changes, newDoc }) {
     const problems = effects.find((effect) => effect.is(setProblems))?.value as readonly FileProblem[] | undefined;
-    if (problems === undefined) return marks.map(changes);
+    if (problems === undefined) {
+      return marks.map(changes);
+    }
     const starts = problems.map(({ line }) => newDoc.line(Math.min(line, newDoc.lines)).from);
     return Decoration.set(
       starts.map((start) => problemLine.range(start)),
@@ -57,7 +59,9 @@ export function Code(props: CodeProps) {
     const check = async () => {
       const { doc } = view.state;
       const found = await session.call('fileProblems', props.name, String(doc));
-      if (doc !== view.state.doc) return;
+      if (doc !== view.state.doc) {
+        return;
+      }
       view.dispatch({ effects: setProblems.of(found) });
       showProblems(found);
     };
@@ -83,17 +87,23 @@ export function Code(props: CodeProps) {
         // The page takes a dropped file as a file of its own.
         EditorView.domEventHandlers({ drop: ({ dataTransfer }) => (dataTransfer?.files.length ?? 0) > 0 }),
         EditorState.changeFilter.of(({ newDoc }) => {
-          if (newDoc.length > FILE_CHARACTERS_MAX) session.say('A file has at most 256 KiB.', 'bad');
+          if (newDoc.length > FILE_CHARACTERS_MAX) {
+            session.say('A file has at most 256 KiB.', 'bad');
+          }
           return newDoc.length <= FILE_CHARACTERS_MAX;
         }),
         EditorView.updateListener.of(({ docChanged, state }) => {
-          if (!docChanged) return;
+          if (!docChanged) {
+            return;
+          }
           latest.current.onChange(String(state.doc));
           checkSoon();
         }),
       ],
     });
-    if (props.takesFocus) requestAnimationFrame(() => view.focus());
+    if (props.takesFocus) {
+      requestAnimationFrame(() => view.focus());
+    }
     checkSoon();
     return () => {
       clearTimeout(timer);

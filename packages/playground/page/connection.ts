@@ -16,11 +16,16 @@ export class Connection {
     this.#worker = new Worker(url, { type: 'module' });
     this.#worker.onmessage = ({ data }: MessageEvent<FromWorker>) => {
       URL.revokeObjectURL(url);
-      if (!('id' in data)) return onNotice(data);
+      if (!('id' in data)) {
+        return onNotice(data);
+      }
       const waiting = this.#waiting.get(data.id);
       this.#waiting.delete(data.id);
-      if (data.kind === 'result') waiting?.resolve(data.value);
-      else waiting?.reject(new Error(data.message));
+      if (data.kind === 'result') {
+        waiting?.resolve(data.value);
+      } else {
+        waiting?.reject(new Error(data.message));
+      }
     };
     this.#worker.onerror = ({ message }) => {
       // The event has no message if the script never ran. A cluster that runs in another Worker goes on.
@@ -35,7 +40,9 @@ export class Connection {
 
   call<Name extends keyof Calls>(name: Name, ...args: Parameters<Calls[Name]>): ReturnType<Calls[Name]> {
     return new Promise((resolve, reject) => {
-      if (this.#end !== undefined) return reject(this.#end);
+      if (this.#end !== undefined) {
+        return reject(this.#end);
+      }
       this.#lastId++;
       this.#waiting.set(this.#lastId, { resolve, reject });
       this.#worker.postMessage({ id: this.#lastId, name, args });
@@ -46,7 +53,9 @@ export class Connection {
   close(reason: Error = new Replaced('Another cluster has replaced this one.')): void {
     this.#end = reason;
     this.#worker.terminate();
-    for (const { reject } of this.#waiting.values()) reject(reason);
+    for (const { reject } of this.#waiting.values()) {
+      reject(reason);
+    }
     this.#waiting.clear();
   }
 }

@@ -17,7 +17,9 @@ export function ChallengePage(props: {
 
   const mayCheck = isReady && check !== 'running';
   const onCheck = () => {
-    if (mayCheck) void act({ kind: 'check' });
+    if (mayCheck) {
+      void act({ kind: 'check' });
+    }
   };
   const [tone, verdict] = {
     none: ['quiet', 'Any repair counts, if it keeps what the complaint says must stay.'],

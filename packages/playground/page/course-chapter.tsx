@@ -7,7 +7,9 @@ const chapters: readonly ChapterText[] = JSON.parse(text);
 /** What the book says about the commands that a chapter's link offers. */
 export function ChapterPage({ name, showList }: { name: string; showList: () => void }) {
   const chapter = chapters.find((each) => each.name === name);
-  if (chapter === undefined) return null;
+  if (chapter === undefined) {
+    return null;
+  }
   return (
     <article>
       <div class="buttons">

@@ -24,7 +24,9 @@ export function LessonPage(props: {
   const isAnswered = outcome === undefined ? run?.hasResult === true : hasPassed;
   const notice = useRef<HTMLParagraphElement>(null);
   useEffect(() => {
-    if (run === undefined || choice === undefined) return;
+    if (run === undefined || choice === undefined) {
+      return;
+    }
     notice.current?.scrollIntoView({ block: 'start' });
     showPane(outcome === undefined && !isAnswered ? 'Map' : 'Panel');
   }, [run === undefined, isAnswered, outcome === undefined]);
@@ -44,8 +46,12 @@ export function LessonPage(props: {
     showPane('Map');
   };
   const toneOf = (index: number): string => {
-    if (!isAnswered) return '';
-    if (index === lesson.right) return 'good';
+    if (!isAnswered) {
+      return '';
+    }
+    if (index === lesson.right) {
+      return 'good';
+    }
     return index === choice ? 'bad' : '';
   };
   return (
@@ -54,7 +60,9 @@ export function LessonPage(props: {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (mayRun) void act({ kind: 'experiment' });
+          if (mayRun) {
+            void act({ kind: 'experiment' });
+          }
         }}
       >
         <h3>Predict</h3>
@@ -148,13 +156,23 @@ interface LessonState {
 }
 
 function noticeOf({ isReady, isPaused, run, choice, right }: LessonState): readonly [tone: string, message: string] {
-  if (!isReady) return ['quiet', 'The cluster is starting…'];
-  if (run === undefined) return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
-  if (run.outcome === undefined && !run.hasResult) return ['busy', isPaused ? 'The experiment is paused.' : RUNNING];
+  if (!isReady) {
+    return ['quiet', 'The cluster is starting…'];
+  }
+  if (run === undefined) {
+    return ['quiet', choice === undefined ? 'Choose an answer first.' : ''];
+  }
+  if (run.outcome === undefined && !run.hasResult) {
+    return ['busy', isPaused ? 'The experiment is paused.' : RUNNING];
+  }
   const verdict = run.outcome?.verdict ?? 'passed';
-  if (verdict !== 'passed') return ['bad', `This run did not go as the lesson expects (${verdict}). Start again.`];
+  if (verdict !== 'passed') {
+    return ['bad', `This run did not go as the lesson expects (${verdict}). Start again.`];
+  }
   const answer = `The answer is ${CHOICE_LETTERS[right]}.`;
-  if (choice === undefined) return ['idle', answer];
+  if (choice === undefined) {
+    return ['idle', answer];
+  }
   return choice === right ? ['good', 'You predicted right.'] : ['bad', `Not this time. ${answer}`];
 }
 

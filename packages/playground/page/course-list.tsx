@@ -20,7 +20,9 @@ export function CourseList(props: {
   const { foreign, parts, progress, current } = props;
   const { title, introduction, challenges: entries } = foreign ?? builtInCourse;
   const doneOf = ({ key, lesson }: Part): string | undefined => {
-    if (lesson === undefined) return progress.challenges[key];
+    if (lesson === undefined) {
+      return progress.challenges[key];
+    }
     const prediction = progress.lessons[key];
     return prediction && predictions[prediction];
   };
@@ -47,7 +49,9 @@ export function CourseList(props: {
     </h2>
   );
   const confirmReset = () => {
-    if (confirm('Forget your progress?')) props.reset();
+    if (confirm('Forget your progress?')) {
+      props.reset();
+    }
   };
   const lessons = parts.filter(({ lesson }) => lesson !== undefined);
   const challenges = parts.filter(({ challenge }) => challenge !== undefined);

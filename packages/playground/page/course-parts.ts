@@ -44,7 +44,9 @@ export function partsOf(foreign: ForeignCourse | undefined): readonly Part[] {
 
 export function partOf(parts: readonly Part[], scene: Scene): Part | undefined {
   // An edited experiment is no lesson.
-  if (scene.kind === 'application' || 'text' in scene) return undefined;
+  if (scene.kind === 'application' || 'text' in scene) {
+    return undefined;
+  }
   const key = scene.kind === 'course' ? scene.file : scene.name;
   return parts.find((part) => part.scene.kind === scene.kind && part.key === key);
 }

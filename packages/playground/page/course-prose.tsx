@@ -6,11 +6,19 @@ import { partsOf } from './course-parts.ts';
 
 export function Text({ of }: { of: Prose }): ComponentChildren {
   return of.map((node, index) => {
-    if (typeof node === 'string') return node;
+    if (typeof node === 'string') {
+      return node;
+    }
     const { tag: Tag, href, start, isInline, children } = node;
-    if (Tag === 'command') return <Command key={index} line={children.join('')} isBlock={!isInline} />;
-    if (Tag === 'part') return <PartLink key={index} file={href} text={children} />;
-    if (Tag === 'file') return <FileLink key={index} file={href} text={children} />;
+    if (Tag === 'command') {
+      return <Command key={index} line={children.join('')} isBlock={!isInline} />;
+    }
+    if (Tag === 'part') {
+      return <PartLink key={index} file={href} text={children} />;
+    }
+    if (Tag === 'file') {
+      return <FileLink key={index} file={href} text={children} />;
+    }
     return (
       <Tag
         key={index}
@@ -27,7 +35,9 @@ export function Text({ of }: { of: Prose }): ComponentChildren {
 function PartLink({ file, text }: { file: string | undefined; text: Prose }) {
   const scene = partsOf(usePlayground().course).find((part) => part.file === file)?.scene;
   const fragment = scene && handWritten(scene);
-  if (fragment === undefined) return <Text of={text} />;
+  if (fragment === undefined) {
+    return <Text of={text} />;
+  }
   return (
     <a href={`#${fragment}`} target="_blank" rel="noopener">
       <Text of={text} />

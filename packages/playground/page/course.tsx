@@ -33,7 +33,9 @@ function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
   useEffect(() => {
     setPart(running);
     setShowsList(false);
-    if (running !== undefined) showPane('Panel');
+    if (running !== undefined) {
+      showPane('Panel');
+    }
   }, [running, chapter]);
 
   useEffect(() => {
@@ -55,7 +57,9 @@ function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
   const root = useRef<HTMLDivElement>(null);
   const [clicks, setClicks] = useState(0);
   useEffect(() => {
-    if (clicks === 0) return;
+    if (clicks === 0) {
+      return;
+    }
     root.current?.querySelector<HTMLElement>(':scope > :not([hidden]) h2')?.focus({ preventScroll: true });
     root.current?.firstElementChild?.scrollIntoView({ block: 'nearest' });
   }, [clicks]);
@@ -65,7 +69,9 @@ function CoursePanel({ foreign }: { foreign: ForeignCourse | undefined }) {
   };
   const start = (chosen: Part) => {
     void open(chosen.scene).then((isOpen) => {
-      if (!isOpen) setPart(running);
+      if (!isOpen) {
+        setPart(running);
+      }
     });
     setPart(chosen);
     setAttempt(attempt + 1);

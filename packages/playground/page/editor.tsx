@@ -61,10 +61,14 @@ function FileEditor() {
   };
   const create = () => {
     const name = prompt('The name of the new file', 'new.yaml');
-    if (name !== null) void addFiles([new File([], name)]);
+    if (name !== null) {
+      void addFiles([new File([], name)]);
+    }
   };
   const remove = () => {
-    if (!confirm(`Delete ${file} from this browser?`)) return;
+    if (!confirm(`Delete ${file} from this browser?`)) {
+      return;
+    }
     files.save(file, undefined);
     edit([...files.texts.keys()][0] ?? '');
   };
@@ -117,13 +121,18 @@ function useSubmit(file: string): () => void {
   const { act } = usePlayground();
   const runExperiment = async (text: string) => {
     const files = filesOfExperiment(file, session.files.texts);
-    if (!(await session.open({ kind: 'experiment', name: file.replace(/\.\w+$/, ''), text, files }))) return;
+    if (!(await session.open({ kind: 'experiment', name: file.replace(/\.\w+$/, ''), text, files }))) {
+      return;
+    }
     showTab('Experiments');
     await act({ kind: 'experiment' });
   };
   return () => {
     const text = session.files.texts.get(file) ?? '';
-    if (isExperiment(text)) void runExperiment(text);
-    else enter(`apply -f ${forShell(file)}`);
+    if (isExperiment(text)) {
+      void runExperiment(text);
+    } else {
+      enter(`apply -f ${forShell(file)}`);
+    }
   };
 }

@@ -14,7 +14,9 @@ export function Deselect({ on }: { on: unknown }) {
   const { select } = usePage();
   const first = useRef(on);
   useEffect(() => {
-    if (on !== first.current) select('', 'replace');
+    if (on !== first.current) {
+      select('', 'replace');
+    }
   }, [on]);
   return null;
 }
@@ -24,7 +26,9 @@ export function LeavePast({ on }: { on: number }) {
   const { travel } = usePage();
   const first = useRef(on);
   useEffect(() => {
-    if (on !== first.current) travel(undefined);
+    if (on !== first.current) {
+      travel(undefined);
+    }
   }, [on]);
   return null;
 }
@@ -49,7 +53,9 @@ export function useKey(letter: string, onKey: () => void): void {
     const onKeyDown = ({ key, target, ctrlKey, metaKey, altKey }: KeyboardEvent) => {
       const takesText = 'input:not([type=radio], [type=checkbox], [type=range]), textarea, select, .cm-editor, dialog';
       const isTyping = target instanceof Element && target.closest(takesText) !== null;
-      if (key.toLowerCase() === letter && !ctrlKey && !metaKey && !altKey && !isTyping) latest.current();
+      if (key.toLowerCase() === letter && !ctrlKey && !metaKey && !altKey && !isTyping) {
+        latest.current();
+      }
     };
     addEventListener('keydown', onKeyDown, gone);
     return () => gone.abort();
@@ -65,7 +71,9 @@ export function useEditing(
   focusTerminal: () => void,
 ): void {
   useEffect(() => {
-    if (!isEditing) return undefined;
+    if (!isEditing) {
+      return undefined;
+    }
     showTab('Editor');
     showPane('Panel');
     return () => {
@@ -80,9 +88,13 @@ export function useEditing(
 export function useDrop(onFiles: (files: readonly File[]) => unknown): void {
   useEffect(() => {
     const take = (event: DragEvent) => {
-      if (!event.dataTransfer?.types.includes('Files')) return;
+      if (!event.dataTransfer?.types.includes('Files')) {
+        return;
+      }
       event.preventDefault();
-      if (event.type === 'drop') onFiles([...event.dataTransfer.files]);
+      if (event.type === 'drop') {
+        onFiles([...event.dataTransfer.files]);
+      }
     };
     addEventListener('dragover', take);
     addEventListener('drop', take);

@@ -58,7 +58,9 @@ export class Files {
       // Without storage the initial files are enough. `save` tells the user as soon as there is something to lose.
     }
     addEventListener('storage', ({ key, oldValue, newValue }) => {
-      if (key !== storageKey) return;
+      if (key !== storageKey) {
+        return;
+      }
       this.#takeStored(parseStored(oldValue), parseStored(newValue));
       this.written++;
       onChange();
@@ -76,10 +78,15 @@ export class Files {
 
   #takeStored(before: Stored, after: Stored): void {
     for (const name of new Set([...before.keys(), ...after.keys()])) {
-      if (before.get(name) === after.get(name)) continue;
+      if (before.get(name) === after.get(name)) {
+        continue;
+      }
       const text = after.has(name) ? after.get(name) : this.#initial.get(name);
-      if (typeof text === 'string') this.texts.set(name, text);
-      else this.texts.delete(name);
+      if (typeof text === 'string') {
+        this.texts.set(name, text);
+      } else {
+        this.texts.delete(name);
+      }
     }
   }
 
@@ -89,27 +96,38 @@ export class Files {
    * @throws Error beyond the limits
    */
   add(wanted: string, text: string): string {
-    if (text.length > FILE_CHARACTERS_MAX) throw new Error(`${wanted} is larger than 256 KiB, the limit of a file.`);
+    if (text.length > FILE_CHARACTERS_MAX) {
+      throw new Error(`${wanted} is larger than 256 KiB, the limit of a file.`);
+    }
     const safe = wanted.replace(/[^\w.-]/g, '-').replace(/^[.-]+/, '');
     const plain = safe.slice(-NAME_CHARACTERS_MAX) || 'file.yaml';
     const hasOtherText = (name: string): boolean => this.texts.has(name) && this.texts.get(name) !== text;
     let name = plain;
-    for (let number = 2; hasOtherText(name); number++) name = plain.replace(/(\.\w+)?$/, `-${number}$1`);
-    if (!this.texts.has(name) && this.texts.size >= FILES_MAX)
+    for (let number = 2; hasOtherText(name); number++) {
+      name = plain.replace(/(\.\w+)?$/, `-${number}$1`);
+    }
+    if (!this.texts.has(name) && this.texts.size >= FILES_MAX) {
       throw new Error(`The editor holds at most ${FILES_MAX} files. Delete one to add ${name}.`);
+    }
     this.save(name, text);
     return name;
   }
 
   /** @param text undefined deletes the file */
   save(name: string, text: string | undefined): void {
-    if (text === undefined) this.texts.delete(name);
-    else this.texts.set(name, text);
+    if (text === undefined) {
+      this.texts.delete(name);
+    } else {
+      this.texts.set(name, text);
+    }
     try {
       // Read again, because another tab may have changed other files.
       const stored = parseStored(localStorage.getItem(this.#storageKey));
-      if (text === this.#initial.get(name)) stored.delete(name);
-      else stored.set(name, text ?? null);
+      if (text === this.#initial.get(name)) {
+        stored.delete(name);
+      } else {
+        stored.set(name, text ?? null);
+      }
       localStorage.setItem(this.#storageKey, JSON.stringify([...stored]));
     } catch {
       this.#warn('This browser does not store the editor’s files, so they last only as long as this page.');
@@ -122,8 +140,12 @@ export class Files {
    */
   take({ name, text, isReplayed }: FileChange): void {
     const exists = this.texts.has(name);
-    if (exists && isReplayed) return;
-    if (!exists && text === undefined) return;
+    if (exists && isReplayed) {
+      return;
+    }
+    if (!exists && text === undefined) {
+      return;
+    }
     try {
       if (exists && this.#given.has(name)) {
         this.save(name, text);
@@ -131,7 +153,9 @@ export class Files {
         this.#warn(`${name} stays: to remove it, name it in the command.`);
       } else {
         const addedAs = this.add(name, text);
-        if (addedAs !== name) this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
+        if (addedAs !== name) {
+          this.#warn(`${name} stays as it was. The new text is in a file of its own.`);
+        }
       }
     } catch (error) {
       this.#warn((error as Error).message);
@@ -146,7 +170,9 @@ export class Files {
   adopt({ scene, actions }: Recording): ReadonlyMap<string, string> {
     const used = new Map<string, string>();
     for (const [, action] of actions) {
-      if (action.kind !== 'command') continue;
+      if (action.kind !== 'command') {
+        continue;
+      }
       for (const [name, text] of Object.entries(action.files ?? {})) {
         if (text !== '') {
           used.delete(name);
@@ -155,7 +181,9 @@ export class Files {
       }
     }
     if (scene.kind === 'experiment' && scene.text !== undefined) {
-      for (const [name, text] of Object.entries(scene.files ?? {})) used.set(name, text);
+      for (const [name, text] of Object.entries(scene.files ?? {})) {
+        used.set(name, text);
+      }
       used.set(`${scene.name}.yaml`, scene.text);
     }
     const names = new Map<string, string>();
@@ -180,8 +208,11 @@ export class Files {
     this.#given = new Set(wantsAll ? this.texts.keys() : namedFiles(line, this.texts));
     const files = new Map<string, string>();
     for (const [name, text] of this.texts) {
-      if (this.#given.has(name)) files.set(name, text);
-      else if (wantsFile) files.set(name, '');
+      if (this.#given.has(name)) {
+        files.set(name, text);
+      } else if (wantsFile) {
+        files.set(name, '');
+      }
     }
     return Object.fromEntries(files);
   }
@@ -192,7 +223,9 @@ export class Files {
  * @throws Error for anything else
  */
 export async function readText(file: File): Promise<string> {
-  if (file.size > 2 * FILE_CHARACTERS_MAX) throw new Error(`${file.name} is larger than 256 KiB, the limit of a file.`);
+  if (file.size > 2 * FILE_CHARACTERS_MAX) {
+    throw new Error(`${file.name} is larger than 256 KiB, the limit of a file.`);
+  }
   const bytes = new Uint8Array(await file.arrayBuffer());
   try {
     return new TextDecoder(encodingOf(bytes), { fatal: true }).decode(bytes);
@@ -203,8 +236,12 @@ export async function readText(file: File): Promise<string> {
 
 /** By the byte order mark. */
 function encodingOf([first, second]: Uint8Array): string {
-  if (first === 0xff && second === 0xfe) return 'utf-16le';
-  if (first === 0xfe && second === 0xff) return 'utf-16be';
+  if (first === 0xff && second === 0xfe) {
+    return 'utf-16le';
+  }
+  if (first === 0xfe && second === 0xff) {
+    return 'utf-16be';
+  }
   return 'utf-8';
 }
 

@@ -7,16 +7,22 @@ export function Hint() {
   const { status, start, open } = usePlayground();
   const { session, showTab } = useLayout();
   const { view, select } = usePage();
-  if (start !== undefined) return 'A new cluster is starting.';
-  if (status.experiment !== undefined && status.experiment.outcome === undefined)
+  if (start !== undefined) {
+    return 'A new cluster is starting.';
+  }
+  if (status.experiment !== undefined && status.experiment.outcome === undefined) {
     return status.experiment.caption === undefined ? 'The experiment is running.' : null;
+  }
   if (status.subject !== undefined && status.experiment === undefined) {
     const about = status.subject.length === 0 ? '' : 'The map shows what this lesson is about. ';
     return `${about}Predict what happens, and then watch it here.`;
   }
-  if (session.chapter !== undefined)
+  if (session.chapter !== undefined) {
     return 'The chapter’s commands are in the terminal, and the tab Course explains them.';
-  if (status.scene.kind !== 'application') return 'Select anything to look into it, or to break it.';
+  }
+  if (status.scene.kind !== 'application') {
+    return 'Select anything to look into it, or to break it.';
+  }
 
   const leader = view.daemons.find(({ raft }) => raft?.role === 'leader');
   const begin = () => {
@@ -42,8 +48,12 @@ export function Hint() {
 export function Caption() {
   const { experiment, speed, election, phase } = usePlayground().status;
   const { past } = usePage().view;
-  if (phase === 'starting' || past !== undefined) return null;
-  if (experiment?.caption === undefined || experiment.outcome !== undefined || election === 'slow') return null;
+  if (phase === 'starting' || past !== undefined) {
+    return null;
+  }
+  if (experiment?.caption === undefined || experiment.outcome !== undefined || election === 'slow') {
+    return null;
+  }
   return (
     <p class={`caption ${experiment.isCleaningUp ? 'soft' : ''}`} role="status">
       {experiment.caption} {speed > 0 && speed < 1 && <span class="chip soft">slow motion</span>}
@@ -59,8 +69,12 @@ export function ElectionGuide() {
   const stores = view.daemons.filter(({ kind }) => kind === 'store');
   const [dead, ...alsoDead] = stores.filter(({ state }) => state === 'gone');
   const leader = stores.find(({ state, raft }) => state === 'running' && raft?.role === 'leader');
-  if (status.phase === 'starting') return null;
-  if (status.election === undefined || view.past !== undefined || alsoDead.length > 0) return null;
+  if (status.phase === 'starting') {
+    return null;
+  }
+  if (status.election === undefined || view.past !== undefined || alsoDead.length > 0) {
+    return null;
+  }
   if (status.election === 'slow') {
     return (
       <p class="guide" role="status">
@@ -68,7 +82,9 @@ export function ElectionGuide() {
       </p>
     );
   }
-  if (leader === undefined || dead === undefined || status.scene.kind !== 'application') return null;
+  if (leader === undefined || dead === undefined || status.scene.kind !== 'application') {
+    return null;
+  }
   const openCourse = () => {
     showTab('Course');
     showPane('Panel');

@@ -18,7 +18,9 @@ import './playground.css';
 
 const VIEW_EVERY_MS = 250;
 
-if (siteCourse?.title !== undefined) document.title = siteCourse.title;
+if (siteCourse?.title !== undefined) {
+  document.title = siteCourse.title;
+}
 
 const session = new Session();
 session.followHistory();
@@ -30,7 +32,9 @@ function lazy<Props extends object>(load: () => Promise<{ default: ComponentType
   return function Lazy({ isWanted, ...props }: Props & { isWanted: boolean }) {
     const [loaded, setLoaded] = useState<{ default: ComponentType<Props> }>();
     useEffect(() => {
-      if (isWanted) void load().then(setLoaded, session.complain);
+      if (isWanted) {
+        void load().then(setLoaded, session.complain);
+      }
     }, [isWanted]);
     return loaded === undefined ? <p class="soft">Loading…</p> : <loaded.default {...(props as unknown as Props)} />;
   };
@@ -72,7 +76,9 @@ function App() {
   const isEditing = status?.editing !== undefined && status.phase === 'ready';
   useEditing(isEditing, tab.name, showTab, setPane, () => session.focusTerminal());
   useEffect(() => {
-    if (isWide) document.querySelector('.map .node')?.closest('section')?.scrollIntoView({ block: 'start' });
+    if (isWide) {
+      document.querySelector('.map .node')?.closest('section')?.scrollIntoView({ block: 'start' });
+    }
   }, [isWide]);
   const type = (keys: string) => {
     setPane('Terminal');
@@ -202,7 +208,9 @@ function PaneButtons({ shown, tab, show }: { shown: Pane; tab: string; show: (pa
 const underWay = new Set<Action['kind']>();
 
 async function actOnce(action: Action): Promise<void> {
-  if (underWay.has(action.kind)) return;
+  if (underWay.has(action.kind)) {
+    return;
+  }
   underWay.add(action.kind);
   await session.act(action).catch(session.complain);
   underWay.delete(action.kind);
@@ -210,11 +218,17 @@ async function actOnce(action: Action): Promise<void> {
 
 /** Answers the console's requests. An experiment that needs a cluster of its own replaces this one. */
 async function request<T>(path: string, body?: object): Promise<T> {
-  if (body === undefined) return (await session.call('get', path)) as T;
+  if (body === undefined) {
+    return (await session.call('get', path)) as T;
+  }
   const { name = '', here } = body as { readonly name?: string; readonly here?: boolean };
-  if (path !== 'run' || here) return (await session.act({ kind: 'console', path, body })) as T;
+  if (path !== 'run' || here) {
+    return (await session.act({ kind: 'console', path, body })) as T;
+  }
   const isOpen = await session.open({ kind: 'experiment', name });
-  if (!isOpen) return false as T;
+  if (!isOpen) {
+    return false as T;
+  }
   return (await session.act({ kind: 'experiment' })) as T;
 }
 

@@ -13,7 +13,9 @@ function hintFor(speed: number, messageCount: number): string {
   if (speed > MESSAGES_SPEED_MAX) {
     return 'Step, or play at 1/100, to see single Raft messages and watch events on their way. Each can be opened and dropped. Try it: pause, kill the store’s leader, and step through the election.';
   }
-  if (messageCount === 0) return 'No message is on its way. Step goes to the next one.';
+  if (messageCount === 0) {
+    return 'No message is on its way. Step goes to the next one.';
+  }
   return 'These are on their way. Step goes on until the next one is sent.';
 }
 
@@ -46,7 +48,9 @@ function MessageRow({ message: { id, kind, from, to, summary } }: { message: Mes
   const isOpen = opened === id;
   const [text, setText] = useState('');
   useEffect(() => {
-    if (isOpen) session.call('message', id).then(setText, ({ message }: Error) => setText(message));
+    if (isOpen) {
+      session.call('message', id).then(setText, ({ message }: Error) => setText(message));
+    }
   }, [isOpen]);
   const toggle = () => {
     pause();
@@ -83,7 +87,9 @@ export function MessageDots() {
       const points = wireBetween(map, from, to);
       const dot = layer.current?.children[index] as HTMLElement;
       dot.hidden = points === undefined;
-      if (points === undefined) continue;
+      if (points === undefined) {
+        continue;
+      }
       // It keeps clear of the cards at the ends of its line.
       const share = 0.2 + 0.6 * progress;
       const [x, y] = pointOn(points, share);

@@ -19,10 +19,18 @@ export function TimeNotice() {
 }
 
 function timeText({ phase, speed, nowUs, isCommandRunning, isSkipping }: RunStatus, replayUntilUs: number): string {
-  if (phase === 'starting') return '';
-  if (phase === 'replaying') return `Replaying the run: ${Math.floor((100 * nowUs) / replayUntilUs)} %`;
-  if (isSkipping) return 'Running ahead…';
-  if (speed !== 0) return '';
+  if (phase === 'starting') {
+    return '';
+  }
+  if (phase === 'replaying') {
+    return `Replaying the run: ${Math.floor((100 * nowUs) / replayUntilUs)} %`;
+  }
+  if (isSkipping) {
+    return 'Running ahead…';
+  }
+  if (speed !== 0) {
+    return '';
+  }
   return isCommandRunning ? 'Time is paused, so the command waits. Step, or play.' : 'Time is paused.';
 }
 
@@ -32,7 +40,9 @@ export function ToastNotice() {
   const { toast } = usePlayground();
   const dismiss = () => session.say(undefined);
   useEffect(() => {
-    if (toast?.tone !== 'idle') return undefined;
+    if (toast?.tone !== 'idle') {
+      return undefined;
+    }
     const timer = setTimeout(dismiss, TOAST_MS);
     return () => clearTimeout(timer);
   }, [toast]);

@@ -59,9 +59,15 @@ export class Prompt {
     // On an empty line Tab leaves the terminal, so that the keyboard is not trapped.
     terminal.attachCustomKeyEventHandler((event) => {
       const { key, shiftKey, ctrlKey } = event;
-      if (ctrlKey && (key === 'v' || (key === 'c' && terminal.hasSelection()))) return false;
-      if (key !== 'Tab') return true;
-      if (shiftKey || this.#line.text === '') return false;
+      if (ctrlKey && (key === 'v' || (key === 'c' && terminal.hasSelection()))) {
+        return false;
+      }
+      if (key !== 'Tab') {
+        return true;
+      }
+      if (shiftKey || this.#line.text === '') {
+        return false;
+      }
       event.preventDefault();
       return true;
     });
@@ -80,14 +86,20 @@ export class Prompt {
   /** A wrapped table cannot be read. So the terminal grows, and scrolls sideways until the next command. */
   #makeRoomFor({ kind, text }: Output): void {
     const before = this.#columns;
-    if (kind === 'line' || kind === 'restart') this.#tableColumns = 0;
+    if (kind === 'line' || kind === 'restart') {
+      this.#tableColumns = 0;
+    }
     for (const row of kind === 'stdout' ? text.split('\n') : []) {
-      if (row.length <= COLUMNS_MAX && isOfTable(row)) this.#tableColumns = Math.max(this.#tableColumns, row.length);
+      if (row.length <= COLUMNS_MAX && isOfTable(row)) {
+        this.#tableColumns = Math.max(this.#tableColumns, row.length);
+      }
     }
 
     const columns = this.#columns;
     // xterm.js queues what is written, and the earlier text is meant for the earlier width.
-    if (columns !== before) this.#terminal.write('\x1b[0m', () => this.#terminal.resize(columns, this.#terminal.rows));
+    if (columns !== before) {
+      this.#terminal.write('\x1b[0m', () => this.#terminal.resize(columns, this.#terminal.rows));
+    }
   }
 
   #wrapped(text: string): string {
@@ -115,7 +127,9 @@ export class Prompt {
   /** Puts the lines at the prompt, one after the other. It runs none of them. */
   offer(lines: readonly string[]): void {
     this.#offered = lines;
-    if (lines.length === 0) return;
+    if (lines.length === 0) {
+      return;
+    }
     this.#erase();
     this.#write(this.#wrapped(OFFER_HINT), '\n');
     this.#line = emptyLine(this.#line.history);
@@ -146,7 +160,9 @@ export class Prompt {
         this.#write(CLEAR_SCREEN + GREETING, '\n');
         break;
       case 'line':
-        if (text === this.#offered[0]) this.#offered = this.#offered.slice(1);
+        if (text === this.#offered[0]) {
+          this.#offered = this.#offered.slice(1);
+        }
         this.#echo(text);
         break;
       case 'answer':
@@ -161,7 +177,9 @@ export class Prompt {
         break;
     }
     this.#isBusy = kind === 'line' || kind === 'answer';
-    if (kind !== 'prompt') this.#asked = undefined;
+    if (kind !== 'prompt') {
+      this.#asked = undefined;
+    }
     this.#pending = '';
   }
 
@@ -169,7 +187,9 @@ export class Prompt {
   #fillPrompt(): void {
     const [next] = this.#offered;
     const isTyping = this.#line.text !== '' || this.#keys.some((key) => key !== '\r');
-    if (next !== undefined && !isTyping) this.#line = press(this.#line, next);
+    if (next !== undefined && !isTyping) {
+      this.#line = press(this.#line, next);
+    }
   }
 
   get #prompt(): string {
@@ -177,21 +197,29 @@ export class Prompt {
   }
 
   #echo(text: string): void {
-    if (!this.#isAtLineStart) this.#write('\n', '\n');
+    if (!this.#isAtLineStart) {
+      this.#write('\n', '\n');
+    }
     const prompt = this.#asked ?? PROMPT;
     const line = this.#wrapped(prompt + printable(text));
     const echo = coloured(line.slice(0, prompt.length)) + bold(line.slice(prompt.length));
-    if (text !== this.#shown) this.#write(`${echo}\n`, '\n');
+    if (text !== this.#shown) {
+      this.#write(`${echo}\n`, '\n');
+    }
     this.#shown = undefined;
   }
 
   #takeKeys(): void {
     const count = this.#keys.length;
-    while (!this.#isBusy && this.#keys.length > 0) this.#take(this.#keys.shift() as string);
+    while (!this.#isBusy && this.#keys.length > 0) {
+      this.#take(this.#keys.shift() as string);
+    }
     if (this.#keys.length < count) {
       this.#keepLine();
     }
-    if (!this.#isBusy) this.#draw();
+    if (!this.#isBusy) {
+      this.#draw();
+    }
   }
 
   #keepLine(): void {
@@ -200,14 +228,24 @@ export class Prompt {
 
   #take(key: string): void {
     const { text } = this.#line;
-    if (key === CTRL_C) this.#offered = [];
-    if (key === '\t' && this.#prompt !== PROMPT) this.#line = insert(this.#line, key);
-    else if (key === '\t') void this.#complete();
-    else if (key === CTRL_C) this.#discard();
-    else if (key === CTRL_D && text === '' && this.#asked !== undefined) this.#answer(undefined);
-    else if (key === CTRL_L) this.#clear();
-    else if (!/^[\r\n]/.test(key)) this.#line = press(this.#line, key);
-    else this.#enter();
+    if (key === CTRL_C) {
+      this.#offered = [];
+    }
+    if (key === '\t' && this.#prompt !== PROMPT) {
+      this.#line = insert(this.#line, key);
+    } else if (key === '\t') {
+      void this.#complete();
+    } else if (key === CTRL_C) {
+      this.#discard();
+    } else if (key === CTRL_D && text === '' && this.#asked !== undefined) {
+      this.#answer(undefined);
+    } else if (key === CTRL_L) {
+      this.#clear();
+    } else if (!/^[\r\n]/.test(key)) {
+      this.#line = press(this.#line, key);
+    } else {
+      this.#enter();
+    }
   }
 
   #discard(): void {
@@ -232,9 +270,13 @@ export class Prompt {
     // The line editor holds one line, so a here-document is not recalled.
     const joined = whole.replaceAll('\\\n', '');
     this.#line = afterEnter({ ...this.#line, text: joined.includes('\n') ? '' : joined });
-    if (isForShell && whole.trim() === 'clear') this.#clear();
-    else if (this.#asked === undefined) this.#run(whole);
-    else this.#answer(whole);
+    if (isForShell && whole.trim() === 'clear') {
+      this.#clear();
+    } else if (this.#asked === undefined) {
+      this.#run(whole);
+    } else {
+      this.#answer(whole);
+    }
   }
 
   #answer(text: string | undefined): void {
@@ -289,7 +331,9 @@ export class Prompt {
 
   #draw(): void {
     this.#erase();
-    if (!this.#isAtLineStart) this.#write('\n', '\n');
+    if (!this.#isAtLineStart) {
+      this.#write('\n', '\n');
+    }
     const { text, cursor } = this.#line;
     const cols = this.#columns;
     const prompt = this.#prompt;
@@ -303,13 +347,17 @@ export class Prompt {
   }
 
   #erase(): void {
-    if (this.#rows !== undefined) this.#terminal.write(`${up(this.#rows)}\r\x1b[J`);
+    if (this.#rows !== undefined) {
+      this.#terminal.write(`${up(this.#rows)}\r\x1b[J`);
+    }
     this.#rows = undefined;
   }
 
   #write(data: string, text: string): void {
     this.#terminal.write(data);
-    if (text !== '') this.#isAtLineStart = text.endsWith('\n');
+    if (text !== '') {
+      this.#isAtLineStart = text.endsWith('\n');
+    }
   }
 }
 

@@ -147,18 +147,28 @@ export class Session {
     name: Name,
     ...args: Parameters<Calls[Name]>
   ): Promise<Awaited<ReturnType<Calls[Name]>>> {
-    while (this.#starting !== undefined) await this.#started;
-    if (this.#current === undefined) throw new Error('No cluster runs.');
+    while (this.#starting !== undefined) {
+      await this.#started;
+    }
+    if (this.#current === undefined) {
+      throw new Error('No cluster runs.');
+    }
     const changesRun = MOVING_CALLS.includes(name) || SPEED_CALLS.includes(name);
     this.#isTouched ||= changesRun;
-    if (MOVING_CALLS.includes(name)) this.moves++;
+    if (MOVING_CALLS.includes(name)) {
+      this.moves++;
+    }
     try {
       return await this.#current.call(name, ...args);
     } catch (error) {
-      if (error instanceof Replaced && name === 'get') return this.call(name, ...args);
+      if (error instanceof Replaced && name === 'get') {
+        return this.call(name, ...args);
+      }
       throw error;
     } finally {
-      if (changesRun) this.#changed();
+      if (changesRun) {
+        this.#changed();
+      }
     }
   }
 
@@ -214,8 +224,11 @@ export class Session {
 
   /** Runs a line, unless its keys would go to a command or to a shell in a pod. */
   enter(line: string): void {
-    if (this.#terminal?.isAtPrompt()) this.type(`${line}\r`);
-    else this.say('The terminal is in use. End its command with Ctrl-C, or leave its shell with “exit”.');
+    if (this.#terminal?.isAtPrompt()) {
+      this.type(`${line}\r`);
+    } else {
+      this.say('The terminal is in use. End its command with Ctrl-C, or leave its shell with “exit”.');
+    }
   }
 
   focusTerminal(): void {
@@ -228,15 +241,20 @@ export class Session {
   }
 
   readonly complain = (error: unknown): undefined => {
-    if (!(error instanceof Replaced)) this.say(error instanceof Error ? error.message : String(error), 'bad');
+    if (!(error instanceof Replaced)) {
+      this.say(error instanceof Error ? error.message : String(error), 'bad');
+    }
     return undefined;
   };
 
   #offerChapter(fragment: string): void {
     try {
       const commands = chapterCommands(fragment);
-      if (this.#terminal === undefined) this.#unoffered = commands;
-      else this.#terminal.offer(commands);
+      if (this.#terminal === undefined) {
+        this.#unoffered = commands;
+      } else {
+        this.#terminal.offer(commands);
+      }
       const chapter = new URLSearchParams(fragment).get('chapter');
       if (chapter !== null) {
         this.keep({ chapter });
@@ -265,7 +283,9 @@ export class Session {
     this.#starting?.close();
     this.#starting = next;
     this.start = { scene: recording.scene, progress: LOADING };
-    if (this.status !== undefined) this.status = { ...this.status, phase: 'starting' };
+    if (this.status !== undefined) {
+      this.status = { ...this.status, phase: 'starting' };
+    }
     this.#notify();
     const started = next.call('start', recording, recording.untilUs > 0 ? 0 : 1, siteCourse?.files).then(
       (linked) => {
@@ -280,7 +300,9 @@ export class Session {
         this.#starting = undefined;
         this.start = undefined;
         this.#enterRun(run, origin, left);
-        for (const notice of early) this.#receive(notice);
+        for (const notice of early) {
+          this.#receive(notice);
+        }
         this.#changed();
         return true;
       },
@@ -370,13 +392,17 @@ export class Session {
   }
 
   #receive(notice: Notice): void {
-    if (notice.kind === 'starting') return;
+    if (notice.kind === 'starting') {
+      return;
+    }
     if (notice.kind === 'action') {
       this.#noteAction(notice.recording);
       return;
     }
     if (notice.kind === 'file') {
-      if (!notice.isReplayed || !this.#hasFiles) this.files.take(notice);
+      if (!notice.isReplayed || !this.#hasFiles) {
+        this.files.take(notice);
+      }
       this.#notify();
       return;
     }
@@ -384,13 +410,17 @@ export class Session {
       this.say(`The cluster has stopped: ${notice.message}`, 'bad');
       return;
     }
-    if (notice.status.phase !== this.status?.phase) this.changes++;
+    if (notice.status.phase !== this.status?.phase) {
+      this.changes++;
+    }
     this.#reported = notice.status;
     this.status = this.#starting === undefined ? notice.status : { ...notice.status, phase: 'starting' };
     if (this.#isTouched && notice.status.nowUs > (this.run?.screen.untilUs ?? 0)) {
       this.keep({ untilUs: notice.status.nowUs });
     }
-    if (notice.output.length > 0) this.#show(notice.output);
+    if (notice.output.length > 0) {
+      this.#show(notice.output);
+    }
     this.#restoreLine();
     this.#notify();
   }
@@ -410,6 +440,8 @@ export class Session {
   }
 
   #notify(): void {
-    for (const listener of this.listeners) listener();
+    for (const listener of this.listeners) {
+      listener();
+    }
   }
 }

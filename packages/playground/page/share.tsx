@@ -51,7 +51,9 @@ export function HeaderButtons() {
   const wasPlaying = useRef(false);
   const close = () => {
     setShared(undefined);
-    if (wasPlaying.current) play();
+    if (wasPlaying.current) {
+      play();
+    }
   };
   const copy = async (link: string) => {
     try {

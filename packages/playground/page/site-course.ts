@@ -8,7 +8,9 @@ export const siteCourse: ForeignCourse | undefined = readSiteCourse();
 
 function readSiteCourse(): ForeignCourse | undefined {
   const json = document.getElementById(COURSE_ELEMENT_ID)?.textContent;
-  if (!json) return undefined;
+  if (!json) {
+    return undefined;
+  }
   const course: ForeignCourse = JSON.parse(json);
   // The sites of one host share the browser's storage.
   return { ...course, id: `${course.id}:${new URL('.', location.href).pathname}` };
@@ -24,7 +26,9 @@ export function courseOf(
   linked: ForeignCourse | undefined,
   before: ForeignCourse | undefined,
 ): ForeignCourse | undefined {
-  if (scene.kind === 'course' || scene.kind === 'application') return linked ?? siteCourse;
+  if (scene.kind === 'course' || scene.kind === 'application') {
+    return linked ?? siteCourse;
+  }
   return scene.kind === 'experiment' && scene.asLesson === undefined ? before : undefined;
 }
 

@@ -48,7 +48,9 @@ export default function TerminalPanel({ session }: { session: Session }) {
     const prompt = new Prompt(terminal, session);
     const resize = (): void => {
       const size = fit.proposeDimensions();
-      if (size !== undefined && size.rows > 1) prompt.fit(size.cols, size.rows);
+      if (size !== undefined && size.rows > 1) {
+        prompt.fit(size.cols, size.rows);
+      }
     };
     resize();
     new ResizeObserver(resize).observe(parent);

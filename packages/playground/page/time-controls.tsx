@@ -32,7 +32,9 @@ export function TimeControls() {
   const disabled = phase !== 'ready';
   const step = () => {
     // The text of a lesson, a challenge or a chapter stays in view. The map shows the messages too.
-    if (status.scene.kind === 'application' && session.chapter === undefined) showTab('Messages');
+    if (status.scene.kind === 'application' && session.chapter === undefined) {
+      showTab('Messages');
+    }
     session.call('step', session.skipsRoutine).catch(session.complain);
   };
   const playOrPause = isPaused ? play : pause;
@@ -45,7 +47,9 @@ export function TimeControls() {
   const isBehind = speed > 1 && reached > 0 && reached < speed * BEHIND_SHARE;
   const choices = [...speeds];
   const isListed = speeds.some(([each]) => each === playSpeed);
-  if (!isListed) choices.push([playSpeed, `${playSpeed} ×`]);
+  if (!isListed) {
+    choices.push([playSpeed, `${playSpeed} ×`]);
+  }
   return (
     <fieldset class="time" aria-label="Virtual time">
       <button

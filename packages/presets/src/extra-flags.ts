@@ -60,13 +60,17 @@ function changeFlagsOfKind(
   for (const change of changes) {
     const [, name, value] = changeForm.exec(change) ?? [];
     const invalid = (why: string) => new Error(`Cannot use --${option} "${change}": ${why}`);
-    if (name === undefined) throw invalid('write flag=value, or flag- to remove one');
+    if (name === undefined) {
+      throw invalid('write flag=value, or flag- to remove one');
+    }
     if (value === undefined) {
       flags.delete(name);
       given.delete(name);
       continue;
     }
-    if (protectedFlags.test(name)) throw invalid('"wherry up" manages the identity and data location of daemons');
+    if (protectedFlags.test(name)) {
+      throw invalid('"wherry up" manages the identity and data location of daemons');
+    }
     const isPath = configFlags.includes(name) && value !== '';
     const values = [...(given.get(name) ?? []), isPath ? resolve(value) : value];
     given.set(name, values);
@@ -82,7 +86,9 @@ function changeFlagsOfKind(
  */
 export function joinValues(option: string, name: string, values: readonly string[]): string {
   const separator = listSeparator(option, name);
-  if (separator === undefined) return values.at(-1) ?? '';
+  if (separator === undefined) {
+    return values.at(-1) ?? '';
+  }
   return [...new Set(values)].filter((value) => value !== '').join(separator);
 }
 

@@ -59,7 +59,9 @@ export const isUnplugged = (faults: readonly Fault[], node: string): boolean =>
 /** Whether a fault may keep the daemon from getting healthy, so that no command should wait for that. */
 export function isHindered(faults: readonly Fault[], daemon: Daemon): boolean {
   const hinders = ({ act, fault }: Step): boolean => {
-    if (fault === undefined) return act !== 'limit';
+    if (fault === undefined) {
+      return act !== 'limit';
+    }
     return fault.kind === 'disk' ? fault.effect !== 'slow' : fault.kind === 'link' || fault.kind === 'nodes';
   };
   return findFault(faults, (step) => isOn(step, daemon) && hinders(step)) !== undefined;

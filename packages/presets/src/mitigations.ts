@@ -249,22 +249,29 @@ export function changeFailures(
     if (failures === 'mitigated') {
       throw new Error(`--mitigation ${change} needs --failures upstream: a mitigated cluster has every mitigation`);
     }
-    if (name === change) chosen.add(name);
-    else chosen.delete(name);
+    if (name === change) {
+      chosen.add(name);
+    } else {
+      chosen.delete(name);
+    }
   }
   return failures === 'mitigated' || chosen.size === 0 ? { failures } : { failures, mitigations: [...chosen] };
 }
 
 /** The flags of one kind of daemon. */
 export function failureFlagsFor(kind: string, settings: FailureSettings): readonly string[] {
-  if (settings.failures === 'mitigated') return ['--failures=mitigated'];
+  if (settings.failures === 'mitigated') {
+    return ['--failures=mitigated'];
+  }
   const own = mitigations.filter(({ name, daemons }) => daemons.includes(kind) && settings.mitigations?.includes(name));
   return own.map(({ name }) => `--mitigation=${name}`);
 }
 
 /** How a cluster fails, as `wherry status` and the console say it. */
 export function describeFailures({ failures, mitigations: names = [] }: FailureSettings): string {
-  if (failures === 'mitigated') return 'Failures: mitigated';
+  if (failures === 'mitigated') {
+    return 'Failures: mitigated';
+  }
   return names.length === 0 ? 'Failures: upstream' : `Failures: upstream, with ${names.join(', ')}`;
 }
 

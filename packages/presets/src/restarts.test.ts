@@ -3,7 +3,9 @@ import { restartDelayMs, restartRows } from './restarts.ts';
 
 test('the delay doubles from 10 s up to five minutes', () => {
   const delays = [restartDelayMs(undefined, 0)];
-  while (delays.length < 7) delays.push(restartDelayMs({ delayMs: delays.at(-1) }, 20_000));
+  while (delays.length < 7) {
+    delays.push(restartDelayMs({ delayMs: delays.at(-1) }, 20_000));
+  }
   expect(delays.map((ms) => ms / 1000)).toEqual([10, 20, 40, 80, 160, 300, 300]);
 });
 

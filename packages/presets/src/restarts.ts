@@ -27,7 +27,9 @@ export interface Restarts {
 }
 
 export function restartDelayMs(previous: DaemonExit | undefined, ranMs: number): number {
-  if (previous === undefined || ranMs > RESET_AFTER_MS) return DELAY_MS_MIN;
+  if (previous === undefined || ranMs > RESET_AFTER_MS) {
+    return DELAY_MS_MIN;
+  }
   return Math.min(2 * previous.delayMs, DELAY_MS_MAX);
 }
 
@@ -46,7 +48,9 @@ export const restartColumns: readonly string[] = ['EXITED', 'RESTARTS', 'NEXT ST
 export function restartRows(daemons: readonly (Restarts & { readonly name: string })[], nowMs: number): string[][] {
   const seconds = (ms: number): string => formatDuration(Math.max(0, Math.round(ms / 1000)) * 1000);
   return daemons.flatMap(({ name, restarts = 0, lastExit, backingOff }) => {
-    if (lastExit === undefined) return [];
+    if (lastExit === undefined) {
+      return [];
+    }
     const { code, reason, atMs, delayMs } = lastExit;
     const next = backingOff ? `in ${seconds(atMs + delayMs - nowMs)}` : '-';
     return [[name, String(restarts), next, `code ${code}, ${seconds(nowMs - atMs)} ago: ${reason}`]];

@@ -60,6 +60,8 @@ const SCRAPES_PER_MINUTE_MAX = 1_000;
 
 /** How often the metrics-server of a cluster of this size scrapes. */
 export function scrapeFlags(nodes: number, profile: Profile): readonly string[] {
-  if (nodes <= FAST_SCRAPE_NODES_MAX) return timings[profile].metricsServer;
+  if (nodes <= FAST_SCRAPE_NODES_MAX) {
+    return timings[profile].metricsServer;
+  }
   return [`--metric-resolution=${60 * Math.ceil(nodes / SCRAPES_PER_MINUTE_MAX)}s`];
 }

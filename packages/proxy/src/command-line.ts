@@ -47,7 +47,9 @@ function check(flags: Flags): readonly string[] {
 
 function checkCidrs(flag: string, given: readonly string[]): void {
   const wrong = given.find((text) => cidrOf(familyOf(text), text) === undefined);
-  if (wrong !== undefined) throw new Error(`--${flag} contains "${wrong}", which is not a CIDR`);
+  if (wrong !== undefined) {
+    throw new Error(`--${flag} contains "${wrong}", which is not a CIDR`);
+  }
 }
 
 /** Fills in what depends on other flags. Upstream: cmd/kube-proxy/app, platformApplyDefaults. */

@@ -15,11 +15,17 @@ export async function awaitChange(path: string, clock: Clock, signal: AbortSigna
   const first = await file.stat();
   while (await pause(clock, POLL_MS, signal)) {
     const atPath = await stat(path).catch((error: unknown) => {
-      if (!hasCode(error, 'ENOENT')) throw error;
+      if (!hasCode(error, 'ENOENT')) {
+        throw error;
+      }
     });
     const { mtimeMs, size, nlink } = await file.stat();
-    if (mtimeMs !== first.mtimeMs || size !== first.size) return true;
-    if (nlink > 0 && atPath === undefined) return true;
+    if (mtimeMs !== first.mtimeMs || size !== first.size) {
+      return true;
+    }
+    if (nlink > 0 && atPath === undefined) {
+      return true;
+    }
   }
   return false;
 }

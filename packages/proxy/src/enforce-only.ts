@@ -51,6 +51,8 @@ export async function enforceOnly(
       logger,
     },
   );
-  if (!status.enforced) throw new Error(`Cannot enforce NetworkPolicies: ${status.reason}`);
+  if (!status.enforced) {
+    throw new Error(`Cannot enforce NetworkPolicies: ${status.reason}`);
+  }
   logger.info({ node: nodeName }, 'enforcing network policies');
 }

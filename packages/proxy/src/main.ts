@@ -38,8 +38,12 @@ async function start(given: Flags, host: Host): Promise<void> {
   const layout = flags['kube-rules'] ? kubeLayout(flags['iptables-localhost-nodeports']) : ownLayout;
   if (flags.cleanup) {
     const [failure] = await removeRules({ run, layout });
-    if (!flags['kube-rules'] || flags['network-policy']) await removeNftTables(run, Object.values(POLICY_TABLES));
-    if (failure !== undefined) throw failure;
+    if (!flags['kube-rules'] || flags['network-policy']) {
+      await removeNftTables(run, Object.values(POLICY_TABLES));
+    }
+    if (failure !== undefined) {
+      throw failure;
+    }
     host.exit(0, 'cleaned up');
     return;
   }
@@ -50,7 +54,9 @@ async function start(given: Flags, host: Host): Promise<void> {
   const { config } = flags;
   if (config) {
     scope.run('configuration file', async (signal) => {
-      if (await awaitChange(config, clock, signal)) host.exit(1, CONFIG_CHANGED);
+      if (await awaitChange(config, clock, signal)) {
+        host.exit(1, CONFIG_CHANGED);
+      }
     });
   }
   const client = nodePlatform(host).connect(flags.kubeconfig, { userAgent: 'kube-proxy', metrics: host.metrics });
@@ -102,15 +108,18 @@ async function serve(
     zPages,
     extra: (request, response) => {
       const { proxyMode: mode } = currentHealth();
-      if (request.url === '/proxyMode') response.end(mode);
-      else if (request.url === '/configz') {
+      if (request.url === '/proxyMode') {
+        response.end(mode);
+      } else if (request.url === '/configz') {
         const configuration = {
           ...configurationOf(proxyConfigFormat, proxyFlags, flagsInForce(flags, { mitigations })),
           mode,
         };
         response.writeHead(200, { 'content-type': 'application/json' });
         response.end(JSON.stringify({ 'kubeproxy.config.k8s.io': configuration }));
-      } else response.writeHead(404).end('404 page not found\n');
+      } else {
+        response.writeHead(404).end('404 page not found\n');
+      }
     },
   });
   scope.onClose(() => ops.close());

@@ -40,7 +40,9 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
   const exitReason = exitReasons();
   nodes.onChange((change) => {
     const reason = exitReason(change);
-    if (reason !== undefined) host.exit(1, reason);
+    if (reason !== undefined) {
+      host.exit(1, reason);
+    }
   });
   // kube-proxy filters out headless Services and those of other proxies by selector; here planService does.
   const services = informers.informer(resources.services);
@@ -104,8 +106,12 @@ export async function runProxy(flags: Flags, host: Host, platform: ProxyPlatform
 }
 
 function servicesProblem({ problem, lastUpdatedMs, oldestWaitMs }: ServiceProxy): string | undefined {
-  if (problem !== undefined) return `Cannot program the rules of Services: ${problem}`;
-  if (lastUpdatedMs === undefined) return 'The rules of Services have not been programmed yet';
+  if (problem !== undefined) {
+    return `Cannot program the rules of Services: ${problem}`;
+  }
+  if (lastUpdatedMs === undefined) {
+    return 'The rules of Services have not been programmed yet';
+  }
   return oldestWaitMs < LAG_MS_MAX ? undefined : `A change has waited for more than ${LAG_MS_MAX / 1000} s`;
 }
 
@@ -116,12 +122,16 @@ async function nodePortCidrs(
   signal: AbortSignal,
 ): Promise<readonly string[]> {
   const others = given.filter((each) => each !== PRIMARY).flatMap((each) => cidrsOfWord.get(each) ?? each);
-  if (!given.includes(PRIMARY)) return others;
+  if (!given.includes(PRIMARY)) {
+    return others;
+  }
   return new Promise((resolve, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason), { once: true });
     nodes.onChange(({ object }) => {
       const cidrs = primaryCidrs(object);
-      if (object.metadata.name === nodeName && cidrs.length > 0) resolve([...cidrs, ...others]);
+      if (object.metadata.name === nodeName && cidrs.length > 0) {
+        resolve([...cidrs, ...others]);
+      }
     });
   });
 }
@@ -133,7 +143,9 @@ function primaryCidrs(node: Node): readonly string[] {
   const cidrs: string[] = [];
   for (const family of IP_FAMILIES) {
     const [primary] = addressesOf(family, internalIps);
-    if (primary !== undefined) cidrs.push(`${primary}/${bitsOf(family)}`);
+    if (primary !== undefined) {
+      cidrs.push(`${primary}/${bitsOf(family)}`);
+    }
   }
   return cidrs;
 }

@@ -21,11 +21,15 @@ runDaemon({
       attemptsEndpoint,
       loaded: (module) => module,
       async connectExtenders(configured) {
-        if (configured.length === 0) return [];
+        if (configured.length === 0) {
+          return [];
+        }
         // Loaded only if needed, since it brings undici.
         const { connectExtender } = await import('./extenders/connect.ts');
         const connected = configured.map((each) => connectExtender(each, host));
-        for (const { close } of connected) host.scope.onClose(close);
+        for (const { close } of connected) {
+          host.scope.onClose(close);
+        }
         return connected.map(({ extender }) => extender);
       },
     }),

@@ -49,7 +49,9 @@ export async function runScheduler(flags: Flags, host: Host, platform: Scheduler
   try {
     connection = connections.connect({ userAgent: NAME, connectionsMax: CONNECTIONS_MAX, metrics });
   } catch (cause) {
-    if (flags.config === undefined || settings.kubeconfig === flags.kubeconfig) throw cause;
+    if (flags.config === undefined || settings.kubeconfig === flags.kubeconfig) {
+      throw cause;
+    }
     throw new Error(`${flags.config}: clientConnection.kubeconfig: ${messageOf(cause)}`, { cause });
   }
   const throttle = new ClientThrottle(host);
@@ -124,24 +126,33 @@ type LeaseSettings = Pick<
 /** Upstream: NewLeaderElector in k8s.io/client-go/tools/leaderelection. */
 function checkLease({ leaseDurationMs = 0, renewDeadlineMs = 0, retryPeriodMs = 0 }: LeaseSettings): void {
   const refusal = (problem: string): Error => new Error(`couldn't create leader elector: ${problem}`);
-  if (leaseDurationMs <= renewDeadlineMs) throw refusal('leaseDuration must be greater than renewDeadline');
-  if (renewDeadlineMs <= 1.2 * retryPeriodMs)
+  if (leaseDurationMs <= renewDeadlineMs) {
+    throw refusal('leaseDuration must be greater than renewDeadline');
+  }
+  if (renewDeadlineMs <= 1.2 * retryPeriodMs) {
     throw refusal('renewDeadline must be greater than retryPeriod*JitterFactor');
+  }
 }
 
 /** @throws Error that names the file of --config, if there is one */
 async function readSettings(flags: Flags, host: Host, platform: SchedulerPlatform): Promise<Settings> {
   const { config: path } = flags;
-  if (path === undefined) return settingsOf(flags, undefined, host, platform);
+  if (path === undefined) {
+    return settingsOf(flags, undefined, host, platform);
+  }
   // Most schedulers have no configuration file, so its parser is loaded on demand.
   const parser = await platform.loaded(import('./configuration/read.ts'));
   const source = platform.readFile(path, CONFIG_BYTES_MAX);
   try {
     const read = parser.readConfiguration(source, host.gates);
     const warn = fileWarnings(host.logger, path);
-    for (const warning of read.warnings) warn(warning);
+    for (const warning of read.warnings) {
+      warn(warning);
+    }
     const settings = await settingsOf(flags, read, host, platform);
-    if (settings.election.enabled && read.configuration.leaderElection) checkLease(settings.election.lease);
+    if (settings.election.enabled && read.configuration.leaderElection) {
+      checkLease(settings.election.lease);
+    }
     return settings;
   } catch (cause) {
     throw new Error(`${path}: ${messageOf(cause)}`, { cause });
@@ -159,7 +170,9 @@ async function settingsOf(
   const { clientConnection, leaderElection = {}, extenders = [] } = read?.configuration ?? {};
   const hidesFlags = read !== undefined && flags['config-hides-flags'];
   const kubeconfig = clientConnection?.kubeconfig || (hidesFlags ? '' : flags.kubeconfig);
-  if (kubeconfig === undefined) throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
+  if (kubeconfig === undefined) {
+    throw new Error('--kubeconfig is required, or clientConnection.kubeconfig in --config');
+  }
   const duration = (text: string | undefined, given: number): number => parseDuration(text ?? '') || given;
   return {
     kubeconfig,

@@ -138,7 +138,9 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   storage.onEvent((event) => cluster.onEvent(event));
   devices.start(scope, (event) => cluster.onEvent(event));
   namespaces.onChange(({ kind }) => {
-    if (kind === 'updated') cluster.table.counts.forgetNamespaces();
+    if (kind === 'updated') {
+      cluster.table.counts.forgetNamespaces();
+    }
   });
   metrics.leading(false);
 

@@ -23,7 +23,9 @@ async function start(values: StoreFlags, host: Host): Promise<void> {
       host.logger.fatal?.({ err: { message: error.message } }, 'start failed');
       process.exit(PANIC);
     }
-    if (isRemoval(error)) process.exit(reportFatal(error, values, host.logger));
+    if (isRemoval(error)) {
+      process.exit(reportFatal(error, values, host.logger));
+    }
     host.logger.warn({ err: error }, 'failed to start etcd');
     throw error;
   }
@@ -41,8 +43,11 @@ async function serve(values: StoreFlags, host: Host): Promise<void> {
   host.scope.run('data directory', (signal) => watchPresence(values['data-dir'], host.clock, signal));
   for (const url of values['listen-metrics-urls']) {
     const open = () => listenForMetrics(url, tls?.clientTls, server);
-    if (values['require-metrics-address']) host.scope.onClose(await open());
-    else await listenOnceAvailable(url, open, host);
+    if (values['require-metrics-address']) {
+      host.scope.onClose(await open());
+    } else {
+      await listenOnceAvailable(url, open, host);
+    }
   }
 }
 
@@ -57,7 +62,9 @@ function platformOf(values: StoreFlags, tls: Certificates | undefined, host: Hos
     onFatal,
     skipsSync: values['unsafe-no-fsync'],
   };
-  if (tls === undefined) return platformWithoutTls(common);
+  if (tls === undefined) {
+    return platformWithoutTls(common);
+  }
   const peerCommonName = values['peer-cert-allowed-cn'];
   return nodePlatform({ ...common, ...tls, peerCommonName, allowsPlain: values['allow-unsafe-tls'], faults });
 }

@@ -25,14 +25,18 @@ export class CheckpointStore {
   ): Promise<void> {
     const { name: vpaObjectName, namespace = '' } = metadata;
     for (const [containerName, history] of containers) {
-      if (history.samples === 0) continue;
+      if (history.samples === 0) {
+        continue;
+      }
       const name = `${vpaObjectName}-${containerName}`;
       const status = history.checkpoint(this.#clock.now());
       try {
         const patch = [{ op: 'add', path: '/status', value: status }];
         await this.#client.patch(checkpoints, name, patch, { namespace, type: 'json', signal });
       } catch (error) {
-        if (!isNotFound(error)) throw error;
+        if (!isNotFound(error)) {
+          throw error;
+        }
         const checkpoint = { metadata: { name, namespace }, spec: { vpaObjectName, containerName }, status };
         await this.#client.create(checkpoints, checkpoint, { signal });
       }
@@ -50,7 +54,9 @@ export class CheckpointStore {
       const { name, namespace = '' } = metadata;
       const key = `${namespace}/${spec?.vpaObjectName}`;
       const isKept = autoscalers.get(key) !== undefined && (containersOf(key)?.has(spec?.containerName ?? '') ?? true);
-      if (!isKept) await this.#client.delete(checkpoints, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
+      if (!isKept) {
+        await this.#client.delete(checkpoints, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
+      }
     }
   }
 }

@@ -118,7 +118,9 @@ export function parseSettings(flags: Flags): Settings {
   const problems: string[] = [];
   const numberOf = (name: keyof Flags): number => {
     const value = Number(flags[name]);
-    if (!Number.isFinite(value)) problems.push(`--${name} is "${flags[name]}", must be a number`);
+    if (!Number.isFinite(value)) {
+      problems.push(`--${name} is "${flags[name]}", must be a number`);
+    }
     return value;
   };
   const maxCpu = flags['container-recommendation-max-allowed-cpu'];
@@ -160,6 +162,8 @@ export function parseSettings(flags: Flags): Settings {
     },
     rate: { perSecond: numberOf('eviction-rate-limit'), burst: flags['eviction-rate-burst'] },
   };
-  if (problems.length > 0) throw new Error(problems.join('\n'));
+  if (problems.length > 0) {
+    throw new Error(problems.join('\n'));
+  }
   return settings;
 }

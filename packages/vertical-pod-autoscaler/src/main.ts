@@ -84,7 +84,9 @@ async function keepRegistering({ clock, logger }: Host, signal: AbortSignal, att
       await attempt();
       return;
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       logger.warn({ err: error }, 'cannot register the webhook');
     }
   } while (await pause(clock, RETRY_MS, signal));

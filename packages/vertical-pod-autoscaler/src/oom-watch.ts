@@ -20,7 +20,9 @@ export class OomWatch {
   constructor(pods: Informer<Stored<Pod>>) {
     pods.onChange((change) => {
       this.#seen.push(...newOoms(change));
-      if (this.#seen.length > WAITING_MAX) this.#seen = this.#seen.slice(-WAITING_MAX);
+      if (this.#seen.length > WAITING_MAX) {
+        this.#seen = this.#seen.slice(-WAITING_MAX);
+      }
     });
   }
 
@@ -35,7 +37,9 @@ function newOoms({ object, previous }: Change<Stored<Pod>>): readonly Oom[] {
   const before = new Map(previous?.status?.containerStatuses?.map(({ name, restartCount }) => [name, restartCount]));
   return (object.status?.containerStatuses ?? []).flatMap(({ name, restartCount, lastState }) => {
     const { reason, finishedAt = '' } = lastState?.terminated ?? {};
-    if (reason !== 'OOMKilled' || restartCount <= (before.get(name) ?? restartCount)) return [];
+    if (reason !== 'OOMKilled' || restartCount <= (before.get(name) ?? restartCount)) {
+      return [];
+    }
     const memory =
       previous?.spec?.containers.find((container) => container.name === name)?.resources?.requests?.['memory'] ?? '0';
     const podUid = object.metadata.uid;

@@ -69,7 +69,9 @@ export class Owners {
     try {
       await this.#get(namespace, target);
     } catch (error) {
-      if (!isMissing(error)) throw error;
+      if (!isMissing(error)) {
+        throw error;
+      }
       const { apiVersion = '', kind, name } = target;
       const reason =
         kind in wellKnown
@@ -78,7 +80,9 @@ export class Owners {
       return `Cannot read targetRef. Reason: ${reason}`;
     }
     const top = await this.#topmost(namespace, target);
-    if (top !== undefined && targetKey(top) === targetKey(target)) return undefined;
+    if (top !== undefined && targetKey(top) === targetKey(target)) {
+      return undefined;
+    }
     return `The target ${target.apiVersion}.${targetKey(target)} has a parent controller but it should point to a topmost well-known or scalable controller`;
   }
 
@@ -92,7 +96,9 @@ export class Owners {
         next = controllerOf(controller.metadata);
       } catch (error) {
         // The owner is gone or not scalable, so the last controller found is the topmost.
-        if (!isMissing(error)) throw error;
+        if (!isMissing(error)) {
+          throw error;
+        }
         return top;
       }
     }
@@ -103,11 +109,15 @@ export class Owners {
   #get(namespace: string, reference: Reference): Promise<Controller> {
     const key = `${namespace}/${targetKey(reference)}`;
     const known = this.#found.get(key);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const found = this.#read(namespace, reference).then((controller) => {
       const { metadata, spec, status } = controller;
       const replicas = spec?.replicas ?? status?.numberReady;
-      if (metadata?.uid !== undefined && replicas !== undefined) this.#replicas.set(metadata.uid, replicas);
+      if (metadata?.uid !== undefined && replicas !== undefined) {
+        this.#replicas.set(metadata.uid, replicas);
+      }
       return controller;
     });
     this.#found.set(key, found);
@@ -117,7 +127,9 @@ export class Owners {
   async #read(namespace: string, { apiVersion = '', kind, name }: Reference): Promise<Controller> {
     const signal = this.#signal;
     const resource = wellKnown[kind];
-    if (resource !== undefined) return this.#client.get(resource, name, { namespace, signal });
+    if (resource !== undefined) {
+      return this.#client.get(resource, name, { namespace, signal });
+    }
     const scalable = await this.#resourceOf(apiVersion, kind);
     return this.#client.get(scalable, name, { namespace, subresource: 'scale', signal });
   }

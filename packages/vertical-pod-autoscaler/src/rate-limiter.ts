@@ -19,6 +19,8 @@ export class RateLimiter {
 
   async next(signal: AbortSignal): Promise<void> {
     const waitMs = this.#bucket?.reserve(this.#clock.monotonicMs()) ?? 0;
-    if (waitMs > 0) await this.#clock.sleep(waitMs, signal);
+    if (waitMs > 0) {
+      await this.#clock.sleep(waitMs, signal);
+    }
   }
 }

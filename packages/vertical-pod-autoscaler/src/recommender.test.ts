@@ -74,7 +74,9 @@ class World {
   killForMemory(): void {
     const killed = status(1, new Date(this.clock.now()).toISOString());
     const object = { ...pod, status: { ...pod.status, containerStatuses: [killed] } };
-    for (const handler of this.#podHandlers) handler({ kind: 'updated', key: 'ns/web-1', object, previous: pod });
+    for (const handler of this.#podHandlers) {
+      handler({ kind: 'updated', key: 'ns/web-1', object, previous: pod });
+    }
   }
 
   target(): Readonly<Record<string, unknown>> | undefined {
@@ -83,22 +85,34 @@ class World {
 
   #answer(method: string, path: string, body: unknown): unknown {
     const name = path.split('/').at(-1) ?? '';
-    if (path.endsWith('/replicasets/web-rs')) return { metadata: { uid: 'web-rs', ...owner('Deployment', 'web') } };
-    if (path.endsWith('/deployments/web')) return { metadata: { uid: 'web' }, spec: { replicas: 1 } };
-    if (path.startsWith('/apis/metrics.k8s.io/')) return this.hasMetrics ? this.#metrics() : undefined;
+    if (path.endsWith('/replicasets/web-rs')) {
+      return { metadata: { uid: 'web-rs', ...owner('Deployment', 'web') } };
+    }
+    if (path.endsWith('/deployments/web')) {
+      return { metadata: { uid: 'web' }, spec: { replicas: 1 } };
+    }
+    if (path.startsWith('/apis/metrics.k8s.io/')) {
+      return this.hasMetrics ? this.#metrics() : undefined;
+    }
     if (path.endsWith('/vpa/status')) {
       this.status = (body as [{ value: AutoscalerStatus }])[0].value;
       return {};
     }
-    if (!path.includes('/verticalpodautoscalercheckpoints')) return undefined;
-    if (method === 'GET') return { items: [...this.checkpoints.values()] };
+    if (!path.includes('/verticalpodautoscalercheckpoints')) {
+      return undefined;
+    }
+    if (method === 'GET') {
+      return { items: [...this.checkpoints.values()] };
+    }
     if (method === 'POST') {
       const created = body as Checkpoint;
       this.checkpoints.set(created.metadata?.name ?? '', created);
       return created;
     }
     const known = this.checkpoints.get(name);
-    if (known === undefined) return undefined;
+    if (known === undefined) {
+      return undefined;
+    }
     const value = (body as [{ value: NonNullable<Checkpoint['status']> }])[0].value;
     this.checkpoints.set(name, { ...known, status: value });
     return known;

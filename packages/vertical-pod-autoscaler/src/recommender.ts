@@ -60,14 +60,20 @@ export class Recommender {
     do {
       try {
         // Restore first, or an empty history would overwrite the checkpoint.
-        if (!isRestored) await this.#restore(signal);
+        if (!isRestored) {
+          await this.#restore(signal);
+        }
         isRestored = true;
         await this.#runOnce(signal);
-        if (clock.monotonicMs() - collectedMs < checkpointsGcIntervalMs) continue;
+        if (clock.monotonicMs() - collectedMs < checkpointsGcIntervalMs) {
+          continue;
+        }
         collectedMs = clock.monotonicMs();
         await this.#checkpoints.collect(autoscalers, (key) => this.#states.get(key)?.containers, signal);
       } catch (error) {
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
         logger.warn({ err: error }, 'cannot make recommendations');
       }
     } while (await pause(clock, intervalMs, signal));
@@ -76,7 +82,9 @@ export class Recommender {
   async #restore(signal: AbortSignal): Promise<void> {
     for (const { metadata, spec, status } of await this.#checkpoints.list(signal)) {
       const key = `${metadata.namespace}/${spec?.vpaObjectName}`;
-      if (this.#options.autoscalers.get(key) === undefined) continue;
+      if (this.#options.autoscalers.get(key) === undefined) {
+        continue;
+      }
       this.#stateFor(key).containers.set(
         spec?.containerName ?? '',
         new ContainerHistory(this.#options.history, status),
@@ -99,7 +107,11 @@ export class Recommender {
         : recommenders.some((recommender) => recommender.name === name);
     });
     const keys = new Set(served.map(objectKey));
-    for (const key of this.#states.keys()) if (!keys.has(key)) this.#states.delete(key);
+    for (const key of this.#states.keys()) {
+      if (!keys.has(key)) {
+        this.#states.delete(key);
+      }
+    }
     const ooms = this.#ooms.take();
     const owners = new Owners(client, signal);
     for (const [namespace, inNamespace] of Map.groupBy(served, ({ metadata }) => metadata.namespace ?? '')) {
@@ -110,7 +122,9 @@ export class Recommender {
           await this.#updateRecommendation(autoscaler, owners, pods, usage, ooms, signal);
         } catch (error) {
           // Most likely the autoscaler was deleted. Continue with the others.
-          if (signal.aborted) throw error;
+          if (signal.aborted) {
+            throw error;
+          }
           logger.warn({ err: error, key: objectKey(autoscaler) }, 'cannot write a recommendation');
         }
       }
@@ -121,7 +135,9 @@ export class Recommender {
     const found = new Map<string, Stored<Pod>[]>();
     for (const pod of this.#options.pods.byIndex(BY_NAMESPACE, namespace).filter(isPodActive)) {
       const target = await owners.targetOf(pod, namespace);
-      if (target !== undefined) found.set(target, [...(found.get(target) ?? []), pod]);
+      if (target !== undefined) {
+        found.set(target, [...(found.get(target) ?? []), pod]);
+      }
     }
     return found;
   }
@@ -131,7 +147,9 @@ export class Recommender {
     try {
       return await readUsage(this.#options.client, namespace, signal);
     } catch (error) {
-      if (signal.aborted) throw error;
+      if (signal.aborted) {
+        throw error;
+      }
       this.#options.logger.warn({ err: error, namespace }, 'cannot read pod metrics: is there a metrics-server?');
       return new Map();
     }
@@ -154,7 +172,9 @@ export class Recommender {
     this.#addSamples(state, pods, usage, ooms);
     const nowMs = clock.now();
     for (const [container, containerHistory] of state.containers) {
-      if (containerHistory.isExpired(nowMs, history)) state.containers.delete(container);
+      if (containerHistory.isExpired(nowMs, history)) {
+        state.containers.delete(container);
+      }
     }
     const recommendations = recommend(autoscaler, state.containers, estimate);
     const findings = { recommendations, hasPods: pods.length > 0, unsupported };
@@ -182,7 +202,9 @@ export class Recommender {
         const container = state.running.get(key) ?? new RunningContainer(settings);
         running.set(key, container);
         const used = usage.get(`${metadata.name}/${name}`);
-        if (used !== undefined) container.add(history, used);
+        if (used !== undefined) {
+          container.add(history, used);
+        }
       }
     }
     for (const { podUid, container, requestedBytes, atMs } of ooms) {
@@ -190,7 +212,9 @@ export class Recommender {
       const history = state.containers.get(container);
       // The killed container's pod may be gone by now.
       const killed = running.get(key) ?? state.running.get(key);
-      if (history !== undefined) killed?.addOom(history, requestedBytes, atMs);
+      if (history !== undefined) {
+        killed?.addOom(history, requestedBytes, atMs);
+      }
     }
     state.running = running;
   }

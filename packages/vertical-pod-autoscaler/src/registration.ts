@@ -37,7 +37,9 @@ export async function register(client: ApiClient, endpoint: WebhookEndpoint, sig
   try {
     await client.patch(resources.mutatingwebhookconfigurations, name, { webhooks }, { signal });
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
     await client.create(resources.mutatingwebhookconfigurations, { metadata: { name }, webhooks }, { signal });
   }
 }

@@ -41,7 +41,9 @@ export class Updater {
       try {
         await this.#runOnce(signal);
       } catch (error) {
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
         logger.warn({ err: error }, 'cannot update pods');
       }
     }
@@ -57,7 +59,9 @@ export class Updater {
       for (const pod of live) {
         const target = await owners.targetOf(pod, namespace);
         const autoscaler = target && controllingAutoscaler(inNamespace, target);
-        if (autoscaler) controlled.set(autoscaler, [...(controlled.get(autoscaler) ?? []), pod]);
+        if (autoscaler) {
+          controlled.set(autoscaler, [...(controlled.get(autoscaler) ?? []), pod]);
+        }
       }
       const allowed = mergeLimitRanges(ranges.list().filter(({ metadata }) => metadata?.namespace === namespace));
       const replicasOf = (uid: string) => owners.replicasOf(uid);
@@ -87,10 +91,14 @@ export class Updater {
     await rateLimiter.next(signal);
     const pod = objectKey(update.pod);
     try {
-      if (update.verb === 'resize' && (await this.#resize(autoscaler, update, ranges, signal))) return;
+      if (update.verb === 'resize' && (await this.#resize(autoscaler, update, ranges, signal))) {
+        return;
+      }
       await this.#evict(autoscaler, update, signal);
     } catch (error) {
-      if (signal.aborted) throw error;
+      if (signal.aborted) {
+        throw error;
+      }
       // A PodDisruptionBudget denied the eviction, or the pod is gone. The next pass retries.
       logger.info({ err: error, pod }, 'cannot evict a pod');
     }
@@ -111,7 +119,9 @@ export class Updater {
       const options = { namespace, subresource: 'resize', type: 'json', signal } as const;
       resized = await client.patch(resources.pods, name, patches, options);
     } catch (error) {
-      if (signal.aborted) throw error;
+      if (signal.aborted) {
+        throw error;
+      }
       logger.info({ err: error, pod: `${namespace}/${name}` }, 'cannot resize a pod: it is evicted instead');
       return false;
     }

@@ -77,18 +77,24 @@ async function reviewPod(
   const { client, autoscalers, ranges, signal } = options;
   const inNamespace = ({ metadata }: ApiObject) => metadata?.namespace === namespace;
   const active = autoscalers.list().filter((candidate) => inNamespace(candidate) && updateModeOf(candidate) !== 'Off');
-  if (active.length === 0) return {};
+  if (active.length === 0) {
+    return {};
+  }
   const pod = object as Pod;
   const target = await new Owners(client, signal).targetOf(pod, namespace);
   const autoscaler = target && controllingAutoscaler(active, target);
-  if (!autoscaler) return {};
+  if (!autoscaler) {
+    return {};
+  }
   return { patches: admissionPatches(pod, autoscaler, mergeLimitRanges(ranges.list().filter(inNamespace))) };
 }
 
 function reviewAutoscaler({ object, operation }: Review['request']): ReviewResult {
   const autoscaler = object as VerticalPodAutoscaler;
   const problem = validateAutoscaler(autoscaler, operation === 'CREATE');
-  if (problem !== undefined || autoscaler.spec?.updatePolicy !== undefined) return { problem };
+  if (problem !== undefined || autoscaler.spec?.updatePolicy !== undefined) {
+    return { problem };
+  }
   return { patches: [{ op: 'add', path: '/spec/updatePolicy', value: { updateMode: 'Recreate' } }] };
 }
 
@@ -97,7 +103,9 @@ async function readText(incoming: IncomingMessage): Promise<string> {
   let bytes = 0;
   for await (const chunk of incoming as AsyncIterable<Buffer>) {
     bytes += chunk.length;
-    if (bytes > BODY_BYTES_MAX) throw new Error(`A review is larger than ${BODY_BYTES_MAX} bytes`);
+    if (bytes > BODY_BYTES_MAX) {
+      throw new Error(`A review is larger than ${BODY_BYTES_MAX} bytes`);
+    }
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

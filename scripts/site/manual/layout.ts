@@ -77,6 +77,8 @@ function contents(headings: readonly Heading[]): string {
   const items = headings
     .filter(({ level }) => level > 1 && level <= levelMax)
     .map(({ level, id, html }) => `<li class="level-${level}"><a href="#${id}">${html}</a></li>`);
-  if (items.length < 2) return '';
+  if (items.length < 2) {
+    return '';
+  }
   return `<nav class="contents" aria-label="On this page"><b>On this page</b><ul>${items.join('')}</ul></nav>`;
 }

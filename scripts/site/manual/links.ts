@@ -23,9 +23,12 @@ function resolve(from: string, url: string): { path: string; anchor: string | un
  */
 export function rewriteLinks(page: string, html: string, onTarget: (path: string) => void): string {
   return html.replace(LINK, (whole, attribute: string, url: string) => {
-    if (url.startsWith(PLAYGROUND))
+    if (url.startsWith(PLAYGROUND)) {
       return `${attribute}="${relativeUrl(siteFileOf(page), 'index.html')}${url.slice(PLAYGROUND.length)}" target="_blank"`;
-    if (isExternal(url) || url.startsWith('#')) return whole;
+    }
+    if (isExternal(url) || url.startsWith('#')) {
+      return whole;
+    }
     const { path, anchor } = resolve(page, url);
     onTarget(path);
     // A range of lines leads to its first.
@@ -39,9 +42,13 @@ export function brokenLinks(files: Files): string[] {
   const exists = (path: string, anchor: string | undefined): boolean =>
     files.has(path) && (anchor === undefined || String(files.get(path)).includes(` id="${anchor}"`));
   return [...files].flatMap(([page, html]) => {
-    if (!page.startsWith('docs/') || !page.endsWith('.html')) return [];
+    if (!page.startsWith('docs/') || !page.endsWith('.html')) {
+      return [];
+    }
     return [...String(html).matchAll(LINK)].flatMap(([, attribute, url = '']) => {
-      if (isExternal(url)) return attribute === 'src' ? [`${page} loads ${url}`] : [];
+      if (isExternal(url)) {
+        return attribute === 'src' ? [`${page} loads ${url}`] : [];
+      }
       const { path, anchor } = resolve(page, url);
       // The playground reads its fragment itself.
       return exists(path, path === 'index.html' ? undefined : anchor) ? [] : [`${page} links to ${url}`];

@@ -26,9 +26,12 @@ test('links lead to pages of the site, and those that do not are found', async (
     writeFileSync(join(root, path), text);
   }
   const files = await manualFiles(root, '1');
-  for (const path of ['index.html', 'LICENSE.txt', 'THIRD-PARTY-NOTICES.txt']) files.set(path, '');
-  for (const part of ['"lab/index.html#two-words"', '"source/src/a.ts.html#L2"', 'src="d.png"', '{{ .x }}'])
+  for (const path of ['index.html', 'LICENSE.txt', 'THIRD-PARTY-NOTICES.txt']) {
+    files.set(path, '');
+  }
+  for (const part of ['"lab/index.html#two-words"', '"source/src/a.ts.html#L2"', 'src="d.png"', '{{ .x }}']) {
     expect(files.get('docs/about.html')).toContain(part);
+  }
   expect(files.get('docs/try.html')).toContain('href="../index.html#chapter=store"');
   expect(files.get('docs/source/src.html')).toContain('<a href="src/b.ts.html">');
   expect(files.get('docs/source/src/a.ts.html')).not.toContain('<script>');

@@ -27,8 +27,9 @@ export async function manualFiles(root: string, version: string, tell?: (text: s
   tell?.('Its search is indexed');
   const shown = shownPaths(root, linked);
   for (const path of shown) {
-    if (isPicture(path)) files.set(siteFileOf(path), readFileSync(join(root, path)));
-    else if (!path.endsWith('.md')) {
+    if (isPicture(path)) {
+      files.set(siteFileOf(path), readFileSync(join(root, path)));
+    } else if (!path.endsWith('.md')) {
       const page = { path, title: escapeHtml(path), html: sourceHtml(root, path, shown), headings: [] };
       files.set(siteFileOf(path), layout(manual, page));
     }
@@ -46,11 +47,12 @@ async function renderMarkdown(root: string): Promise<ReadonlyMap<string, string>
     config(config) {
       config.setTemplateFormats('md');
       config.amendLibrary('md', (markdown) => markdown.set({ highlight }).enable('code'));
-      for (const path of paths)
+      for (const path of paths) {
         config.addTemplate(path, readFileSync(join(root, path), 'utf8'), {
           templateEngineOverride: 'md',
           permalink: `/${siteFileOf(path)}`,
         });
+      }
     },
   });
   eleventy.disableLogger();
@@ -60,13 +62,16 @@ async function renderMarkdown(root: string): Promise<ReadonlyMap<string, string>
 
 async function searchFiles(pages: ReadonlyMap<string, string>): Promise<Files> {
   const checked = <T extends { errors: string[] }>(result: T): T => {
-    if (result.errors.length > 0) throw new Error(`Cannot index the manual: ${result.errors.join('; ')}`);
+    if (result.errors.length > 0) {
+      throw new Error(`Cannot index the manual: ${result.errors.join('; ')}`);
+    }
     return result;
   };
   try {
     const index = checked(await pagefind.createIndex({ keepIndexUrl: true })).index as pagefind.PagefindIndex;
-    for (const [path, content] of pages)
+    for (const [path, content] of pages) {
       checked(await index.addHTMLFile({ sourcePath: path.slice('docs/'.length), content }));
+    }
     const { files } = checked(await index.getFiles());
     const used = files.filter(({ path }) => !/^pagefind-(ui|modular-ui|highlight)\./.test(path));
     return new Map(used.map(({ path, content }) => [`docs/pagefind/${path}`, content]));
@@ -79,6 +84,8 @@ async function searchFiles(pages: ReadonlyMap<string, string>): Promise<Files> {
 function style(): string {
   const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
   const colours = /^:root \{[^}]*\}/m.exec(read('../../../packages/console/page/page.css'));
-  if (colours === null) throw new Error("Cannot find the colours in the console's page.css");
+  if (colours === null) {
+    throw new Error("Cannot find the colours in the console's page.css");
+  }
   return `${colours[0]}\n${read('manual.css')}`;
 }

@@ -17,7 +17,9 @@ export function withAnchors(content: string): { html: string; headings: readonly
       .replace(/&#?\w+;|[^\p{L}\p{N} _-]/gu, '')
       .replaceAll(' ', '-');
     let id = slug;
-    for (let count = 1; headings.some((other) => other.id === id); count++) id = `${slug}-${count}`;
+    for (let count = 1; headings.some((other) => other.id === id); count++) {
+      id = `${slug}-${count}`;
+    }
     headings.push({ level: Number(level), id, html: text });
     const link = `<a class="anchor" href="#${id}" aria-label="Link to this section" data-pagefind-ignore>#</a>`;
     return `<h${level} id="${id}">${inner}${level === '1' ? '' : link}</h${level}>`;

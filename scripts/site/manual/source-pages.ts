@@ -9,7 +9,9 @@ import { escapeHtml, highlight } from './markup.ts';
 export function shownPaths(root: string, linked: Iterable<string>): ReadonlySet<string> {
   const shown = [...linked].flatMap((path) => {
     const found = path.startsWith('..') ? undefined : statSync(join(root, path), { throwIfNoEntry: false });
-    if (found?.isDirectory() !== true) return found === undefined ? [] : [path];
+    if (found?.isDirectory() !== true) {
+      return found === undefined ? [] : [path];
+    }
     const files = entriesOf(root, path).filter((entry) => entry.isFile() && !entry.name.endsWith('.test.ts'));
     return [path, ...files.map(({ name }) => join(path, name))];
   });

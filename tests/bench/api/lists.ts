@@ -64,9 +64,13 @@ async function listed(plane: MeasuredDaemons, atOnce: number) {
   const cpuBeforeMs = plane.cpuMs('apiserver');
   const answers = await Promise.all(clients.map((client) => client.request('GET', '/api/v1/pods')));
   clearInterval(looking);
-  for (const client of clients) client.close();
+  for (const client of clients) {
+    client.close();
+  }
   const bytes = Math.min(...answers.map((answer) => answer.bytes));
-  if (bytes < POD_COUNT * 6_000) throw new Error('A list lacks pods');
+  if (bytes < POD_COUNT * 6_000) {
+    throw new Error('A list lacks pods');
+  }
   return {
     tookMs: Math.max(...answers.map(({ tookMs }) => tookMs)),
     cpuMs: plane.cpuMs('apiserver') - cpuBeforeMs,

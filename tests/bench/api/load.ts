@@ -53,12 +53,16 @@ export async function load(comparison: Comparison, what: Load, pace: Pace): Prom
       const revision = await revisionOf(plane);
       const taken = await comparison.observed(plane, () => round(plane, requestTo(plane), atOnce, pace.seconds));
       const gained = (await revisionOf(plane)) - revision;
-      if (what.writes && gained < taken.count) throw new Error(`${taken.count} writes left ${gained} revisions`);
+      if (what.writes && gained < taken.count) {
+        throw new Error(`${taken.count} writes left ${gained} revisions`);
+      }
       return taken;
     };
     await comparison.measure(figures, take);
   }
-  for (const plane of planes) await plane.empty();
+  for (const plane of planes) {
+    await plane.empty();
+  }
 }
 
 async function round(
@@ -73,14 +77,18 @@ async function round(
   let count = 0;
   const worker = async (_: unknown, index: number) => {
     const client = clients[index % CONNECTIONS] as Http2Client;
-    for (; performance.now() < startMs + seconds * 1000; count++) await request(client);
+    for (; performance.now() < startMs + seconds * 1000; count++) {
+      await request(client);
+    }
   };
   await Promise.all(Array.from({ length: atOnce }, worker));
   const rate = (count * 1000) / (performance.now() - startMs);
   const { user, system } = process.cpuUsage(before.own);
   const cost = (daemon: 'apiserver' | 'store') => ((plane.cpuMs(daemon) - before[daemon]) * 1000) / count;
   const taken = { count, rate, apiserver: cost('apiserver'), store: cost('store'), generator: (user + system) / count };
-  for (const client of clients) client.close();
+  for (const client of clients) {
+    client.close();
+  }
   return taken;
 }
 

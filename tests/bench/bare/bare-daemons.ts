@@ -22,7 +22,9 @@ export async function bareStartMs(): Promise<number> {
     const child = fork(join(import.meta.dirname, 'daemons.ts'), [role, folder, String(upstreamPort)], { env });
     children.push(child);
     const [port] = await Promise.race([once(child, 'message'), once(child, 'exit')]);
-    if (child.exitCode !== null || child.signalCode !== null) throw new Error(`The bare ${role} ended`);
+    if (child.exitCode !== null || child.signalCode !== null) {
+      throw new Error(`The bare ${role} ended`);
+    }
     return port;
   };
   try {
@@ -31,7 +33,9 @@ export async function bareStartMs(): Promise<number> {
     await Promise.all([start('client', serverPort), start('client', serverPort)]);
     return performance.now() - startMs;
   } finally {
-    for (const child of children.toReversed()) await killChild(child);
+    for (const child of children.toReversed()) {
+      await killChild(child);
+    }
     rmSync(folder, { recursive: true, force: true });
   }
 }

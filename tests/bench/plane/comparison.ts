@@ -38,7 +38,9 @@ export class Comparison implements AsyncDisposable {
     for (const make of isAlone ? subjects.slice(0, 1) : [...subjects, ...other, peer]) {
       if (make === 'official' && (await officialApiServerProgram()) === undefined) {
         process.stderr.write('No official programs here, so no peer: set WHERRY_OFFICIAL_DIR\n');
-      } else comparison.planes.push(await MeasuredDaemons.prepare(make));
+      } else {
+        comparison.planes.push(await MeasuredDaemons.prepare(make));
+      }
     }
     return comparison;
   }
@@ -68,7 +70,9 @@ export class Comparison implements AsyncDisposable {
       const peer = taken.has(this.#peer) ? { peer: { name: this.#peer, series: series(this.#peer) } } : {};
       for (const make of taken.keys()) {
         const other = make === planes[0]?.make ? {} : { what: `    the same, ${make}`, goal: '' };
-        if (make !== this.#peer) this.#rows.push({ ...figures[name], ...other, ours: series(make), ...peer });
+        if (make !== this.#peer) {
+          this.#rows.push({ ...figures[name], ...other, ours: series(make), ...peer });
+        }
       }
     }
   }
@@ -81,6 +85,8 @@ export class Comparison implements AsyncDisposable {
 
   async [Symbol.asyncDispose](): Promise<void> {
     printRows(this.#rows);
-    for (const plane of this.planes) await plane[Symbol.asyncDispose]();
+    for (const plane of this.planes) {
+      await plane[Symbol.asyncDispose]();
+    }
   }
 }

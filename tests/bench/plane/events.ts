@@ -22,7 +22,9 @@ export async function eventsWritten(
   while (last.count < expected && performance.now() - last.atMs < QUIET_MS) {
     await sleep(100);
     const count = await countEvents(plane);
-    if (count > last.count) last = { count, atMs: performance.now() };
+    if (count > last.count) {
+      last = { count, atMs: performance.now() };
+    }
   }
   return last;
 }

@@ -39,7 +39,9 @@ export class MeasuredDaemons implements AsyncDisposable {
     const commands = new Map<Daemon, Command>();
     try {
       await cluster.up();
-      for (const daemon of DAEMONS) commands.set(daemon, await makes[make](daemon, commandOf(cluster, daemon)));
+      for (const daemon of DAEMONS) {
+        commands.set(daemon, await makes[make](daemon, commandOf(cluster, daemon)));
+      }
     } finally {
       await cluster.wherryOk(['down']);
     }
@@ -55,7 +57,9 @@ export class MeasuredDaemons implements AsyncDisposable {
 
   /** Stops all daemons and deletes the stored data. */
   async empty(): Promise<void> {
-    for (const daemon of DAEMONS.toReversed()) await this.kill(daemon);
+    for (const daemon of DAEMONS.toReversed()) {
+      await this.kill(daemon);
+    }
     rmSync(this.#cluster.path('data/store-1'), { recursive: true, force: true });
   }
 
@@ -79,7 +83,9 @@ export class MeasuredDaemons implements AsyncDisposable {
   async kill(daemon: Daemon): Promise<void> {
     const child = this.#running.get(daemon);
     this.#running.delete(daemon);
-    if (child !== undefined) await killChild(child);
+    if (child !== undefined) {
+      await killChild(child);
+    }
   }
 
   ready(): Promise<void> {
@@ -93,7 +99,9 @@ export class MeasuredDaemons implements AsyncDisposable {
   /** @throws Error when it was not started */
   pid(daemon: Daemon): number {
     const pid = this.#running.get(daemon)?.pid;
-    if (pid === undefined) throw new Error(`The ${daemon} of ${this.make} does not run`);
+    if (pid === undefined) {
+      throw new Error(`The ${daemon} of ${this.make} does not run`);
+    }
     return pid;
   }
 

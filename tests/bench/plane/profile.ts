@@ -46,7 +46,9 @@ async function call(socket: WebSocket, method: string): Promise<unknown> {
   socket.send(JSON.stringify({ id: 1, method }));
   const [{ data }] = await once(socket, 'message');
   const { result, error } = JSON.parse(data);
-  if (error !== undefined) throw new Error(`${method}: ${error.message}`);
+  if (error !== undefined) {
+    throw new Error(`${method}: ${error.message}`);
+  }
   return result;
 }
 
@@ -67,9 +69,15 @@ const placesByBundle = new Map<string, readonly string[]>();
 
 /** The source folder or library of a function. `(program)` is Node's own C++: TLS, HTTP/2, the kernel. */
 function placeOf({ url, functionName, lineNumber }: Runtime.CallFrame): string {
-  if (url === '') return functionName.startsWith('(') ? functionName : '(native calls)';
-  if (!url.startsWith('file:')) return '(library of Node.js)';
-  if (!placesByBundle.has(url)) placesByBundle.set(url, placesOfLines(readFileSync(fileURLToPath(url), 'utf8')));
+  if (url === '') {
+    return functionName.startsWith('(') ? functionName : '(native calls)';
+  }
+  if (!url.startsWith('file:')) {
+    return '(library of Node.js)';
+  }
+  if (!placesByBundle.has(url)) {
+    placesByBundle.set(url, placesOfLines(readFileSync(fileURLToPath(url), 'utf8')));
+  }
   return placesByBundle.get(url)?.[lineNumber] ?? url;
 }
 

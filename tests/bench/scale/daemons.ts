@@ -49,7 +49,9 @@ export class Daemons {
       this.#usage.set(name, usage);
       this.peak.each.set(name, Math.max(usage.rssMb, this.peak.each.get(name) ?? 0));
       rssMb += usage.rssMb;
-      if (CONTROL_PLANE.test(name)) controlPlaneMb += usage.rssMb;
+      if (CONTROL_PLANE.test(name)) {
+        controlPlaneMb += usage.rssMb;
+      }
     }
     this.peak.rssMb = Math.max(this.peak.rssMb, rssMb);
     this.peak.controlPlaneMb = Math.max(this.peak.controlPlaneMb, controlPlaneMb);
@@ -70,7 +72,9 @@ export class Daemons {
 
   kill(name: string): void {
     const record = [...this.#running].find(({ spec }) => spec.name === name);
-    if (record === undefined) throw new Error(`Cannot kill "${name}": it does not run`);
+    if (record === undefined) {
+      throw new Error(`Cannot kill "${name}": it does not run`);
+    }
     process.kill(record.process.pid, 'SIGKILL');
     this.#ended(record);
   }
@@ -83,7 +87,9 @@ export class Daemons {
   async #scrape({ probe: { scheme, host, port } }: DaemonRecord['spec']): Promise<string> {
     const server = `${scheme}://${host}:${port}`;
     const signal = AbortSignal.timeout(METRICS_MS_MAX);
-    if (scheme === 'http') return (await fetch(`${server}/metrics`, { signal })).text();
+    if (scheme === 'http') {
+      return (await fetch(`${server}/metrics`, { signal })).text();
+    }
     const client = await Http2Client.open({ ...this.#cluster.credentials(), server });
     return text(addAbortSignal(signal, client.stream('GET', '/metrics'))).finally(() => client.close());
   }

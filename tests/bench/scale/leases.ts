@@ -35,12 +35,18 @@ export class Leases {
     const note = (kind: 'node' | 'leader', { metadata, spec }: Lease) => {
       const ageMs = nowMs - Date.parse(spec?.renewTime ?? '');
       this.oldestMs[kind] = Math.max(this.oldestMs[kind], ageMs);
-      if (ageMs > (spec?.leaseDurationSeconds ?? 0) * 1000) this.expired.add(metadata?.name ?? '');
-      if (kind === 'leader') this.#terms.add(`${metadata?.name} ${spec?.holderIdentity} ${spec?.acquireTime}`);
+      if (ageMs > (spec?.leaseDurationSeconds ?? 0) * 1000) {
+        this.expired.add(metadata?.name ?? '');
+      }
+      if (kind === 'leader') {
+        this.#terms.add(`${metadata?.name} ${spec?.holderIdentity} ${spec?.acquireTime}`);
+      }
       return ageMs;
     };
     this.oldestNowMs = Math.max(0, ...nodes.items.map((lease) => note('node', lease)));
-    for (const lease of leaders) note('leader', lease);
+    for (const lease of leaders) {
+      note('leader', lease);
+    }
   }
 
   /** Counts the nodes that were not Ready at some time. It lists all nodes, so call it after the measurement. */

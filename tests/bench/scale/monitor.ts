@@ -16,12 +16,16 @@ export async function monitor(daemons: Daemons, leases: Leases, workload: Worklo
     return total(metrics.values(), 'apiserver_request_total', ...labels);
   };
   const scrape = async () => {
-    for (const [name, text] of await daemons.metrics('apiserver')) metrics.set(name, text);
+    for (const [name, text] of await daemons.metrics('apiserver')) {
+      metrics.set(name, text);
+    }
   };
   for (let last = first; !signal.aborted;) {
     const dueMs = last.atMs + PROGRESS_MS - performance.now();
     await Promise.allSettled([sleep(Math.max(0, dueMs), undefined, { signal })]);
-    if (signal.aborted) break;
+    if (signal.aborted) {
+      break;
+    }
     const now = daemons.sample();
     const results = await Promise.allSettled([scrape(), leases.sample(signal)]);
     const failures = results.flatMap((result) => (result.status === 'rejected' ? [`; ${result.reason}`] : []));

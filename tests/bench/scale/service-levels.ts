@@ -36,7 +36,9 @@ const CALLS_MIN = 20;
 export function callsOf(metrics: string): ReadonlyMap<string, Calls> {
   const found = new Map<string, { verb: string; resource: string; scope: string; buckets: Map<number, number> }>();
   for (const line of metrics.split('\n')) {
-    if (!line.startsWith('apiserver_request_duration_seconds_bucket{')) continue;
+    if (!line.startsWith('apiserver_request_duration_seconds_bucket{')) {
+      continue;
+    }
     const labels = Object.fromEntries([...line.matchAll(/(\w+)="([^"]*)"/g)].map(([, name, value]) => [name, value]));
     const { verb = '', resource = '', subresource = '', scope = '', le = '' } = labels;
     const name = subresource === '' ? resource : `${resource}/${subresource}`;

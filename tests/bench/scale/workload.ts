@@ -66,7 +66,9 @@ export class Workload {
     const watch = async () => {
       for await (const { object } of this.#client.watch<Pod>(resources.pods, options)) {
         const { name } = object.metadata;
-        if (isPodReady(object) && !tookMs.has(name)) tookMs.set(name, performance.now() - (sentMs.get(name) ?? 0));
+        if (isPodReady(object) && !tookMs.has(name)) {
+          tookMs.set(name, performance.now() - (sentMs.get(name) ?? 0));
+        }
       }
       throw new Error('The watch ended');
     };
@@ -80,7 +82,9 @@ export class Workload {
         work.push(Promise.allSettled([this.#retried(() => create(`pod-${index}`), options.signal)]));
       }
       const endMs = performance.now() + START_MS_MAX;
-      while (tookMs.size < sentMs.size && performance.now() < endMs) await sleep(100, undefined, options);
+      while (tookMs.size < sentMs.size && performance.now() < endMs) {
+        await sleep(100, undefined, options);
+      }
     } finally {
       done.abort();
       await Promise.all(work);
@@ -102,8 +106,12 @@ export class Workload {
         return;
       } catch (error) {
         signal.throwIfAborted();
-        if (error instanceof StatusError && error.reason === 'AlreadyExists') return;
-        if (this.retries++ < RETRIES_SHOWN) process.stderr.write(`  repeating a request: ${error}\n`);
+        if (error instanceof StatusError && error.reason === 'AlreadyExists') {
+          return;
+        }
+        if (this.retries++ < RETRIES_SHOWN) {
+          process.stderr.write(`  repeating a request: ${error}\n`);
+        }
         await sleep(250, undefined, { signal });
       }
     }

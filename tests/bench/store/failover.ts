@@ -90,7 +90,9 @@ function outages(faults: readonly Fault[]): Promise<readonly Outages[]> {
         all.push(found);
         for (let trial = 0; trial < Math.max(trials.wherry, trials.etcd); trial++) {
           for (const { members, writer } of sides) {
-            if (trial >= trials[members.kind]) continue;
+            if (trial >= trials[members.kind]) {
+              continue;
+            }
             const outage = await outageOf(members, writer, cause);
             found[members.kind].push(outage);
             process.stderr.write(`  ${members.kind} ${outage.gapMs.toFixed(0)} ms\n`);
@@ -99,7 +101,9 @@ function outages(faults: readonly Fault[]): Promise<readonly Outages[]> {
       }
       return all;
     } finally {
-      for (const { writer } of sides) await writer.close();
+      for (const { writer } of sides) {
+        await writer.close();
+      }
     }
   });
 }
@@ -146,12 +150,16 @@ async function grpcWriter(members: Members): Promise<Writer> {
       try {
         await client.unary('KV/Put', putRequest, { key: Buffer.from(`/bench/${number % 100}`), value: VALUE }, nothing);
       } catch (error) {
-        if (client.closed && clients.get(place) === client) drop(place);
+        if (client.closed && clients.get(place) === client) {
+          drop(place);
+        }
         throw error;
       }
     },
     async close() {
-      for (const place of [...clients.keys()]) drop(place);
+      for (const place of [...clients.keys()]) {
+        drop(place);
+      }
     },
   };
 }

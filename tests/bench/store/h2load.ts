@@ -40,7 +40,9 @@ export async function h2load(
   ]);
   const done = /requests: \d+ total, \d+ started, \d+ done, (\d+) succeeded, (\d+) failed, (\d+) errored/.exec(output);
   const [succeeded = 0, failed = 0, errored = 0] = (done ?? []).slice(1).map(Number);
-  if (succeeded === 0 || failed + errored > 0) throw new Error(`h2load did not load ${members.kind}:\n${output}`);
+  if (succeeded === 0 || failed + errored > 0) {
+    throw new Error(`h2load did not load ${members.kind}:\n${output}`);
+  }
   const gained = (await members.revision()) - before;
   // Requests in flight at the end may have been applied, but are not counted.
   const expected = method === 'Put' ? succeeded : 0;

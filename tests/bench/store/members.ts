@@ -32,7 +32,9 @@ export class Members {
   readonly #running = new Map<MemberPlace, ChildProcess>();
   /** Cleans up when a benchmark is interrupted. */
   readonly #onExit = () => {
-    for (const child of this.#running.values()) child.kill('SIGKILL');
+    for (const child of this.#running.values()) {
+      child.kill('SIGKILL');
+    }
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 10 });
   };
 
@@ -65,7 +67,9 @@ export class Members {
   }
 
   startAll(): void {
-    for (const place of this.places) this.start(place);
+    for (const place of this.places) {
+      this.start(place);
+    }
   }
 
   start(place: MemberPlace): void {
@@ -89,7 +93,9 @@ export class Members {
         const has = await this.metric('etcd_server_has_leader');
         const leads = await this.metric('etcd_server_is_leader');
         const leader = this.places[leads.indexOf(1)];
-        if (leader === undefined || has.includes(0)) throw new Error(`leading: ${leads}, with a leader: ${has}`);
+        if (leader === undefined || has.includes(0)) {
+          throw new Error(`leading: ${leads}, with a leader: ${has}`);
+        }
         return leader;
       },
       { everyMs: 50 },
@@ -116,7 +122,9 @@ export class Members {
   async kill(place: MemberPlace): Promise<void> {
     const child = this.#running.get(place);
     this.#running.delete(place);
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) {
+      return;
+    }
     const ended = once(child, 'exit');
     child.kill('SIGKILL');
     await ended;
@@ -125,8 +133,11 @@ export class Members {
   /** After a fault: restarts a killed member, or resumes a paused one. */
   async revive(place: MemberPlace): Promise<void> {
     const child = this.#running.get(place);
-    if (child === undefined) this.start(place);
-    else child.kill('SIGCONT');
+    if (child === undefined) {
+      this.start(place);
+    } else {
+      child.kill('SIGCONT');
+    }
     await this.leader();
   }
 
@@ -172,6 +183,8 @@ export async function withBoth<T>(count: number, work: (ours: Members, theirs: M
     }
     return await work(made[0] as Members, made[1] as Members);
   } finally {
-    for (const members of made) await members.close();
+    for (const members of made) {
+      await members.close();
+    }
   }
 }

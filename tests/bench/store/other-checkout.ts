@@ -10,7 +10,9 @@ const SECONDS = 1;
 /** Durable puts beside the store of another checkout, such as that of the latest release. */
 export async function putsBesideCheckout(): Promise<readonly Row[]> {
   const { WHERRY_BENCH_CHECKOUT: checkout } = process.env;
-  if (checkout === undefined) throw new Error('Set WHERRY_BENCH_CHECKOUT to the folder of another checkout');
+  if (checkout === undefined) {
+    throw new Error('Set WHERRY_BENCH_CHECKOUT to the folder of another checkout');
+  }
   const rows: Row[] = [];
   for (const count of [1, 3]) {
     const ours = await Members.make('wherry', count);
@@ -20,7 +22,9 @@ export async function putsBesideCheckout(): Promise<readonly Row[]> {
         members.startAll();
         await members.leader();
       }
-      for (const inFlight of [1, 64]) rows.push(await measure(ours, theirs, inFlight));
+      for (const inFlight of [1, 64]) {
+        rows.push(await measure(ours, theirs, inFlight));
+      }
     } finally {
       await ours.close();
       await theirs.close();

@@ -43,7 +43,9 @@ export class Writing {
     const done = fault();
     let settledMs = faultMs;
     const settled = (async () => {
-      for (; onTheirWay.some((number) => this.#waiting.has(number)); settledMs = performance.now()) await sleep(1);
+      for (; onTheirWay.some((number) => this.#waiting.has(number)); settledMs = performance.now()) {
+        await sleep(1);
+      }
     })();
     await this.#goOn();
     await sleep(QUIET_MS);
@@ -61,13 +63,17 @@ export class Writing {
   async #goOn(): Promise<void> {
     const first = this.#sent;
     const look = () => {
-      if (this.#newestAcknowledged < first) throw this.#failure ?? new Error('no answer');
+      if (this.#newestAcknowledged < first) {
+        throw this.#failure ?? new Error('no answer');
+      }
     };
     await eventually('writes go on', look, { everyMs: 1 });
   }
 
   async #send(): Promise<void> {
-    if (this.#waiting.size >= WAITING_MAX) return;
+    if (this.#waiting.size >= WAITING_MAX) {
+      return;
+    }
     const number = this.#sent++;
     this.#waiting.add(number);
     try {

@@ -53,7 +53,9 @@ export async function ownLoad(
     const tookSeconds = (performance.now() - startMs) / 1000;
     const gained = (await client.status()).revision - before;
     const expected = method === 'Put' ? answered : 0;
-    if (gained !== expected) throw new Error(`${answered} requests were answered, but ${gained} revisions gained`);
+    if (gained !== expected) {
+      throw new Error(`${answered} requests were answered, but ${gained} revisions gained`);
+    }
     return answered / tookSeconds;
   } finally {
     await client.close();

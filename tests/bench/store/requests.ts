@@ -45,7 +45,9 @@ export const readsOfThree = () =>
 function compare(count: number, loads: readonly Load[]): Promise<readonly Row[]> {
   return withBoth(count, async (ours, theirs) => {
     const rows: Row[] = [];
-    for (const load of loads) rows.push(...(await measure(ours, theirs, load)));
+    for (const load of loads) {
+      rows.push(...(await measure(ours, theirs, load)));
+    }
     return rows;
   });
 }
@@ -68,6 +70,8 @@ async function measure(ours: Members, theirs: Members, load: Load): Promise<read
     { ...row, what: `${what}, framed protocol`, ours: series.own, goal: goals[0] },
     { ...row, what: `${what}, gRPC`, ours: series.grpc, goal: goals[1] },
   ];
-  if (bare) rows.push({ ...row, what: 'the disk alone: one fdatasync after another', ours: series.disk, goal: '' });
+  if (bare) {
+    rows.push({ ...row, what: 'the disk alone: one fdatasync after another', ours: series.disk, goal: '' });
+  }
   return rows;
 }

@@ -176,7 +176,9 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     await eventually('every node has another address', async () => {
       const nodes = await cluster.readyNodes();
       expect([...nodes.keys()].sort()).toEqual(workers);
-      for (const [name, address] of nodes) expect(address).not.toBe(before.nodes.get(name));
+      for (const [name, address] of nodes) {
+        expect(address).not.toBe(before.nodes.get(name));
+      }
     });
     const { data } = await cluster.get<ConfigMap>(['configmap', 'written-without']);
     expect(data).toEqual({ them: 'yes' });

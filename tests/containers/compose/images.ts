@@ -24,14 +24,18 @@ const unused = /^node_modules\/(node-(bin-|linux-)|@(biomejs|typescript|rolldown
  */
 export async function ensureBaseImages(scratch: string): Promise<BaseImages> {
   const host = hostImage({ environment: process.env, signal: AbortSignal.timeout(600_000) });
-  if (host.lacking.length > 0) throw new Error(`Cannot make a base image without ${host.lacking.join(', ')}`);
+  if (host.lacking.length > 0) {
+    throw new Error(`Cannot make a base image without ${host.lacking.join(', ')}`);
+  }
   const source = await host.source(process.execPath);
   await ensureImages(new Docker(), [source]);
   const base = source.reference;
   const lock = readFileSync(join(repository, 'package-lock.json'), 'utf8');
   const inputs = base + lock + unused;
   const build = `${BUILD}:${createHash('sha256').update(inputs).digest('hex').slice(0, 16)}`;
-  if ((await run('docker', ['image', 'inspect', build])).code !== 0) await addModules({ base, build }, lock, scratch);
+  if ((await run('docker', ['image', 'inspect', build])).code !== 0) {
+    await addModules({ base, build }, lock, scratch);
+  }
   await removeOlder(build);
   return { base, build };
 }
@@ -50,5 +54,7 @@ async function addModules({ base, build }: BaseImages, lock: string, scratch: st
 async function removeOlder(current: string): Promise<void> {
   const listed = await succeed('docker', ['images', '--format', '{{.Repository}}:{{.Tag}}', BUILD]);
   const others = listed.split('\n').filter((reference) => reference.startsWith(`${BUILD}:`) && reference !== current);
-  if (others.length > 0) await run('docker', ['rmi', ...others]);
+  if (others.length > 0) {
+    await run('docker', ['rmi', ...others]);
+  }
 }

@@ -22,7 +22,9 @@ describe.skipIf(program === undefined)('the cluster of docker-compose.yml', () =
     async (service) => {
       const status = await cluster.inside(service, 'cat /proc/1/status');
       expect(status).toMatch(/^Uid:\t65532\t/m);
-      for (const set of ['CapEff', 'CapPrm', 'CapBnd']) expect(status).toContain(`${set}:\t0000000000000000`);
+      for (const set of ['CapEff', 'CapPrm', 'CapBnd']) {
+        expect(status).toContain(`${set}:\t0000000000000000`);
+      }
       expect(status).toContain('NoNewPrivs:\t1');
       expect(await cluster.inside(service, 'busybox touch /x /tmp/x /credentials/x 2>&1 || :')).toMatch(
         /(Read-only file system[\s\S]*){3}/,

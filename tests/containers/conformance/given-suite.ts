@@ -13,10 +13,11 @@ import { run } from '../../harness/run.ts';
 export async function flagsOfSuite(program: string): Promise<readonly string[]> {
   const { stdout, stderr } = await run(program, ['--help']);
   const help = stdout + stderr;
-  if (!help.includes('ginkgo.focus') || !help.includes('report-dir'))
+  if (!help.includes('ginkgo.focus') || !help.includes('report-dir')) {
     throw new Error(
       `${program} is not a build of Kubernetes' e2e.test: its --help lacks --ginkgo.focus or --report-dir`,
     );
+  }
   // Ginkgo 2 ends a suite after an hour, and the conformance tests take longer.
   return help.includes('ginkgo.timeout') ? ['--ginkgo.timeout=24h'] : [];
 }
@@ -45,11 +46,19 @@ export function readReport(junit: string, exit: number | string): { passed: numb
   const failed: string[] = [];
   let passed = 0;
   for (const [, name, body = ''] of cases) {
-    if (/<(failure|error)\b/.test(body)) failed.push(unescaped(name));
+    if (/<(failure|error)\b/.test(body)) {
+      failed.push(unescaped(name));
+    }
     // Ginkgo 2 reports the suite's setup and cleanup as cases too.
-    else if (!body.includes('<skipped') && !/^\[\w*(BeforeSuite|AfterSuite|DeferCleanup)/.test(name)) passed++;
+    else if (!body.includes('<skipped') && !/^\[\w*(BeforeSuite|AfterSuite|DeferCleanup)/.test(name)) {
+      passed++;
+    }
   }
-  if (failed.length === 0 && exit !== 0) failed.push(`the suite ended with ${exit}`);
-  if (failed.length === 0 && passed === 0) failed.push('no test ran');
+  if (failed.length === 0 && exit !== 0) {
+    failed.push(`the suite ended with ${exit}`);
+  }
+  if (failed.length === 0 && passed === 0) {
+    failed.push('no test ran');
+  }
   return { passed, failed };
 }

@@ -43,14 +43,18 @@ const allMade = `wherry/conformance:${digest(readFileSync(import.meta.filename, 
 export async function ensureImages(): Promise<void> {
   // Wherry's sandbox image is equivalent to upstream's pause image.
   await succeed('docker', ['tag', SANDBOX_IMAGE_REFERENCE, 'k8s.gcr.io/pause:3.2']);
-  if ((await run('docker', ['image', 'inspect', allMade])).code === 0) return;
+  if ((await run('docker', ['image', 'inspect', allMade])).code === 0) {
+    return;
+  }
   await ensurePackages(['debootstrap', 'busybox-static', 'etcd-server']);
   const debian = await debianTree();
   const busybox = await busyboxTree();
   const shell = [path, 'CMD ["sh"]'];
   const bash = [path, 'CMD ["/bin/bash"]'];
 
-  for (const name of ['jessie-dnsutils:1.0', 'ipc-utils:1.0']) await make(`${older}/${name}`, debian, {}, bash);
+  for (const name of ['jessie-dnsutils:1.0', 'ipc-utils:1.0']) {
+    await make(`${older}/${name}`, debian, {}, bash);
+  }
   await make('perl:5.26', debian, {}, bash);
   const agnhost = {
     agnhost: program('agnhost'),
@@ -61,17 +65,20 @@ export async function ensureImages(): Promise<void> {
   await make(`${official}/agnhost:2.21`, debian, agnhost, [path, 'ENTRYPOINT ["/agnhost"]', 'CMD ["pause"]']);
   await make('k8s.gcr.io/etcd:3.4.13-0', debian, { 'usr/local/bin/etcd': '/usr/bin/etcd' }, [path, 'CMD ["etcd"]']);
 
-  for (const name of ['busybox:1.29', 'busybox:latest']) await make(name, busybox, {}, shell);
+  for (const name of ['busybox:1.29', 'busybox:latest']) {
+    await make(name, busybox, {}, shell);
+  }
   await make(`${older}/nonroot:1.0`, busybox, {}, [...shell, 'USER 1234']);
   const server = { 'kube-sample-apiserver': program('kube-sample-apiserver') };
   await make(`${older}/sample-apiserver:1.17`, busybox, server, [path, 'ENTRYPOINT ["/kube-sample-apiserver"]']);
-  for (const name of ['httpd:2.4.38-alpine', 'httpd:2.4.39-alpine', 'nginx:1.14-alpine', 'nginx:1.15-alpine'])
+  for (const name of ['httpd:2.4.38-alpine', 'httpd:2.4.39-alpine', 'nginx:1.14-alpine', 'nginx:1.15-alpine']) {
     await make(name, busybox, webPages(), [
       path,
       'CMD ["httpd-foreground"]',
       'WORKDIR /usr/local/apache2',
       'EXPOSE 80',
     ]);
+  }
   for (const name of ['nautilus', 'kitten']) {
     const pages = { agnhost: program('agnhost'), 'data.json': sourceFile(`test/images/${name}/html/data.json`) };
     await make(`${older}/${name}:1.0`, busybox, pages, ['ENTRYPOINT ["/agnhost","test-webserver"]', 'WORKDIR /']);
@@ -111,13 +118,16 @@ async function make(
 
 async function debianTree(): Promise<string> {
   const tree = join(folder, `debian-${digest(tools.join())}`);
-  if (existsSync(tree)) return tree;
+  if (existsSync(tree)) {
+    return tree;
+  }
   const half = `${tree}.part`;
   rmSync(half, { recursive: true, force: true });
   const args = ['--variant=minbase', `--include=${tools.join(',')}`, 'bookworm', half, debianMirror()];
   await succeed('debootstrap', args, SLOW);
-  for (const waste of ['var/cache/apt', 'var/lib/apt/lists', 'usr/share/doc', 'usr/share/locale', 'dev'])
+  for (const waste of ['var/cache/apt', 'var/lib/apt/lists', 'usr/share/doc', 'usr/share/locale', 'dev']) {
     rmSync(join(half, waste), { recursive: true, force: true });
+  }
   // agnhost's upload directory.
   mkdirSync(join(half, 'uploads'));
   renameSync(half, tree);
@@ -127,11 +137,15 @@ async function debianTree(): Promise<string> {
 async function busyboxTree(): Promise<string> {
   const tree = join(folder, 'busybox');
   rmSync(tree, { recursive: true, force: true });
-  for (const part of ['bin', 'etc', 'root', 'tmp', 'usr/bin', 'var']) mkdirSync(join(tree, part), { recursive: true });
+  for (const part of ['bin', 'etc', 'root', 'tmp', 'usr/bin', 'var']) {
+    mkdirSync(join(tree, part), { recursive: true });
+  }
   chmodSync(join(tree, 'tmp'), 0o1777);
   copyFileSync('/bin/busybox', join(tree, 'bin/busybox'));
   const names = (await succeed('/bin/busybox', ['--list'])).split('\n').filter((name) => name && name !== 'busybox');
-  for (const name of names) symlinkSync('busybox', join(tree, 'bin', name));
+  for (const name of names) {
+    symlinkSync('busybox', join(tree, 'bin', name));
+  }
   writeFileSync(join(tree, 'etc/passwd'), 'root:x:0:0:root:/root:/bin/sh\n');
   writeFileSync(join(tree, 'etc/group'), 'root:x:0:\n');
   return tree;

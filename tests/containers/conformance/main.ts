@@ -15,8 +15,9 @@ const { values, positionals } = parseArgs({
   options: { beyond: { type: 'boolean' }, e2e: { type: 'string' } },
   allowPositionals: true,
 });
-if (values.e2e === undefined ? end < words.length : values.beyond)
+if (values.e2e === undefined ? end < words.length : values.beyond) {
   throw new Error('Flags after -- need --e2e, and --beyond cannot be used with it');
+}
 const wanted = wantedBy(positionals);
 
 async function onCluster(name, flags, test) {
@@ -44,8 +45,9 @@ async function runDebians({ name, suite, clusterFlags, parts }) {
   return onCluster(name, clusterFlags, async (kubeconfig) => {
     await ensureImages();
     const outcomes = [];
-    for (const [index, part] of parts.entries())
+    for (const [index, part] of parts.entries()) {
       outcomes.push(await runSuite(suite, kubeconfig, part, `${name}-${index + 1}.log`));
+    }
     return outcomes;
   });
 }
@@ -57,6 +59,8 @@ const outcomes = await (values.e2e === undefined
 const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
 const failed = outcomes.flatMap((outcome) => outcome.failed);
 const outdated = outcomes.flatMap((outcome) => outcome.outdated ?? []).length;
-for (const name of failed) process.stdout.write(`failed: ${name}\n`);
+for (const name of failed) {
+  process.stdout.write(`failed: ${name}\n`);
+}
 process.stdout.write(`${passed} passed, ${failed.length} failed, ${outdated} outdated; logs in .cache/conformance\n`);
 process.exit(failed.length === 0 ? 0 : 1);

@@ -29,10 +29,16 @@ export const sourceFile = (path: string): string => join(source, path);
 /** Builds the official suite from the source that Debian's kubernetes package is made of; takes minutes, once. */
 export async function ensurePrograms(suite: Suite): Promise<void> {
   await ensurePackages(['golang-1.19-go', 'go-bindata']);
-  if (!existsSync(source)) await fetchSource();
-  for (const [name, from] of Object.entries(programs)) await build(name as Program, ['build', '-o'], from);
+  if (!existsSync(source)) {
+    await fetchSource();
+  }
+  for (const [name, from] of Object.entries(programs)) {
+    await build(name as Program, ['build', '-o'], from);
+  }
   // Always rebuilt, because adaptations change. Go's build cache keeps that fast.
-  if (suite === 'adapted.test') rmSync(program(suite), { force: true });
+  if (suite === 'adapted.test') {
+    rmSync(program(suite), { force: true });
+  }
   const changes = suite === 'adapted.test' ? ['-vet=off', '-overlay', writeOverlay()] : [];
   await build(suite, ['test', ...changes, '-c', '-o'], './test/e2e');
 }
@@ -44,7 +50,9 @@ function writeOverlay(): string {
   for (const { file, from, to } of adaptations) {
     const original = sourceFile(file);
     const text = readFileSync(copies[original] ?? original, 'utf8');
-    if (!text.includes(from)) throw new Error(`${file} does not say ${from}`);
+    if (!text.includes(from)) {
+      throw new Error(`${file} does not say ${from}`);
+    }
     copies[original] = join(folder, 'overlay', file.replaceAll('/', '-'));
     writeFileSync(copies[original], text.replaceAll(from, to));
   }
@@ -54,7 +62,9 @@ function writeOverlay(): string {
 }
 
 async function build(name: Program, args: readonly string[], from: string): Promise<void> {
-  if (existsSync(program(name))) return;
+  if (existsSync(program(name))) {
+    return;
+  }
   process.stderr.write(`Building ${name} …\n`);
   const environment = {
     GOPATH: join(folder, 'go'),
@@ -71,7 +81,9 @@ async function build(name: Program, args: readonly string[], from: string): Prom
 async function fetchSource(): Promise<void> {
   const work = join(folder, 'source');
   rmSync(work, { recursive: true, force: true });
-  for (const part of ['lists/partial', 'tree']) mkdirSync(join(work, part), { recursive: true });
+  for (const part of ['lists/partial', 'tree']) {
+    mkdirSync(join(work, part), { recursive: true });
+  }
   writeFileSync(join(work, 'sources.list'), `deb-src [signed-by=${KEYRING}] ${debianMirror()} bookworm main\n`);
   const options = [
     `Dir::Etc::sourcelist=${work}/sources.list`,
@@ -83,7 +95,9 @@ async function fetchSource(): Promise<void> {
   await succeed('apt-get', [...options, '-q', 'update'], SLOW);
   await succeed('apt-get', [...options, '-q', 'source', '--download-only', 'kubernetes'], { ...SLOW, cwd: work });
   const archive = readdirSync(work).find((file) => file.includes('.orig.tar'));
-  if (archive === undefined) throw new Error('apt-get downloaded no source of kubernetes');
+  if (archive === undefined) {
+    throw new Error('apt-get downloaded no source of kubernetes');
+  }
   const tree = join(work, 'tree');
   await succeed('tar', ['-xf', join(work, archive), '-C', tree, '--strip-components=1'], SLOW);
   await generate(tree);
@@ -109,6 +123,8 @@ function expectNoSecrets(tree: string): void {
   const file = join(tree, 'test/e2e/framework/util.go');
   const text = readFileSync(file, 'utf8');
   const changed = text.replace('return len(t.Secrets) > 0, nil', 'return t != nil, nil');
-  if (changed === text) throw new Error(`${file} no longer waits for the Secrets of accounts`);
+  if (changed === text) {
+    throw new Error(`${file} no longer waits for the Secrets of accounts`);
+  }
   writeFileSync(file, changed);
 }

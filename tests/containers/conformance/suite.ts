@@ -48,7 +48,9 @@ export async function runSuite(
   for await (const line of createInterface({ input: child.stdout })) {
     file.write(`${line}\n`);
     const [, verdict, name = ''] = /^\{"msg":"(PASSED|FAILED) ([^"]*)"/.exec(line) ?? [];
-    if (verdict === undefined) continue;
+    if (verdict === undefined) {
+      continue;
+    }
     (verdict === 'PASSED' ? passed : failed).add(name);
     process.stdout.write(`${verdict === 'PASSED' ? '✓' : '✗'} ${name}\n`);
   }

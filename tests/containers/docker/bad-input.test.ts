@@ -198,6 +198,8 @@ async function selfSigned(): Promise<{ readonly cert: string; readonly key: stri
     '-out',
     cert,
   ]);
-  if (made.code !== 0) throw new Error(`openssl failed: ${made.stderr}`);
+  if (made.code !== 0) {
+    throw new Error(`openssl failed: ${made.stderr}`);
+  }
   return { cert: readFileSync(cert, 'utf8'), key: readFileSync(key, 'utf8') };
 }

@@ -16,8 +16,9 @@ export const containerId = (pod: Pod | undefined): string =>
 /** The IDs of containers and sandboxes with all these labels, one a line. */
 export async function labelled(labels: Readonly<Record<string, string>>): Promise<string> {
   const pairs = Object.entries(labels);
-  if (onDocker)
+  if (onDocker) {
     return succeed('docker', ['ps', '-aq', ...pairs.map(([key, value]) => `--filter=label=${key}=${value}`)]);
+  }
   const filter = pairs.map(([key, value]) => `labels."${key}"=="${value}"`).join();
   return (await Promise.all(socketsOf().map((socket) => ctr(socket, 'containers', 'list', '-q', filter)))).join('');
 }
@@ -37,9 +38,11 @@ export async function runningOnContainerd(namespace: string, container: string):
   ).split('\n');
   const uids = [];
   for (const socket of socketsOf()) {
-    for (const [, id] of (await ctr(socket, 'tasks', 'list')).matchAll(/^(\w+) .* RUNNING/gm))
-      if (ids.includes(id))
+    for (const [, id] of (await ctr(socket, 'tasks', 'list')).matchAll(/^(\w+) .* RUNNING/gm)) {
+      if (ids.includes(id)) {
         uids.push(JSON.parse(await ctr(socket, 'containers', 'info', id)).Labels['io.kubernetes.pod.uid']);
+      }
+    }
   }
   return uids;
 }

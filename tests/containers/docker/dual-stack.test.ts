@@ -49,7 +49,9 @@ describe('dual stack', () => {
       expect(families(addressesOf(pod))).toEqual([4, 6]);
       expect(families((pod.status?.hostIPs ?? []).map(({ ip }) => ip))).toEqual([4, 6]);
       const described = await cluster.kubectlOk(['describe', 'pod', '-n', namespace, nameOf(pod)]);
-      for (const address of addressesOf(pod)) expect(described).toMatch(new RegExp(`^ +IP: +${address}$`, 'm'));
+      for (const address of addressesOf(pod)) {
+        expect(described).toMatch(new RegExp(`^ +IP: +${address}$`, 'm'));
+      }
     }
   });
 
@@ -91,12 +93,16 @@ describe('dual stack', () => {
       ...nodeAddresses.map((address) => url(address, service.spec?.ports?.[0]?.nodePort)),
     ];
     expect(urls).toHaveLength(2 + 2 * nodes.length);
-    for (const target of urls) await everyPodAnswers(() => fetchText(target), pods.map(nameOf));
+    for (const target of urls) {
+      await everyPodAnswers(() => fetchText(target), pods.map(nameOf));
+    }
   });
 
   it('a NetworkPolicy admits one IPv6 address and no other', async () => {
     const [from, to] = pods;
-    if (from === undefined || to === undefined) return expect.unreachable();
+    if (from === undefined || to === undefined) {
+      return expect.unreachable();
+    }
     const [own4 = '', own6 = ''] = addressesOf(to);
     const ask = (address: string) => fetchFrom(from, url(address, 8080));
     const admit = (cidr: string) =>
@@ -118,12 +124,16 @@ describe('dual stack', () => {
 
   it('a pod whose sandbox dies gets two addresses again, and its Service finds it', async () => {
     const [other, lost] = pods;
-    if (other === undefined || lost === undefined) return expect.unreachable();
+    if (other === undefined || lost === undefined) {
+      return expect.unreachable();
+    }
     const sandbox = await labelled({ 'io.kubernetes.pod.uid': lost.metadata?.uid ?? '', 'io.wherry.role': 'sandbox' });
     await killContainer(lost, sandbox.trim());
     const again = await eventually('it has moved', async () => {
       const found = (await echoPods(cluster, namespace)).find((pod) => nameOf(pod) === nameOf(lost));
-      if (found === undefined) throw new Error('it is gone');
+      if (found === undefined) {
+        throw new Error('it is gone');
+      }
       expect(families(addressesOf(found))).toEqual([4, 6]);
       expect(addressesOf(found)[1]).not.toBe(addressesOf(lost)[1]);
       return found;

@@ -69,14 +69,18 @@ export function isReady(pod: Pod): boolean {
 /** Extracts the pod's name from the sample's response. */
 export function answeringPod(text: string): string {
   const name = /^Hello from (\S+)/.exec(text)?.[1];
-  if (name === undefined) throw new Error(`Not an echo: ${JSON.stringify(text.slice(0, 200))}`);
+  if (name === undefined) {
+    throw new Error(`Not an echo: ${JSON.stringify(text.slice(0, 200))}`);
+  }
   return name;
 }
 
 export async function fetchText(url: string, timeoutMs = 5_000): Promise<string> {
   const response = await fetch(url, { headers: { connection: 'close' }, signal: AbortSignal.timeout(timeoutMs) });
   const text = await response.text();
-  if (!response.ok) throw new Error(`${url} answered ${response.status}: ${text}`);
+  if (!response.ok) {
+    throw new Error(`${url} answered ${response.status}: ${text}`);
+  }
   return text;
 }
 
@@ -90,8 +94,12 @@ export function everyPodAnswers(
   return eventually(
     `an answer of each of ${names.join(', ')}`,
     async () => {
-      for (let i = 0; i < 10; i++) missing.delete(answeringPod(await ask()));
-      if (missing.size > 0) throw new Error(`no answer of ${[...missing].join(', ')}`);
+      for (let i = 0; i < 10; i++) {
+        missing.delete(answeringPod(await ask()));
+      }
+      if (missing.size > 0) {
+        throw new Error(`no answer of ${[...missing].join(', ')}`);
+      }
     },
     { timeoutMs, everyMs: 50 },
   );

@@ -25,7 +25,9 @@ export class Load {
   async stop(): Promise<void> {
     this.#running = false;
     await Promise.all(this.#loops);
-    for (const agent of this.#agents) agent.destroy();
+    for (const agent of this.#agents) {
+      agent.destroy();
+    }
   }
 
   async #loop(url: string, agent: Agent): Promise<void> {
@@ -52,8 +54,11 @@ function once(url: string, agent: Agent, timeoutMs: number): Promise<string> {
       });
       response.on('end', () => {
         isOver = true;
-        if (response.statusCode === 200) resolve(text);
-        else reject(new Error(`status ${response.statusCode}`));
+        if (response.statusCode === 200) {
+          resolve(text);
+        } else {
+          reject(new Error(`status ${response.statusCode}`));
+        }
       });
       response.on('error', reject);
     });

@@ -37,7 +37,9 @@ describe('component outages', () => {
     await cluster.wherryOk(['daemon', 'kill', 'apiserver']);
     await cluster.wherryOk(['daemon', 'kill', 'store']);
     await holds(async () => {
-      for (const node of addresses.keys()) expect(await ask(node)).toContain('Hello from');
+      for (const node of addresses.keys()) {
+        expect(await ask(node)).toContain('Hello from');
+      }
     }, 30_000);
     const byName = `fetch('http://echo.${namespace}.svc/').then((answer) => answer.text()).then(console.log)`;
     expect(await execInContainer(before[0], 'node', '-e', byName)).toContain('Hello from');
@@ -45,7 +47,9 @@ describe('component outages', () => {
     await eventually('five pods are ready', async () => {
       const after = await echoPods(cluster, namespace);
       expect(after.filter(isReady)).toHaveLength(5);
-      for (const { metadata } of before) expect(after.map((pod) => pod.metadata?.uid)).toContain(metadata?.uid);
+      for (const { metadata } of before) {
+        expect(after.map((pod) => pod.metadata?.uid)).toContain(metadata?.uid);
+      }
       expect(restartsOf(after)).toBe(0);
     });
     const nodes = await cluster.get<NodeList>(['nodes']);
@@ -64,7 +68,9 @@ describe('component outages', () => {
       expect(alive.filter(isReady)).toHaveLength(5);
     });
     await holds(async () => {
-      for (const node of ['node-1', 'node-3']) expect(await ask(node)).toContain('Hello from');
+      for (const node of ['node-1', 'node-3']) {
+        expect(await ask(node)).toContain('Hello from');
+      }
     }, 3_000);
     await cluster.wherryOk(['node', 'start', 'node-2'], { timeoutMs: 120_000 });
     await eventually('node-2 is Ready again', async () => {

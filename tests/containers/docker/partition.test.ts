@@ -17,7 +17,9 @@ const readiness = async (): Promise<string | undefined> =>
 
 /** The application's pods whose containers actually run, regardless of their state in the API. */
 async function runningPodUids(): Promise<readonly string[]> {
-  if (testRuntime === 'containerd') return runningOnContainerd(namespace, 'echo');
+  if (testRuntime === 'containerd') {
+    return runningOnContainerd(namespace, 'echo');
+  }
   const filters = ['label=io.kubernetes.container.name=echo', `label=io.kubernetes.pod.namespace=${namespace}`];
   const format = '{{.Label "io.kubernetes.pod.uid"}}';
   const text = await succeed('docker', [
@@ -37,7 +39,9 @@ async function setLink(state: 'up' | 'down'): Promise<void> {
   const peerIndex = /eth0@if(\d+)/.exec(link)?.[1] ?? '';
   const links = await succeed('ip', ['-o', 'link']);
   const peer = new RegExp(`^${peerIndex}: ([^@:]+)`, 'm').exec(links)?.[1];
-  if (peer === undefined) throw new Error(`No link of this machine leads to ${anchor}: ${link}`);
+  if (peer === undefined) {
+    throw new Error(`No link of this machine leads to ${anchor}: ${link}`);
+  }
   await succeed('ip', ['link', 'set', peer, state]);
 }
 

@@ -47,7 +47,9 @@ describe('access to the store', () => {
       const environment = readFileSync(`/proc/${pid}/environ`, 'utf8');
       const configured = `${commandLine}\0${environment}\0${kubeconfigsIn(commandLine)}`;
       expect(configured, name).not.toMatch(/etcd|store/i);
-      for (const port of ports) expect(configured, name).not.toMatch(new RegExp(`:${port}\\b`));
+      for (const port of ports) {
+        expect(configured, name).not.toMatch(new RegExp(`:${port}\\b`));
+      }
       expect(
         openSockets(pid).filter((inode) => connected.has(inode)),
         name,

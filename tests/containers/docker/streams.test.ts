@@ -35,12 +35,18 @@ async function portForward(pod: string, port: number, environment: Record<string
     complaints += text.toString();
   });
   const stop = async (): Promise<void> => {
-    if (child.exitCode === null && child.kill()) await once(child, 'exit');
+    if (child.exitCode === null && child.kill()) {
+      await once(child, 'exit');
+    }
   };
-  if (child.stdout === null) throw new Error('no pipe');
+  if (child.stdout === null) {
+    throw new Error('no pipe');
+  }
   for await (const line of createInterface(child.stdout)) {
     const local = /^Forwarding from 127\.0\.0\.1:(\d+)/.exec(line)?.[1];
-    if (local === undefined) continue;
+    if (local === undefined) {
+      continue;
+    }
     child.stdout.resume();
     return { url: `http://127.0.0.1:${local}/`, complaints: () => complaints, [Symbol.asyncDispose]: stop };
   }

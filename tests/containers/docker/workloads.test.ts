@@ -19,7 +19,9 @@ async function during(check: () => Promise<void>, action: () => Promise<void>): 
     isOver = true;
   });
   const watched = (async () => {
-    for (; !isOver; await sleep(300)) await check();
+    for (; !isOver; await sleep(300)) {
+      await check();
+    }
   })();
   await Promise.all([done, watched]);
 }

@@ -25,7 +25,9 @@ afterAll(async () => {
   await registry?.stop();
   await node?.cleanUp();
   for (const { id, names } of (await node?.runtime.images()) ?? []) {
-    if (used.has(id) || names.some((name) => name.startsWith(`${registry.host}/`))) await node.runtime.removeImage(id);
+    if (used.has(id) || names.some((name) => name.startsWith(`${registry.host}/`))) {
+      await node.runtime.removeImage(id);
+    }
   }
 });
 
@@ -69,7 +71,9 @@ it('pulls by tag, by digest and by both, and shows the digest', async () => {
   start('by-digest', byDigest.byDigest, ['right']);
   start('by-both', both.byDigest.replace('@', ':1@'), ['right']);
   const pods = ['by-tag', 'by-digest', 'by-both'];
-  for (const name of pods) await runs(name);
+  for (const name of pods) {
+    await runs(name);
+  }
   expect(pods.map((name) => containerOf(api, name)?.imageID)).toEqual(
     [byTag, byDigest, both].map((one) => one.byDigest),
   );
@@ -128,8 +132,11 @@ it('removes an image with all its names', async () => {
   const id = (await node.runtime.image(image.name))?.id ?? '';
   const repo = `${registry.host}/alias`;
   const socket = process.env.WHERRY_TEST_CRI_SOCKET;
-  if (onDocker) await new Docker().getImage(id).tag({ repo, tag: '2' });
-  else await succeed('ctr', ['-a', socket, '-n', 'k8s.io', 'images', 'tag', image.name, `${repo}:2`]);
+  if (onDocker) {
+    await new Docker().getImage(id).tag({ repo, tag: '2' });
+  } else {
+    await succeed('ctr', ['-a', socket, '-n', 'k8s.io', 'images', 'tag', image.name, `${repo}:2`]);
+  }
   await expect.poll(async () => (await node.runtime.image(id))?.names, patience).toContain(`${repo}:2`);
   await node.runtime.removeImage(id);
   expect(await node.runtime.image(id)).toBeUndefined();
@@ -154,6 +161,8 @@ if (!onDocker) {
       logger: silentLogger,
     }).collect();
     expect(await runtime.image(unused.name)).toBeUndefined();
-    for (const name of [kept.name, ...runtime.pinnedImages]) expect(await runtime.image(name), name).toBeDefined();
+    for (const name of [kept.name, ...runtime.pinnedImages]) {
+      expect(await runtime.image(name), name).toBeDefined();
+    }
   });
 }

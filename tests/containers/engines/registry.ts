@@ -39,14 +39,18 @@ export async function startRegistry() {
   });
   const host = await eventually('the registry listens', () => {
     const address = /listening on (127\.0\.0\.1:\d+)/.exec(log)?.[1];
-    if (address === undefined) throw new Error(log);
+    if (address === undefined) {
+      throw new Error(log);
+    }
     return address;
   });
 
   async function send(method: string, url: string, body?: Uint8Array, type = 'application/octet-stream') {
     const response = await fetch(url, { method, body, headers: { authorization, 'content-type': type } });
     const answer = await response.text();
-    if (!response.ok) throw new Error(`${method} ${url}: ${response.status} ${answer}`);
+    if (!response.ok) {
+      throw new Error(`${method} ${url}: ${response.status} ${answer}`);
+    }
     return response;
   }
 

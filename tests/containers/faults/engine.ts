@@ -26,7 +26,9 @@ export class Engine {
   }
 
   async start(): Promise<void> {
-    if (this.isRunning) return;
+    if (this.isRunning) {
+      return;
+    }
     mkdirSync(engineFolder, { recursive: true });
     this.#runtime ??= (await succeed('sh', [join(repository, 'wherry'), 'engine', 'runtime']))
       .split('\n')
@@ -67,11 +69,15 @@ export class Engine {
    */
   async #forgetContainerd(): Promise<void> {
     const file = join(engineFolder, 'exec', 'containerd', 'containerd.pid');
-    if (!existsSync(file)) return;
+    if (!existsSync(file)) {
+      return;
+    }
     const pid = readFileSync(file, 'utf8').trim();
     await eventually(`containerd (process ${pid}) ends`, () => {
       const status = existsSync(`/proc/${pid}`) ? readFileSync(`/proc/${pid}/status`, 'utf8') : 'State:\tX';
-      if (!/^State:\s+[ZX]/m.test(status)) throw new Error(`it is still there: ${status.split('\n')[0]}`);
+      if (!/^State:\s+[ZX]/m.test(status)) {
+        throw new Error(`it is still there: ${status.split('\n')[0]}`);
+      }
     });
     rmSync(file);
   }
@@ -81,7 +87,9 @@ export class Engine {
       'the engine answers',
       async () => {
         const { code, stderr } = await run('docker', ['version', '--format', '{{.Server.Version}}']);
-        if (code !== 0) throw new Error(stderr);
+        if (code !== 0) {
+          throw new Error(stderr);
+        }
       },
       { timeoutMs: 30_000 },
     );
@@ -89,7 +97,9 @@ export class Engine {
 
   async stop(): Promise<void> {
     const child = this.#process;
-    if (child === undefined || !this.isRunning) return;
+    if (child === undefined || !this.isRunning) {
+      return;
+    }
     const ended = once(child, 'exit');
     child.kill('SIGCONT');
     child.kill('SIGTERM');

@@ -76,8 +76,9 @@ export class Experiment {
   #writer: NumberedWriter | undefined;
 
   constructor({ profile, log }: ExperimentOptions) {
-    if (process.env[INSIDE] !== 'true')
+    if (process.env[INSIDE] !== 'true') {
       throw new Error('The fault tests run in a place of their own: node tests/containers/faults/inside.ts <script>');
+    }
     const profiled = ['--runtime', 'docker', '--profile', profile, ...flags];
     this.cluster = new Cluster({ name: clusterName, nodes: 3, port: 36543, flags: profiled });
     this.#log = log;
@@ -86,19 +87,25 @@ export class Experiment {
   }
 
   get admin(): ApiClient {
-    if (this.#admin === undefined) throw new Error('The cluster is not up yet');
+    if (this.#admin === undefined) {
+      throw new Error('The cluster is not up yet');
+    }
     return this.#admin;
   }
 
   get writer(): NumberedWriter {
-    if (this.#writer === undefined) throw new Error('The cluster is not up yet');
+    if (this.#writer === undefined) {
+      throw new Error('The cluster is not up yet');
+    }
     return this.#writer;
   }
 
   async setUp(): Promise<void> {
     // The kubelets and proxies of a killed run are in namespaces of their own, so only their records tell of them.
     for (const { pid, state } of this.daemons.all()) {
-      if (state !== 'gone') process.kill(pid, 'SIGKILL');
+      if (state !== 'gone') {
+        process.kill(pid, 'SIGKILL');
+      }
     }
     rmSync(clusterHome, { recursive: true, force: true });
     await this.engine.start();
@@ -107,8 +114,9 @@ export class Experiment {
     this.#admin = clientOf(this.cluster.kubeconfig);
     this.#clients.push(this.admin);
     await this.cluster.apply(workload);
-    for (const what of ['deployment/web', `statefulset/${identitySet}`, 'daemonset/client'])
+    for (const what of ['deployment/web', `statefulset/${identitySet}`, 'daemonset/client']) {
       await this.cluster.kubectlOk(['rollout', 'status', what, '-n', namespace, '--timeout=120s']);
+    }
     await this.convergence(Date.now());
     await this.#startWatching();
     await this.#startLoad();
@@ -126,7 +134,9 @@ export class Experiment {
 
   /** Injects faults in sequence, and waits for convergence after each. */
   async runOneByOne(faults: readonly Fault[]): Promise<void> {
-    for (const fault of faults) await this.runOne(fault);
+    for (const fault of faults) {
+      await this.runOne(fault);
+    }
   }
 
   async runOne(fault: Fault): Promise<Outcome> {
@@ -148,7 +158,9 @@ export class Experiment {
       }),
     );
     const convergedMs = await this.convergence(Math.max(startMs, ...injected.map(({ endMs }) => endMs)));
-    for (const one of injected) this.#keep(one);
+    for (const one of injected) {
+      this.#keep(one);
+    }
     return convergedMs;
   }
 
@@ -168,7 +180,9 @@ export class Experiment {
       const last = await this.admin.list(resources.pods);
       const revisions = last.items.map((pod) => BigInt(pod.metadata?.resourceVersion ?? '0'));
       const newest = revisions.reduce((max, one) => (one > max ? one : max), 0n);
-      if (this.#podHistories.some(({ revision }) => revision < newest)) throw new Error(`at ${present}`);
+      if (this.#podHistories.some(({ revision }) => revision < newest)) {
+        throw new Error(`at ${present}`);
+      }
     });
     await Promise.all([...histories.map((history) => history.stop()), this.#observer.stop()]);
     const [pods, otherPods] = this.#podHistories;
@@ -227,7 +241,9 @@ export class Experiment {
         (other) => other.fault === fault || other.endMs + RECOVERY_MS < startMs || other.startMs > endMs + RECOVERY_MS,
       ),
     );
-    if (alone.length === 0) return 'never alone';
+    if (alone.length === 0) {
+      return 'never alone';
+    }
     return `writes stood still for at most ${Math.max(...alone.map(({ writeGapMs }) => writeGapMs))} ms`;
   }
 

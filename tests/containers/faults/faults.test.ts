@@ -71,7 +71,9 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
       await holds(() => expect(experiment.requests.lost.length).toBe(lostBefore), 5_000);
       expect(experiment.requests.answered).toBeGreaterThan(answeredBefore + 100);
     } finally {
-      for (const daemon of dead) supervisor.release(daemon.name);
+      for (const daemon of dead) {
+        supervisor.release(daemon.name);
+      }
     }
     await experiment.convergence(Date.now());
     // No pod could be moved during the outage, and there was no reason to move one afterwards.
@@ -83,9 +85,13 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
     // pods are rightly evicted.
     beforeAll(async () => {
       const managers = ['controller-manager-1', 'controller-manager-2'];
-      for (const name of managers) experiment.supervisor.hold(name);
+      for (const name of managers) {
+        experiment.supervisor.hold(name);
+      }
       await experiment.cluster.wherryOk(['up', '--kube-controller-manager-arg=node-monitor-grace-period=50s']);
-      for (const name of managers) experiment.supervisor.release(name);
+      for (const name of managers) {
+        experiment.supervisor.release(name);
+      }
       await experiment.convergence(Date.now());
     });
 
@@ -110,7 +116,9 @@ describe('a cluster under load: three stores, two of each server, three nodes wi
       expect(await placement()).toEqual(before);
       // A proxy's rules stay in the kernel.
       expect(experiment.requests.lost.length).toBe(lostBefore);
-      if (name === 'dns') expect(await addressOfService()).toEqual([experiment.serviceAddress]);
+      if (name === 'dns') {
+        expect(await addressOfService()).toEqual([experiment.serviceAddress]);
+      }
     });
   });
 

@@ -13,9 +13,13 @@ import { clusterHome, engineFolder, engineSocket, INSIDE, place } from './place.
 
 async function removePlace(): Promise<void> {
   await endEverythingOf(place);
-  for (const folder of [engineFolder, clusterHome]) await unmountBelow(folder);
+  for (const folder of [engineFolder, clusterHome]) {
+    await unmountBelow(folder);
+  }
   const present = (await succeed('ip', ['netns', 'list'])).split('\n').map((line) => line.split(' ')[0]);
-  if (present.includes(place.namespace)) await succeed('ip', ['netns', 'del', place.namespace]);
+  if (present.includes(place.namespace)) {
+    await succeed('ip', ['netns', 'del', place.namespace]);
+  }
   await removeControlGroup(place.controlGroup);
   rmSync(engineFolder, { recursive: true, force: true });
 }
@@ -40,13 +44,16 @@ async function runInside(script: readonly string[]): Promise<number> {
     env: { ...process.env, [INSIDE]: 'true', DOCKER_HOST: `unix://${engineSocket}` },
   });
   // The script cleans up after itself. A second signal kills it, and its leftovers are removed below.
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => child.kill(signal));
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
+    process.on(signal, () => child.kill(signal));
+  }
   const [code] = (await once(child, 'exit')) as [number | null];
   return code ?? 1;
 }
 
-if ((await run('sh', ['-c', 'test "$(id -u)" = 0'])).code !== 0)
+if ((await run('sh', ['-c', 'test "$(id -u)" = 0'])).code !== 0) {
   throw new Error('Only root may make a network namespace: run the fault tests as root');
+}
 await makePlace();
 try {
   process.exitCode = await runInside(process.argv.slice(2));

@@ -22,8 +22,12 @@ const say = (text: string): void => {
 
 const named = values.only.split(',');
 const targets = named.filter((name): name is FaultTarget => faultTargets.some((target) => target === name));
-if (targets.length < named.length) throw new Error(`--only takes ${faultTargets.join(', ')}`);
-if (values.profile !== 'fast' && values.profile !== 'upstream') throw new Error('--profile takes fast or upstream');
+if (targets.length < named.length) {
+  throw new Error(`--only takes ${faultTargets.join(', ')}`);
+}
+if (values.profile !== 'fast' && values.profile !== 'upstream') {
+  throw new Error('--profile takes fast or upstream');
+}
 const seed = Number(values.seed ?? Date.now() % 1_000_000);
 const durationMs = Number(values.minutes) * 60_000;
 /** Longer than both profiles' leases. */
@@ -32,7 +36,9 @@ const pauseMs = 20_000;
 const sequence = values['skip-sequence'] ? [] : sequentialPlan({ targets, killMs: 2_000, pauseMs });
 const atRandom = randomPlan({ seed, durationMs, pauseMs, targets });
 say(`seed ${seed}, profile ${values.profile}, ${atRandom.length} faults in ${values.minutes} minutes:`);
-for (const fault of atRandom) process.stdout.write(`       ${describeFault(fault)}\n`);
+for (const fault of atRandom) {
+  process.stdout.write(`       ${describeFault(fault)}\n`);
+}
 
 const experiment = new Experiment({ profile: values.profile, log: say });
 process.exitCode = 1;

@@ -35,7 +35,9 @@ export async function stopAndResume(
   const { command } = JSON.parse(readFileSync(join(folder, 'run', `${name}.json`), 'utf8'));
   process.kill(daemons.named(name).pid, 'SIGTERM');
   await eventually(`${name} ends`, () => {
-    if (daemons.named(name).state !== 'gone') throw new Error(`${name} runs on`);
+    if (daemons.named(name).state !== 'gone') {
+      throw new Error(`${name} runs on`);
+    }
   });
   await whileAway();
   const [program, ...args] = command as readonly string[];
@@ -43,7 +45,9 @@ export async function stopAndResume(
   const child = spawn(program ?? '', args, { cwd: folder, stdio: ['ignore', log, log] });
   try {
     await eventually(`${name} is well again`, async () => {
-      if (!(await daemons.isWell(name))) throw new Error(`${name} is not well`);
+      if (!(await daemons.isWell(name))) {
+        throw new Error(`${name} is not well`);
+      }
     });
     // Gives it time to start working.
     await sleep(1_000);

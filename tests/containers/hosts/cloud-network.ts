@@ -75,7 +75,12 @@ export async function setAddresses(place: HostPlace): Promise<void> {
 
 /** Removes the network, even if it is incomplete. */
 export async function removeCloud(): Promise<void> {
-  if ((await run('ip', ['link', 'show', ownLink])).code === 0) await succeed('ip', ['link', 'del', ownLink]);
-  for (const namespace of [router, ...cloudPlaces.map((place) => place.namespace)])
-    if (existsSync(`/run/netns/${namespace}`)) await succeed('ip', ['netns', 'del', namespace]);
+  if ((await run('ip', ['link', 'show', ownLink])).code === 0) {
+    await succeed('ip', ['link', 'del', ownLink]);
+  }
+  for (const namespace of [router, ...cloudPlaces.map((place) => place.namespace)]) {
+    if (existsSync(`/run/netns/${namespace}`)) {
+      await succeed('ip', ['netns', 'del', namespace]);
+    }
+  }
 }

@@ -43,10 +43,14 @@ beforeAll(async () => {
   await markedDown();
 });
 afterEach(({ task }) => {
-  if (task.result?.state === 'fail') console.error(cluster.logTails(), cluster.balancer.logTails(10));
+  if (task.result?.state === 'fail') {
+    console.error(cluster.logTails(), cluster.balancer.logTails(10));
+  }
 });
 afterAll(() => {
-  for (const host of cluster.hosts) host.reportLogs();
+  for (const host of cluster.hosts) {
+    host.reportLogs();
+  }
   return cluster.remove();
 });
 

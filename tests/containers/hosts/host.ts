@@ -53,7 +53,9 @@ export class Host {
     this.root = join(prefix, 'lib/node_modules/wherry');
     // In place of the Node.js that the launcher would have fetched.
     const programs = join(prefix, `node_modules/node-${process.platform}-${process.arch}/bin`);
-    if (mkdirSync(programs, { recursive: true })) symlinkSync(process.execPath, join(programs, 'node'));
+    if (mkdirSync(programs, { recursive: true })) {
+      symlinkSync(process.execPath, join(programs, 'node'));
+    }
   }
 
   /** `dockerd` with the settings of the guide, and with folders, socket and control group of this host. */
@@ -81,7 +83,9 @@ export class Host {
           '--format',
           '{{.Server.Version}}',
         ]);
-        if (code !== 0) throw new Error(stderr);
+        if (code !== 0) {
+          throw new Error(stderr);
+        }
       },
       { timeoutMs: 30_000 },
     );
@@ -128,7 +132,9 @@ export class Host {
    */
   async stop(daemon: DaemonKind, signal: NodeJS.Signals = 'SIGTERM'): Promise<number | string | null> {
     const child = this.#processes.get(daemon);
-    if (!child?.kill(signal)) throw new Error(`The ${daemon} of ${this.place.name} does not run`);
+    if (!child?.kill(signal)) {
+      throw new Error(`The ${daemon} of ${this.place.name} does not run`);
+    }
     await once(child, 'exit');
     return child.exitCode ?? child.signalCode;
   }

@@ -105,7 +105,9 @@ export class HostsCluster extends KubectlUser {
 
   host(index: number): Host {
     const host = this.hosts[index];
-    if (host === undefined) throw new Error(`There is no host ${index}`);
+    if (host === undefined) {
+      throw new Error(`There is no host ${index}`);
+    }
     return host;
   }
 
@@ -118,7 +120,11 @@ export class HostsCluster extends KubectlUser {
     mkdirSync(folder, { recursive: true });
     await buildLan();
     (this.hosts as Host[]).push(...places.map((place) => new Host(place, folder)));
-    if (tarball !== undefined) for (const host of this.hosts) await host.installPackage(tarball);
+    if (tarball !== undefined) {
+      for (const host of this.hosts) {
+        await host.installPackage(tarball);
+      }
+    }
     await this.#makeCredentials();
     for (const host of this.hosts) {
       await host.install(this.daemonsOf(host), places);
@@ -129,16 +135,34 @@ export class HostsCluster extends KubectlUser {
 
   /** Starts the daemons one by one, as an operator would. */
   async start(): Promise<void> {
-    for (const host of this.hosts) await host.start('store');
-    for (const host of this.hosts) await host.listens(2379);
+    for (const host of this.hosts) {
+      await host.start('store');
+    }
+    for (const host of this.hosts) {
+      await host.listens(2379);
+    }
     const servers = this.hosts.filter((host) => this.daemonsOf(host).includes('apiserver'));
-    for (const host of servers) await this.startDaemon(host, 'apiserver');
-    for (const host of servers) await host.listens(6443);
-    if (this.#isBalanced) await startHaproxy(this.balancer, join(this.first.etc, 'pki/ca.crt'));
+    for (const host of servers) {
+      await this.startDaemon(host, 'apiserver');
+    }
+    for (const host of servers) {
+      await host.listens(6443);
+    }
+    if (this.#isBalanced) {
+      await startHaproxy(this.balancer, join(this.first.etc, 'pki/ca.crt'));
+    }
     await eventually('the API server is ready', () => this.kubectlOk(['get', '--raw', '/readyz']));
     await this.wherry(['addons', 'apply']);
-    for (const host of servers) for (const daemon of controlPlane.slice(1)) await this.startDaemon(host, daemon);
-    for (const host of this.hosts) if (host !== this.joining) await this.startNode(host);
+    for (const host of servers) {
+      for (const daemon of controlPlane.slice(1)) {
+        await this.startDaemon(host, daemon);
+      }
+    }
+    for (const host of this.hosts) {
+      if (host !== this.joining) {
+        await this.startNode(host);
+      }
+    }
     await this.join(this.joining);
   }
 
@@ -163,7 +187,9 @@ export class HostsCluster extends KubectlUser {
   async join(host: Host): Promise<void> {
     const command = await this.wherry(['token', 'create', '--print-join-command']);
     const { code, stderr } = await this.tryToJoin(host, host.place.name, joinArguments(command));
-    if (code !== 0) throw new Error(`${host.place.name} did not join: ${stderr}`);
+    if (code !== 0) {
+      throw new Error(`${host.place.name} did not join: ${stderr}`);
+    }
   }
 
   /** Runs `wherry join` with these arguments on a host. */
@@ -208,7 +234,9 @@ export class HostsCluster extends KubectlUser {
   }
 
   async startNode(host: Host): Promise<void> {
-    for (const daemon of ['kubelet', 'proxy'] as const) await this.startDaemon(host, daemon);
+    for (const daemon of ['kubelet', 'proxy'] as const) {
+      await this.startDaemon(host, daemon);
+    }
   }
 
   async cutPower(host: Host): Promise<void> {
@@ -231,12 +259,14 @@ export class HostsCluster extends KubectlUser {
     const server = `https://${addresses[0]}:6443`;
     const pki = (...args: string[]) => this.#wherry(['pki', ...args, '--out', etc]);
     await pki('init', ...addresses.flatMap((address) => ['--apiserver-address', address]));
-    for (const daemon of ['scheduler', 'controller-manager', 'dns'])
+    for (const daemon of ['scheduler', 'controller-manager', 'dns']) {
       await pki('kubeconfig', daemon, '--server', server, '--file', join(etc, 'kubeconfigs', `${daemon}.conf`));
+    }
     for (const { name, address, ipv6 } of places) {
       await pki('store', name, '--address', address);
-      if (name !== this.joining.place.name)
+      if (name !== this.joining.place.name) {
         await pki('node', name, '--address', address, '--address', ipv6, '--server', server);
+      }
     }
     for (const host of this.hosts.slice(1)) {
       const node = host === this.joining ? [] : [`nodes/${host.place.name}`];

@@ -56,7 +56,9 @@ export async function buildLan(): Promise<void> {
   await ip(['-n', switchNamespace, 'link', 'set', 'own', 'master', 'lan', 'up']);
   await ip(['addr', 'add', `${network}.1/24`, 'dev', ownLink]);
   await ip(['link', 'set', ownLink, 'up']);
-  for (const place of [...places, balancerPlace]) await plugIn(place);
+  for (const place of [...places, balancerPlace]) {
+    await plugIn(place);
+  }
 }
 
 async function plugIn({ name, namespace, address, ipv6 }: HostPlace): Promise<void> {
@@ -65,8 +67,12 @@ async function plugIn({ name, namespace, address, ipv6 }: HostPlace): Promise<vo
   await ip(['-n', switchNamespace, 'link', 'set', name, 'master', 'lan', 'up']);
   await ip(['-n', namespace, 'addr', 'add', `${address}/24`, 'dev', 'eth0']);
   await ip(['-n', namespace, 'addr', 'add', `${ipv6}/64`, 'dev', 'eth0', 'nodad']);
-  for (const link of ['lo', 'eth0']) await ip(['-n', namespace, 'link', 'set', link, 'up']);
-  for (const way of [gateway, ipv6Gateway]) await ip(['-n', namespace, 'route', 'add', 'default', 'via', way]);
+  for (const link of ['lo', 'eth0']) {
+    await ip(['-n', namespace, 'link', 'set', link, 'up']);
+  }
+  for (const way of [gateway, ipv6Gateway]) {
+    await ip(['-n', namespace, 'route', 'add', 'default', 'via', way]);
+  }
   for (const [key, value] of shippedSettings()) {
     const path = `/proc/sys/${key.replaceAll('.', '/')}`;
     await succeed('nsenter', [`--net=/run/netns/${namespace}`, '--', 'sh', '-c', `echo ${value} > ${path}`]);
@@ -86,10 +92,15 @@ function shippedSettings(): readonly (readonly [key: string, value: string])[] {
 
 /** Removes the LAN, even if it is incomplete. */
 export async function removeLan(): Promise<void> {
-  if ((await run('ip', ['link', 'show', ownLink])).code === 0) await ip(['link', 'del', ownLink]);
+  if ((await run('ip', ['link', 'show', ownLink])).code === 0) {
+    await ip(['link', 'del', ownLink]);
+  }
   const present = (await succeed('ip', ['netns', 'list'])).split('\n').map((line) => line.split(' ')[0]);
-  for (const namespace of [switchNamespace, ...[...places, balancerPlace].map((place) => place.namespace)])
-    if (present.includes(namespace)) await ip(['netns', 'del', namespace]);
+  for (const namespace of [switchNamespace, ...[...places, balancerPlace].map((place) => place.namespace)]) {
+    if (present.includes(namespace)) {
+      await ip(['netns', 'del', namespace]);
+    }
+  }
 }
 
 async function ip(args: readonly string[]): Promise<void> {

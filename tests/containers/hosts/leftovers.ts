@@ -13,7 +13,9 @@ export const cutPower = (place: HostPlace): Promise<void> =>
 
 /** Removes hosts, network, mounts and files, also those of an earlier run that was killed half-way. */
 export async function removeEverything(folder: string): Promise<void> {
-  for (const place of [...places, balancerPlace]) await cutPower(place);
+  for (const place of [...places, balancerPlace]) {
+    await cutPower(place);
+  }
   await unmountBelow(folder);
   await removeLan();
   await removeControlGroup(groupOfAll);

@@ -46,12 +46,16 @@ beforeAll(async () => {
   await cluster.store(['snapshot', 'save', join(cluster.home, 'before-upgrade.db')]);
 }, 30 * 60_000);
 afterEach(({ task }) => {
-  if (task.result?.state === 'fail') console.error(cluster.logTails());
+  if (task.result?.state === 'fail') {
+    console.error(cluster.logTails());
+  }
 });
 afterAll(async () => {
   await Promise.all([writer?.stop(), ...(loads ?? []).map((load) => load.stop())]);
   await client?.close();
-  for (const host of cluster.hosts) host.reportLogs();
+  for (const host of cluster.hosts) {
+    host.reportLogs();
+  }
   await cluster.remove();
 });
 
@@ -68,7 +72,9 @@ async function upgrade(host) {
     return [daemon, exit];
   };
   expect(await Promise.all(daemons.map(restart))).toEqual(daemons.map((daemon) => [daemon, 0]));
-  if (host !== cluster.joining) return;
+  if (host !== cluster.joining) {
+    return;
+  }
   const pids = async () =>
     JSON.parse((await host.wherry(['status', '-o', 'json'])).stdout).daemons.map(({ pid }) => pid);
   const old = await pids();
@@ -97,8 +103,9 @@ it.each([0, 1, 2])('upgrades host %$ without a lost write, a failed request or a
   writer.takeLongestGapMs();
   const since = await readySince();
   await upgrade(host);
-  for (const port of [10_248, 10_256])
+  for (const port of [10_248, 10_256]) {
     await eventually(`port ${port} is healthy`, () => host.run('busybox', 'wget', '-qO-', `127.0.0.1:${port}/healthz`));
+  }
   await cluster.wherry(['addons', 'apply']);
   await eventually('every member answers', async () =>
     expect((await cluster.storeStatus()).members.map(({ error }) => error)).toEqual([undefined, undefined, undefined]),

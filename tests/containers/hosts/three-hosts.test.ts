@@ -32,10 +32,14 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     }
   });
   afterEach(({ task }) => {
-    if (task.result?.state === 'fail') console.error(cluster.logTails());
+    if (task.result?.state === 'fail') {
+      console.error(cluster.logTails());
+    }
   });
   afterAll(() => {
-    for (const host of cluster.hosts) host.reportLogs();
+    for (const host of cluster.hosts) {
+      host.reportLogs();
+    }
     return cluster.remove();
   });
 
@@ -80,8 +84,9 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
   it('answers on the NodePort of each host’s address', async () => {
     const names = (await readyPods()).map(nameOf);
     const nodePort = service.spec?.ports?.[0]?.nodePort;
-    for (const { place } of cluster.hosts)
+    for (const { place } of cluster.hosts) {
       await everyPodAnswers(() => fetchText(`http://${place.address}:${nodePort}/`), names);
+    }
   });
 
   it('serves the README’s tour: scale, update, roll back, and a killed container comes back', async () => {
@@ -187,8 +192,9 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
     });
     const names = (await readyPods()).map(nameOf);
     const nodePort = service.spec?.ports?.[0]?.nodePort;
-    for (const host of [cluster.first, cluster.host(2)])
+    for (const host of [cluster.first, cluster.host(2)]) {
       await everyPodAnswers(() => fetchText(`http://${host.place.address}:${nodePort}/`), names);
+    }
   });
 
   it('takes the host back, and leaves none of its old pods', async () => {

@@ -59,7 +59,9 @@ spec:
 
 async function wherry(host: Host, ...args: string[]): Promise<string> {
   const { code, stdout, stderr } = await host.wherry(args);
-  if (code !== 0) throw new Error(`wherry ${args.join(' ')} on ${host.place.name}: ${stderr}${stdout}`);
+  if (code !== 0) {
+    throw new Error(`wherry ${args.join(' ')} on ${host.place.name}: ${stderr}${stdout}`);
+  }
   return stdout;
 }
 
@@ -92,10 +94,11 @@ const podHosts = (pod) =>
 
 async function reaches(from, to): Promise<void> {
   expect(podHosts(to)).toHaveLength(2);
-  for (const host of podHosts(to))
+  for (const host of podHosts(to)) {
     await eventually(`${from.spec.nodeName} reaches ${host}`, async () =>
       expect(await ask(from, host)).toContain(to.metadata.name),
     );
+  }
 }
 
 async function doctorSays(host: Host, verdict: string, text: RegExp): Promise<void> {
@@ -120,7 +123,9 @@ const tunnelState = (host: Host) =>
   host.run('sh', '-c', 'ip -4 route; ip -6 route; ip neigh show nud permanent; bridge fdb');
 
 async function removeEverything(): Promise<void> {
-  for (const place of cloudPlaces) await cutPower(place);
+  for (const place of cloudPlaces) {
+    await cutPower(place);
+  }
   await unmountBelow(folder);
   await removeCloud();
   await removeControlGroup(CLOUD_GROUP);
@@ -144,20 +149,29 @@ beforeAll(async () => {
   await pki('init', '--apiserver-address', address);
   await pki('store', name, '--address', address);
   await pki('node', name, '--address', address, '--address', ipv6, ...server);
-  for (const daemon of clients)
+  for (const daemon of clients) {
     await pki('kubeconfig', daemon, ...server, '--file', join(first.etc, 'kubeconfigs', `${daemon}.conf`));
+  }
   await first.install(['store', 'apiserver', ...clients, 'kubelet', 'proxy'], [first.place]);
-  for (const daemon of ['store', 'apiserver'] as const) await first.start(daemon, longTimersOf[daemon]);
+  for (const daemon of ['store', 'apiserver'] as const) {
+    await first.start(daemon, longTimersOf[daemon]);
+  }
   await wherry(first, 'addons', 'apply', '--kubeconfig', cluster.kubeconfig);
-  for (const daemon of [...clients, 'kubelet', 'proxy'] as const) await first.start(daemon, longTimersOf[daemon]);
+  for (const daemon of [...clients, 'kubelet', 'proxy'] as const) {
+    await first.start(daemon, longTimersOf[daemon]);
+  }
   await joinAs(second);
   await cluster.apply(manifest);
 });
 afterEach(({ task }) => {
-  if (task.result?.state === 'fail') console.error([first, second, third].map((host) => host.logTails(5)).join('\n'));
+  if (task.result?.state === 'fail') {
+    console.error([first, second, third].map((host) => host.logTails(5)).join('\n'));
+  }
 });
 afterAll(async () => {
-  for (const host of [first, second, third]) host?.reportLogs();
+  for (const host of [first, second, third]) {
+    host?.reportLogs();
+  }
   await removeEverything();
 });
 
@@ -172,7 +186,9 @@ it('the flag on one host moves the other and the running pods to VXLAN', async (
   await choose('vxlan');
   const [one, two] = await podsOn(2);
   await reaches(one, two);
-  for (const pod of [one, two]) await expect.poll(() => mtuOf(pod)).toBe(LINK_MTU - 70);
+  for (const pod of [one, two]) {
+    await expect.poll(() => mtuOf(pod)).toBe(LINK_MTU - 70);
+  }
   await doctorSays(second, 'ok', /10\.213\.81\.11, fd00:10:213:81::11, by VXLAN/);
 });
 
@@ -189,8 +205,9 @@ it('pods reach DNS, the API server and Services, and each NodePort reaches each 
   const { spec } = await cluster.get(['service', 'echo']);
   const connect = `require('net').connect(443, 'kubernetes.default', () => process.exit()).setTimeout(9000, () => process.exit(1))`;
   await inPod(pods[2], 'node', '-e', connect);
-  for (const host of ['echo', ...hostsOf(spec.clusterIPs, 80)])
+  for (const host of ['echo', ...hostsOf(spec.clusterIPs, 80)]) {
     expect(await ask(pods[2], host)).toContain('Hello from');
+  }
   for (const host of hostsOf([third.place.address, third.place.ipv6], 30080)) {
     const answers = await second.run(
       'sh',
@@ -208,8 +225,9 @@ it('NetworkPolicies tell the pods of other hosts apart', async () => {
   await cluster.withClient((client) =>
     client.create(resources.networkpolicies, { metadata: { name: 'friends' }, spec }, { namespace }),
   );
-  for (const host of podHosts(three))
+  for (const host of podHosts(three)) {
     await eventually('the policy holds', () => expect(ask(one, host)).rejects.toThrow('TimeoutError'));
+  }
   await reaches(two, three);
   await cluster.kubectlOk(['delete', 'networkpolicy', 'friends']);
 });

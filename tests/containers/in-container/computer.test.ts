@@ -39,7 +39,9 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await cluster.down();
-  for (const path of [folder, cluster.home]) rmSync(path, { recursive: true, force: true });
+  for (const path of [folder, cluster.home]) {
+    rmSync(path, { recursive: true, force: true });
+  }
 });
 
 test('a pod reads and writes a folder of --mount', async () => {
@@ -109,7 +111,9 @@ test('this computer reaches the published ports, and a neighbour that routes thr
   for (const address of ['127.0.0.1', own]) {
     for (const port of [API_PORT, PUBLISHED]) {
       await eventually(`${address}:${port} listens`, async () => expect(await reaches([], address, port)).toBe(true));
-      if (await reaches(inside.split(' '), address, port)) reached.push(`${address}:${port}`);
+      if (await reaches(inside.split(' '), address, port)) {
+        reached.push(`${address}:${port}`);
+      }
     }
   }
   expect(reached).toEqual([]);

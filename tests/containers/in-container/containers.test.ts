@@ -43,7 +43,9 @@ async function leftOnEngine(name: string): Promise<string> {
 
 /** Also removes the clusters of a killed run, whose folder is gone. */
 async function removeClusters(): Promise<void> {
-  for (const name of [NAME, 'far', 'lab-own', 'simulated']) await member.ok(`down --delete --name ${name}`);
+  for (const name of [NAME, 'far', 'lab-own', 'simulated']) {
+    await member.ok(`down --delete --name ${name}`);
+  }
 }
 
 beforeAll(async () => {
@@ -146,7 +148,9 @@ describe('a member of group docker', () => {
   });
 
   test('a failed up without a record keeps the volumes', async () => {
-    for (const name of ['container.json', 'container.json.copy']) rmSync(join(member.home, '.wherry', NAME, name));
+    for (const name of ['container.json', 'container.json.copy']) {
+      rmSync(join(member.home, '.wherry', NAME, name));
+    }
     await wherry('down');
     expect((await member.wherry(['up', '--timeout=1ms'], own)).code).not.toBe(0);
     await wherry('up --secrets-encryption');
@@ -165,8 +169,9 @@ describe('a member of group docker', () => {
 
   test('down --delete leaves nothing, even when the record is damaged', async () => {
     expect(await leftOnEngine(NAME)).not.toBe('');
-    for (const name of ['container.json', 'container.json.copy'])
+    for (const name of ['container.json', 'container.json.copy']) {
       writeFileSync(join(member.home, '.wherry', NAME, name), '{');
+    }
     await wherry('down --delete');
     expect(await leftOnEngine(NAME)).toBe('');
   });

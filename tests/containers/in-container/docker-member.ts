@@ -47,7 +47,9 @@ export class DockerMember {
    */
   async ok(line: string, environment: Readonly<Record<string, string>> = {}): Promise<string> {
     const { code, stdout, stderr } = await this.wherry(line.split(' '), environment);
-    if (code !== 0) throw new Error(`wherry ${line} exited with ${code}:\n${stderr}${stdout}`);
+    if (code !== 0) {
+      throw new Error(`wherry ${line} exited with ${code}:\n${stderr}${stdout}`);
+    }
     return stdout;
   }
 }

@@ -111,6 +111,7 @@ test('the cluster resumes after down, and down --delete leaves nothing', { timeo
   await wherry('up');
   await answers();
   await wherry('down --delete');
-  for (const list of ['ps --all', 'volume ls', 'network ls'])
+  for (const list of ['ps --all', 'volume ls', 'network ls']) {
     expect(await podman(`${list} --quiet --filter label=io.wherry.home`)).toBe('');
+  }
 });

@@ -43,7 +43,9 @@ async function standIn(address, server) {
 }
 
 beforeAll(async () => {
-  if (!readFileSync('/proc/1/cmdline', 'utf8').includes('wherry-test-')) throw new Error('not in an OwnMachine');
+  if (!readFileSync('/proc/1/cmdline', 'utf8').includes('wherry-test-')) {
+    throw new Error('not in an OwnMachine');
+  }
   await shell(
     `ip link add uplink mtu ${MTU} type veth peer name gateway; ip address add ${HOST}/24 dev uplink
     ip link set gateway up; ip link set uplink up; ip route add default via 10.251.9.2
@@ -59,7 +61,9 @@ beforeAll(async () => {
   const request = `req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -noenc -subj /CN=ca -addext subjectAltName=IP:${HOST}`;
   await shell(`openssl ${request} -out "$1" -keyout "$2"`, cert, key);
   await standIn(secure, createTlsServer({ cert: readFileSync(cert), key: readFileSync(key) }));
-  for (const address of [proxy, mirror, plain]) await standIn(address, createServer());
+  for (const address of [proxy, mirror, plain]) {
+    await standIn(address, createServer());
+  }
 
   const settings = { 'registry-mirrors': ['http://127.0.0.1:1', `http://${mirror}`], 'insecure-registries': [plain] };
   writeFileSync('/etc/docker/daemon.json', JSON.stringify(settings));
@@ -68,7 +72,9 @@ beforeAll(async () => {
 });
 
 afterAll(() => {
-  for (const server of servers) server.close().closeAllConnections();
+  for (const server of servers) {
+    server.close().closeAllConnections();
+  }
   rmSync(folder, { recursive: true, force: true });
 });
 
@@ -122,8 +128,9 @@ describe('a cluster inside a container', () => {
     };
     const base = join(folder, 'base');
     mkdirSync(join(base, 'bin'), { recursive: true });
-    for (const [name, script] of Object.entries(scripts))
+    for (const [name, script] of Object.entries(scripts)) {
       writeFileSync(join(base, 'bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+    }
     const steps = 'RUN mv /usr/bin/conntrack /lacking && rm /usr/bin/iptables\nCOPY bin /usr/bin';
     writeFileSync(join(base, 'Dockerfile'), `FROM ${host.reference}\n${steps}\n`);
     await shell('docker build -t restricted-base "$1"', base);

@@ -4,7 +4,9 @@ import { testRuntime } from '../../harness/test-runtime.ts';
 
 export default async function setUp(): Promise<(() => Promise<void>) | undefined> {
   await removeKubeletTestPods();
-  if (testRuntime === 'docker') return undefined;
+  if (testRuntime === 'docker') {
+    return undefined;
+  }
   const { socket, stop } = await startContainerd('kubelet-cri');
   process.env.WHERRY_TEST_CRI_SOCKET = socket;
   return stop;
@@ -15,5 +17,7 @@ async function removeKubeletTestPods(): Promise<void> {
   const ids = (await succeed('docker', ['ps', '-aq', '--filter', 'label=io.wherry.cluster=kubelet-test'])).match(
     /\w+/g,
   );
-  if (ids !== null) await succeed('docker', ['rm', '--force', ...ids]);
+  if (ids !== null) {
+    await succeed('docker', ['rm', '--force', ...ids]);
+  }
 }

@@ -19,7 +19,9 @@ const sleeper = (name: string, spec: object, container: object = {}) => ({
 
 export async function expectPoliciesEnforced(cluster: TestMachines): Promise<void> {
   const clients = { far: FIRST, near: 'node-1', allowed: FIRST };
-  for (const [name, nodeName] of Object.entries(clients)) await apply(cluster, sleeper(name, { nodeName }));
+  for (const [name, nodeName] of Object.entries(clients)) {
+    await apply(cluster, sleeper(name, { nodeName }));
+  }
   await cluster.wherry('wait pods -l client --for condition=Ready --timeout 3m');
   const pod = await cluster.wherry('get pods -l app=echo -o jsonpath={.items[0].status.podIP}');
   const script = `for client in ${Object.keys(clients).join(' ')}; do for target in echo ${pod}:8080; do

@@ -85,7 +85,9 @@ test('the console shows the programs and Events, and pauses a machine until it e
 });
 
 test('kubeadm reset leaves machines on which init, now with flags, works again', async () => {
-  for (const node of ['node-1', FIRST]) await cluster.on(node, 'kubeadm reset --force');
+  for (const node of ['node-1', FIRST]) {
+    await cluster.on(node, 'kubeadm reset --force');
+  }
   expect(await cluster.on(FIRST, 'ctr -n k8s.io tasks list -q; ls /var/lib/etcd')).toBe('');
   expect((await cluster.status()).machines.map(({ bare }) => bare)).toEqual([true, true, false]);
   const flags = '--kubernetes-version v1.37.0 --pod-network-cidr 10.244.0.0/16';

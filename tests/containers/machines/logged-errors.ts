@@ -27,8 +27,9 @@ export function loggedErrors(lines: string, isOnlyBugs: boolean): DaemonLogs {
     const [, daemon, msg] = /([a-z-]+)(?::0\] |","msg":)"((?:[^"\\]|\\.)*)"/.exec(line);
     const isBug = /\bstacktrace(=|":)"/.test(line);
     const isError = daemon === 'store' || messages.has(msg) || !line.includes(' err=');
-    if (isBug || (isError && !isOnlyBugs))
+    if (isBug || (isError && !isOnlyBugs)) {
       logs[daemon] = `${logs[daemon] ?? ''}${JSON.stringify({ level: 50, line, msg })}\n`;
+    }
   }
   return logs;
 }

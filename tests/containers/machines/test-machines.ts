@@ -51,8 +51,11 @@ export class TestMachines {
   /** @param line arguments, separated by spaces if it is a string */
   async attempt(line: string | readonly string[], options: RunOptions = {}): Promise<Finished> {
     const words = typeof line === 'string' ? line.split(' ') : line;
-    if (words[0] !== 'down') this.#isOurs = true;
-    else if (this.#isOurs) await this.#reportLogs();
+    if (words[0] !== 'down') {
+      this.#isOurs = true;
+    } else if (this.#isOurs) {
+      await this.#reportLogs();
+    }
     const environment = { ...this.environment, ...options.environment };
     const consent = /^(up|node image|lab challenge start)( |$)/.test(words.join(' ')) ? ['--yes'] : [];
     const finished = await this.launch([...words, ...consent], { timeoutMs: COMMAND_MS_MAX, ...options, environment });
@@ -62,7 +65,9 @@ export class TestMachines {
 
   async wherry(line: string | readonly string[], options?: RunOptions): Promise<string> {
     const { code, stdout, stderr } = await this.attempt(line, options);
-    if (code !== 0) throw new Error(`wherry ${[line].flat().join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+    if (code !== 0) {
+      throw new Error(`wherry ${[line].flat().join(' ')} exited with ${code}:\n${stderr}${stdout}`);
+    }
     return stdout;
   }
 

@@ -44,7 +44,9 @@ async function serves(count, on = nodes) {
     expect(found.map(isReady)).toEqual(Array(count).fill(true));
     return found;
   });
-  for (const node of on) await everyPodAnswers(() => fetchText(urls[node]), ready.map(nameOf));
+  for (const node of on) {
+    await everyPodAnswers(() => fetchText(urls[node]), ready.map(nameOf));
+  }
   return ready;
 }
 
@@ -74,9 +76,10 @@ beforeAll(async () => {
     expect(items.flatMap(({ spec }) => spec.taints ?? [])).toEqual([]);
     return items;
   });
-  for (const node of items)
+  for (const node of items) {
     urls[nameOf(node)] =
       `http://${node.status.addresses.find(({ type }) => type === 'InternalIP').address}:${nodePort}/`;
+  }
 });
 afterAll(async () => {
   await cluster.down();
@@ -133,8 +136,9 @@ const checks = {
   ingress: undefined,
   'local-path': undefined,
   kubelet: async () => {
-    for (const pod of await pods())
+    for (const pod of await pods()) {
       await eventually('its log', () => cluster.expectServed(`/api/v1/namespaces/default/pods/${nameOf(pod)}/log`));
+    }
   },
   proxy: servesAnotherPod,
   scheduler: servesAnotherPod,
@@ -153,8 +157,12 @@ test.each(Object.entries(checks))('no request fails and no container restarts wh
     const before = (await pods()).map((pod) => containerOf(pod).containerID);
     const { name } = (await cluster.daemons()).find((daemon) => daemon.kind === kind);
     await cluster.wherryOk(['daemon', 'kill', name]);
-    for (const node of nodes) expect(await fetchText(urls[node], DEADLINE_MS)).toMatch(/^Hello from/);
-    if (['scheduler', 'controller-manager'].includes(kind)) await deleteLeaderLease(cluster, kind);
+    for (const node of nodes) {
+      expect(await fetchText(urls[node], DEADLINE_MS)).toMatch(/^Hello from/);
+    }
+    if (['scheduler', 'controller-manager'].includes(kind)) {
+      await deleteLeaderLease(cluster, kind);
+    }
     await cluster.wherryOk(['daemon', 'start', name]);
     await cluster.allHealthy();
     await works?.();

@@ -46,7 +46,9 @@ export class Round {
       { ...rest, metadata: { ...metadata, name } },
       resource.namespaced ? this.#scope : {},
     );
-    if (!resource.namespaced) this.#made.push({ resource, name });
+    if (!resource.namespaced) {
+      this.#made.push({ resource, name });
+    }
   }
 
   async #makeAdmission(): Promise<void> {
@@ -123,8 +125,9 @@ export class Round {
       terminationGracePeriodSeconds: 0,
       topologySpreadConstraints: [topologyKey, zone].map((key) => ({ ...spread, topologyKey: key })),
     };
-    for (const index of times(NODES))
+    for (const index of times(NODES)) {
       await this.#create(resources.pods, `placed-${index}`, { metadata: { labels }, spec });
+    }
     await eventually('the pods are bound', async () => {
       const { items } = await this.#client.list(resources.pods, this.#scope);
       expect(items.filter((pod) => pod.spec?.nodeName === undefined)).toEqual([]);
@@ -156,7 +159,9 @@ export class Round {
   }
 
   async #deleteAll(): Promise<void> {
-    for (const { resource, name } of this.#made) await this.#client.delete(resource, name);
+    for (const { resource, name } of this.#made) {
+      await this.#client.delete(resource, name);
+    }
     for (const { resource, name } of this.#made) {
       await eventually(`${name} is gone`, () => expect(this.#client.get(resource, name)).rejects.toSatisfy(isNotFound));
     }

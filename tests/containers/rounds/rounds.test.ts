@@ -56,7 +56,9 @@ async function heapOf({ process: { pid } }: DaemonRecord): Promise<number> {
 }
 
 async function metricsOf({ spec: { kind, probe } }: DaemonRecord): Promise<string> {
-  if (kind === 'kubelet') return cluster.wherryOk(['get', '--raw', '/api/v1/nodes/node-1/proxy/metrics']);
+  if (kind === 'kubelet') {
+    return cluster.wherryOk(['get', '--raw', '/api/v1/nodes/node-1/proxy/metrics']);
+  }
   const { cert, key } = cluster.credentials();
   const response = await requestProbe(probe, '/metrics', DEADLINE_MS, { cert, key });
   return response?.status === 200 ? response.body : '';
@@ -82,12 +84,16 @@ beforeAll(async () => {
   const ingressUrl = `http://${flagValue(spec, 'bind-address').split(',')[0]}:${flagValue(spec, 'http-port') || 80}`;
   for (let number = 1; number <= ROUNDS; number++) {
     await cluster.withClient((client) => new Round(client, number).play(ingressUrl));
-    if (number === 1) first = await read();
+    if (number === 1) {
+      first = await read();
+    }
   }
   last = await read();
   const summary = (reading: Reading | undefined) =>
     `${((reading?.heapBytes ?? 0) / MIB).toFixed(1)} MiB, ${reading?.series.length} series`;
-  for (const [name, reading] of last) console.log(`${name}: from ${summary(first.get(name))} to ${summary(reading)}`);
+  for (const [name, reading] of last) {
+    console.log(`${name}: from ${summary(first.get(name))} to ${summary(reading)}`);
+  }
 });
 afterAll(async () => {
   await cluster.down();
@@ -98,7 +104,9 @@ test('no daemon keeps a series of an early round', () => {
   expect(last.get('apiserver-1')?.series.join()).toContain(`round-${ROUNDS}`);
   for (const [name, { series }] of last) {
     // The proxy serves its metrics only inside the node, and their labels name no object.
-    if (name === 'proxy-node-1') continue;
+    if (name === 'proxy-node-1') {
+      continue;
+    }
     expect.soft(series.length, name).toBeGreaterThan(0);
     const early = series.filter((line) => earlyRound.test(line) && !limited.test(line));
     expect.soft(early, name).toEqual([]);

@@ -108,8 +108,11 @@ describe('CriRuntime', () => {
   it('gives a registry the credentials, and cancels a pull', async () => {
     const cancel = new AbortController();
     const registry = createServer(({ headers }, response) => {
-      if (headers.authorization) cancel.abort(new Error(headers.authorization));
-      else response.writeHead(401, { 'www-authenticate': 'Basic realm="r"' }).end();
+      if (headers.authorization) {
+        cancel.abort(new Error(headers.authorization));
+      } else {
+        response.writeHead(401, { 'www-authenticate': 'Basic realm="r"' }).end();
+      }
     }).on('clientError', (_, socket) => socket.end('HTTP/1.1 400 Bad Request\r\n\r\n'));
     await new Promise((resolve) => registry.listen(0, '127.0.0.1', resolve));
     try {
@@ -172,7 +175,9 @@ describe('CNI', () => {
     await runs(api, web);
     const ip = statusOf(api, 'web').podIP;
     expect(leases()).toEqual([ip]);
-    for (const host of [ip, '127.0.0.1:18765']) await expect.poll(() => get(host)).toBe(ip);
+    for (const host of [ip, '127.0.0.1:18765']) {
+      await expect.poll(() => get(host)).toBe(ip);
+    }
     expect(await succeed('tc', ['qdisc'])).toMatch(/tbf .* rate 10Mbit/);
     const id = idOf(api, 'web');
     expect((await node.runtime.exec(id, ['/busybox', 'cat', '/etc/hosts'], 60_000)).output).toContain(`${ip}\tweb`);
@@ -187,7 +192,9 @@ describe('CNI', () => {
 
     await second.stop();
     const { containers, sandboxes } = await node.runtime.pod({ uid, name: 'web', namespace: 'default' });
-    for (const { id } of [...containers, ...sandboxes]) await node.runtime.remove(id);
+    for (const { id } of [...containers, ...sandboxes]) {
+      await node.runtime.remove(id);
+    }
     await kubelet({ rootDirectory });
     await expect.poll(() => readdirSync(folder('cache'))).toEqual(['networks']);
     expect(leases()).toEqual([]);
@@ -207,8 +214,9 @@ describe('CNI', () => {
     await node.cleanUp();
     expect(readdirSync(folder('cache'))).toEqual(['networks']);
 
-    for (const name of ['bridge', 'ptp', 'host-local', 'portmap', 'bandwidth'])
+    for (const name of ['bridge', 'ptp', 'host-local', 'portmap', 'bandwidth']) {
       writeFileSync(folder('bin', name), `#!/bin/sh\nexec /usr/lib/cni/${name}\n`, { mode: 0o700 });
+    }
     rmSync(folder('cni'), { recursive: true });
     const own = folder('net.d', '10.conflist');
     writeFileSync(own, networkOf(broken, { subnet: '10.251.8.0/24', dataDir: folder('ipam') }));

@@ -65,7 +65,9 @@ it("tells a pod how to get an image of the user's engine, and that advice works"
   await start('never', '--image-pull-policy=Never');
   await start('if-not-present', '--image-pull-policy=IfNotPresent');
   await described('always', `${load}, and set imagePullPolicy to IfNotPresent`);
-  for (const name of ['never', 'if-not-present']) await described(name, `${load}\n`);
+  for (const name of ['never', 'if-not-present']) {
+    await described(name, `${load}\n`);
+  }
   await cluster.wherryOk(['image', 'load', `${image}:latest`]);
   await cluster.kubectlOk([
     'wait',
@@ -85,7 +87,9 @@ it('runs a pod through the deaths of its kubelet, its containerd and its node, a
   const id = await served(0);
   expect(id).toMatch(/^containerd:\/\//);
 
-  for (const daemon of ['kubelet', 'containerd']) await cluster.wherryOk(['daemon', 'kill', daemon]);
+  for (const daemon of ['kubelet', 'containerd']) {
+    await cluster.wherryOk(['daemon', 'kill', daemon]);
+  }
   await cluster.wherryOk(['up', '--timeout', '3m'], { timeoutMs: 300_000 });
   expect(await cluster.kubectlOk(['exec', '-i', 'echo', '--', 'cat'], { input: 'hello' })).toBe('hello');
   expect(await cluster.kubectlOk(['logs', 'echo'])).toContain('listening');

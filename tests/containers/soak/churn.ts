@@ -97,7 +97,9 @@ export async function churn(cluster: Cluster, round: number): Promise<Round> {
       '-o',
       'jsonpath={.status}',
     ]);
-    if (left !== '') throw new Error(left);
+    if (left !== '') {
+      throw new Error(left);
+    }
   });
   return requests;
 }
@@ -108,7 +110,9 @@ async function ask(url: string, signal: AbortSignal): Promise<Round> {
   for (; !signal.aborted; requests++) {
     try {
       const answer = await fetch(url, { signal: AbortSignal.timeout(5_000), headers: { connection: 'close' } });
-      if (!answer.ok) failures.push(`status ${answer.status}`);
+      if (!answer.ok) {
+        failures.push(`status ${answer.status}`);
+      }
       await answer.text();
     } catch (error) {
       const { message, cause } = error as Error;

@@ -33,14 +33,20 @@ try {
     say(
       `round ${round}: ${requests} requests, ${failures.length} failed${failures.length > 0 ? `: ${failures[0]}` : ''}`,
     );
-    if (failures.length > 0) process.exitCode = 1;
+    if (failures.length > 0) {
+      process.exitCode = 1;
+    }
   }
   await sleep(SETTLE_MS);
   const after = await measureUsage(cluster);
-  for (const [what, now] of after) say(`${what}: ${before.get(what) ?? 0} → ${now}`);
+  for (const [what, now] of after) {
+    say(`${what}: ${before.get(what) ?? 0} → ${now}`);
+  }
   const found = leaks(before, after);
   say(found.length === 0 ? 'Nothing leaked' : `Leaked: ${found.join('; ')}`);
-  if (found.length > 0) process.exitCode = 1;
+  if (found.length > 0) {
+    process.exitCode = 1;
+  }
 } finally {
   await cluster.down();
   rmSync(cluster.home, { recursive: true, force: true });

@@ -23,7 +23,9 @@ async function importImage(name, program, command, finish) {
   const libraries = await linkedLibraries({ environment: process.env, signal: new AbortController().signal }, [
     program,
   ]);
-  for (const library of libraries) cpSync(realpathSync(library), join(tree, library));
+  for (const library of libraries) {
+    cpSync(realpathSync(library), join(tree, library));
+  }
   cpSync(realpathSync(program), join(tree, 'bin', command[0]));
   await finish(tree);
   const script = 'tar -C "$1" -c . | docker import -c "CMD $2" - "$3"';
@@ -91,10 +93,11 @@ describe.each([
     const stop = () => child.kill() && ended;
     onTestFinished(stop);
     let output = '';
-    for (const stream of [child.stdout, child.stderr])
+    for (const stream of [child.stdout, child.stderr]) {
       stream.on('data', (text) => {
         output += text;
       });
+    }
     const served = (text) =>
       eventually(text, async () => {
         const page = await fetch('http://127.0.0.1:8000', { signal: AbortSignal.timeout(5000) }).then(

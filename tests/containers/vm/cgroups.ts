@@ -17,8 +17,12 @@ export async function cgroups(cluster: GuestCluster, report: Report): Promise<vo
   });
   await report.step('each of nine OOM kills is reported as one', async () => {
     const names = Array.from({ length: 9 }, (_, index) => `oom-${index}`);
-    for (const name of names) await cluster.startPod(name, 'exec busybox tail /dev/zero', { limits });
-    for (const name of names) assert.deepEqual(await cluster.outcome(name), { ...oomKilled, log: '' });
+    for (const name of names) {
+      await cluster.startPod(name, 'exec busybox tail /dev/zero', { limits });
+    }
+    for (const name of names) {
+      assert.deepEqual(await cluster.outcome(name), { ...oomKilled, log: '' });
+    }
   });
   await report.step('the OOM kill of a child ends the whole container', async () => {
     const script = 'busybox tail /dev/zero; echo survived';

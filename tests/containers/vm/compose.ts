@@ -14,9 +14,13 @@ export async function composeCluster(cluster: GuestCluster, report: Report): Pro
     await prepareHost(cluster.machine);
     await cluster.sh(`${compose} up --detach`);
     await cluster.connect();
-    for (const name of ['worker-1', 'worker-2', 'worker-3']) await cluster.nodeIs(name, 'True', 900);
+    for (const name of ['worker-1', 'worker-2', 'worker-3']) {
+      await cluster.nodeIs(name, 'True', 900);
+    }
   });
-  if (!isUp) return;
+  if (!isUp) {
+    return;
+  }
   await checkTraffic(cluster, report, 'worker-1', 'worker-2');
   await checkLimits(cluster, report, 'worker-3');
 }
@@ -29,9 +33,13 @@ export async function composeMachines(cluster: GuestCluster, report: Report): Pr
     await cluster.sh(`${compose} up --wait control-plane-1 && ${compose} up --wait --no-deps node-1`);
     await cluster.sh(`${compose} cp control-plane-1:/etc/kubernetes/admin.conf kubeconfig`);
     await cluster.connect();
-    for (const name of ['control-plane-1', 'node-1']) await cluster.nodeIs(name, 'True');
+    for (const name of ['control-plane-1', 'node-1']) {
+      await cluster.nodeIs(name, 'True');
+    }
   });
-  if (!isUp) return;
+  if (!isUp) {
+    return;
+  }
   await report.step(
     "machines have UUIDs of their own and no swap, and the host's profiles spare their tools",
     async () => {

@@ -21,7 +21,9 @@ export const guestPackages: readonly string[] = [
 export async function debianTree(release: 'bookworm' | 'trixie', packages: readonly string[]): Promise<string> {
   const recipe = createHash('sha256').update([release, ...packages].join(' '));
   const tree = join(vmCache, `debian-${recipe.digest('hex').slice(0, 12)}`);
-  if (existsSync(tree)) return tree;
+  if (existsSync(tree)) {
+    return tree;
+  }
   const partial = `${tree}.partial`;
   rmSync(partial, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });

@@ -54,7 +54,9 @@ export async function makeDisk(tarball: string, extras: ReadonlySet<Extra>): Pro
       await runInTree(tree, 'node-packages.sh', 'host');
       await addKubeadmFiles(tree);
     }
-    if (extras.has('compose')) await addComposeFiles(tree);
+    if (extras.has('compose')) {
+      await addComposeFiles(tree);
+    }
     await runInTree(tree, 'prepare.sh', 'none');
   });
 }
@@ -80,7 +82,9 @@ async function cachedDisk(
   fill: (tree: string) => Promise<void>,
 ): Promise<Disk> {
   const recipe = createHash('sha256').update(`${debian} ${variant}`).update(readFileSync(tarball));
-  for (const file of readdirSync(guestFiles)) recipe.update(readFileSync(join(guestFiles, file)));
+  for (const file of readdirSync(guestFiles)) {
+    recipe.update(readFileSync(join(guestFiles, file)));
+  }
   const folder = join(vmCache, `disk-${recipe.digest('hex').slice(0, 12)}`);
   if (!existsSync(folder)) {
     removeOldDisks();
@@ -96,8 +100,11 @@ async function cachedDisk(
 function removeOldDisks(): void {
   const disks = globSync('disk-*', { cwd: vmCache }).map((name) => join(vmCache, name));
   const newestFirst = disks.sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs);
-  for (const [index, disk] of newestFirst.entries())
-    if (index >= 2 || disk.endsWith('.partial')) rmSync(disk, { recursive: true });
+  for (const [index, disk] of newestFirst.entries()) {
+    if (index >= 2 || disk.endsWith('.partial')) {
+      rmSync(disk, { recursive: true });
+    }
+  }
 }
 
 /** @returns the tarball of this checkout */

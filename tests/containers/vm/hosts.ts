@@ -23,8 +23,9 @@ export async function installUnits(cluster: GuestCluster): Promise<void> {
   const server = `--server https://${address}:6443`;
   await prepareHost(machine);
   await machine.ok(`wherry pki init ${out} --apiserver-address ${address} --apiserver-address ${name}`);
-  for (const daemon of ['scheduler', 'controller-manager', 'dns'])
+  for (const daemon of ['scheduler', 'controller-manager', 'dns']) {
     await machine.ok(`wherry pki kubeconfig ${daemon} ${out} ${server} --file /etc/wherry/kubeconfigs/${daemon}.conf`);
+  }
   await machine.ok(`wherry pki store ${name} ${out} --address ${address}`);
   await machine.ok(`wherry pki node ${name} ${out} --address ${address} ${server}`);
   await machine.ok(`HOSTS=${name}=${address} sh ${deploy}/install.sh ${name} ${daemons.join(' ')}`);
@@ -85,7 +86,9 @@ export async function join(cluster: GuestCluster, worker: Machine, report: Repor
     await cluster.nodeIs(worker.name, 'True');
     assert.equal(await worker.ok('dpkg-query -W'), packages, 'the installed packages changed');
   });
-  if (!joined) return;
+  if (!joined) {
+    return;
+  }
   await report.step('its pod reaches a Service on the first by name', () => podReachesEcho(cluster, worker));
   await report.step('its NodePort leads to the pods of the first', async () => {
     assert.match(await machine.ok(fetchCommand(`http://${worker.address}:30080`)), /^Hello from echo-.* on host-1/);

@@ -8,7 +8,9 @@ export async function ipvsCluster(cluster: GuestCluster, report: Report): Promis
   const inNode = (command: string) =>
     cluster.sh(`nsenter -n -t "$(docker inspect -f '{{.State.Pid}}' wherry-default-node-1)" ${command}`);
   const flags = '--proxy-mode ipvs --ipvs-scheduler lc --pod-network vxlan';
-  if (!(await report.step('the cluster starts', () => up(cluster, flags)))) return;
+  if (!(await report.step('the cluster starts', () => up(cluster, flags)))) {
+    return;
+  }
   await report.step('IPVS leads the NodePort to the pods of both nodes', async () => {
     await cluster.applyEcho();
     assert.match(await inNode('ipvsadm --save --numeric'), /^-A -t \S+:30080 -s lc/m);

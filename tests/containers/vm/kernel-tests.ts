@@ -12,7 +12,9 @@ const CHECKOUT = ['package.json', 'node_modules', 'packages', 'scripts', 'tests'
 export async function checkoutImage(): Promise<string> {
   const tree = join(vmCache, 'checkout');
   const image = join(vmCache, 'checkout.img');
-  for (const path of [tree, image]) rmSync(path, { recursive: true, force: true });
+  for (const path of [tree, image]) {
+    rmSync(path, { recursive: true, force: true });
+  }
   mkdirSync(tree);
   const slow = { timeoutMs: 1_800_000, cwd: repository };
   await succeed('cp', ['-al', ...CHECKOUT, tree], slow);

@@ -22,7 +22,9 @@ export async function kubeadmInContainer(cluster: GuestCluster, report: Report):
     assert.match(said, /inotify: all machines share 128 instances/);
     await cluster.connect();
   });
-  if (!isUp) return;
+  if (!isUp) {
+    return;
+  }
   const serviceAnswers = async () => assert.deepEqual(await fetchFromPod(cluster, NODE, ['web']), ['web']);
   await report.step('a pod reaches a Service by name', async () => {
     await startServer(cluster, 'web', NODE);
@@ -39,7 +41,9 @@ export async function kubeadmInContainer(cluster: GuestCluster, report: Report):
     await serviceAnswers();
   });
   // After a failure the cluster stays, for its logs.
-  if (report.failed.length > failedBefore) return;
+  if (report.failed.length > failedBefore) {
+    return;
+  }
   await report.step('"down --delete" leaves sysctls, cgroups, mounts and devices as they were', async () => {
     await down(cluster);
     // The kernel loads modules on demand, and they bring settings of their own.

@@ -28,7 +28,9 @@ export async function joinByHand(cluster: GuestCluster, worker: Machine, report:
       await worker.ok(`sudo ${command}`, 'member');
       await servesOnLink(cluster, worker);
     }));
-  if (!isUp) return;
+  if (!isUp) {
+    return;
+  }
   await report.step('pods on both reach each other, by address and by the name of a Service', podsWork);
   await checkNode(cluster, report, worker.name);
   await report.step('a second installation and a restart of systemd-networkd leave the pods working', async () => {

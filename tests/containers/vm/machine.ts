@@ -105,7 +105,9 @@ export class Machine implements AsyncDisposable {
   /** @returns the standard output of a command that must succeed, trimmed */
   async ok(command: string, user: User = 'root', input = ''): Promise<string> {
     const { code, stdout, stderr } = await this.run(command, user, input);
-    if (code !== 0) throw new Error(`${user}@${this.name}: "${command}" exited with ${code}:\n${stderr}${stdout}`);
+    if (code !== 0) {
+      throw new Error(`${user}@${this.name}: "${command}" exited with ${code}:\n${stderr}${stdout}`);
+    }
     return stdout.trim();
   }
 
@@ -118,7 +120,9 @@ export class Machine implements AsyncDisposable {
       } catch (cause) {
         const uptime = Number.parseFloat(await this.ok('sleep 2; read -r up </proc/uptime; echo $up'));
         deadline ??= uptime + seconds;
-        if (uptime > deadline) throw new Error(`${what}: not within ${seconds} s`, { cause });
+        if (uptime > deadline) {
+          throw new Error(`${what}: not within ${seconds} s`, { cause });
+        }
       }
     }
   }
@@ -135,7 +139,9 @@ export class Machine implements AsyncDisposable {
       this.#qemu?.kill('SIGKILL');
       await once(this.#qemu as ChildProcess, 'exit');
     }
-    for (const path of [this.#sockets, join(this.folder, 'root.qcow2')]) rmSync(path, { recursive: true, force: true });
+    for (const path of [this.#sockets, join(this.folder, 'root.qcow2')]) {
+      rmSync(path, { recursive: true, force: true });
+    }
   }
 
   get #isRunning(): boolean {
@@ -144,7 +150,9 @@ export class Machine implements AsyncDisposable {
 
   /** A socket joins two machines, so the first has a hub. */
   #link(ports: readonly number[]): readonly string[] {
-    if (this.#number !== 1) return [`socket,id=link,connect=127.0.0.1:${ports[this.#number - 2]}`];
+    if (this.#number !== 1) {
+      return [`socket,id=link,connect=127.0.0.1:${ports[this.#number - 2]}`];
+    }
     const others = ports.flatMap((port) => [
       `socket,id=socket-${port},listen=127.0.0.1:${port}`,
       `hubport,id=hub-${port},hubid=0,netdev=socket-${port}`,
@@ -170,11 +178,15 @@ export class Machine implements AsyncDisposable {
   async #booted(earlierBootId: string): Promise<void> {
     const hasBooted = async () => {
       const { code, stdout, stderr } = await this.run('cat /proc/sys/kernel/random/boot_id');
-      if (this.#isRunning && (code !== 0 || stdout.trim() === earlierBootId)) throw new Error(stderr || 'still up');
+      if (this.#isRunning && (code !== 0 || stdout.trim() === earlierBootId)) {
+        throw new Error(stderr || 'still up');
+      }
     };
     await sleep(5_000);
     await eventually(`${this.name} boots`, hasBooted, { timeoutMs: HOST_MS_MAX, everyMs: 5_000 });
-    if (!this.#isRunning) throw new Error(`qemu ended: see ${join(this.folder, 'console.log')}`);
+    if (!this.#isRunning) {
+      throw new Error(`qemu ended: see ${join(this.folder, 'console.log')}`);
+    }
     // The exit code says whether a unit failed; the scenarios check theirs, and wait for cloud-init themselves.
     await this.run('test -e /etc/cloud || systemctl is-system-running --wait');
   }

@@ -132,22 +132,33 @@ const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
 const tarball = values.tarball === undefined ? await pack() : resolve(values.tarball);
 const disk = await makeDisk(tarball, extras);
-for (const scenario of scenarios) if (wanted.some((part) => part in scenario.parts)) await play(scenario);
+for (const scenario of scenarios) {
+  if (wanted.some((part) => part in scenario.parts)) {
+    await play(scenario);
+  }
+}
 console.log(`\n${report.passed} steps passed, ${report.failed.length} failed`);
-for (const name of report.failed) console.log(`  ✗ ${name}`);
+for (const name of report.failed) {
+  console.log(`  ✗ ${name}`);
+}
 process.exitCode = report.failed.length === 0 ? 0 : 1;
 
 async function findProblem(): Promise<string | undefined> {
   const unknown = wanted.find((part) => !known.includes(part));
-  if (unknown !== undefined) return `There is no part "${unknown}": choose from ${known.join(', ')}`;
-  if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0)
-    return 'This suite needs root on Debian (amd64), to build the disk';
-  for (const program of ['qemu-system-x86_64', 'qemu-img', 'debootstrap', 'mkfs.ext4', 'ssh']) {
-    if ((await run('sh', ['-c', `command -v ${program}`])).code !== 0)
-      return `${program} is missing: apt-get install qemu-system-x86 qemu-utils debootstrap e2fsprogs openssh-client`;
+  if (unknown !== undefined) {
+    return `There is no part "${unknown}": choose from ${known.join(', ')}`;
   }
-  if (extras.size > 0 && (await run('sh', ['-c', 'command -v micromamba && docker version'])).code !== 0)
+  if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0) {
+    return 'This suite needs root on Debian (amd64), to build the disk';
+  }
+  for (const program of ['qemu-system-x86_64', 'qemu-img', 'debootstrap', 'mkfs.ext4', 'ssh']) {
+    if ((await run('sh', ['-c', `command -v ${program}`])).code !== 0) {
+      return `${program} is missing: apt-get install qemu-system-x86 qemu-utils debootstrap e2fsprogs openssh-client`;
+    }
+  }
+  if (extras.size > 0 && (await run('sh', ['-c', 'command -v micromamba && docker version'])).code !== 0) {
     return `The parts ${Object.keys(extrasOfParts).join(', ')} need micromamba and a running Docker, to build the disk`;
+  }
   return undefined;
 }
 
@@ -178,7 +189,9 @@ async function play(scenario: Scenario): Promise<void> {
   const setUpMs = performance.now() - startMs;
   const results: Omit<Result, 'caveats'>[] = [];
   for (const [part, work] of Object.entries(parts)) {
-    if (!wanted.includes(part)) continue;
+    if (!wanted.includes(part)) {
+      continue;
+    }
     const failedBeforePart = report.failed.length;
     const partStartMs = performance.now();
     if (isUp) {
@@ -194,17 +207,27 @@ async function play(scenario: Scenario): Promise<void> {
   let hasTearDownFailed = false;
   if (tearDown !== undefined) {
     // After a failure the cluster stays, for its logs.
-    if (hasFailed()) caveats.push('the cluster was not deleted');
-    else
+    if (hasFailed()) {
+      caveats.push('the cluster was not deleted');
+    } else {
       hasTearDownFailed = !(await report.step('removing the cluster leaves nothing behind', () => tearDown(cluster)));
+    }
   }
   for (const result of results) {
     await recording?.finish({ ...result, hasFailed: result.hasFailed || hasTearDownFailed, caveats });
   }
-  if (!hasFailed()) return;
-  for (const machine of started) await saveLogs(machine);
-  if (!values.keep) return;
-  for (const machine of started) console.log(`ssh -F ${join(machine.folder, 'ssh.conf')} ${user}@${machine.name}`);
+  if (!hasFailed()) {
+    return;
+  }
+  for (const machine of started) {
+    await saveLogs(machine);
+  }
+  if (!values.keep) {
+    return;
+  }
+  for (const machine of started) {
+    console.log(`ssh -F ${join(machine.folder, 'ssh.conf')} ${user}@${machine.name}`);
+  }
   console.log('The machines stay until you press Ctrl-C');
   await once(process, 'SIGINT');
 }

@@ -19,7 +19,9 @@ export async function behindUfw(cluster: GuestCluster, report: Report): Promise<
     await cluster.sh(rules);
     await up(cluster);
   });
-  if (isUp) await serves(cluster, report);
+  if (isUp) {
+    await serves(cluster, report);
+  }
 }
 
 /** Docker puts its bridges in a zone that accepts everything, so no rule is needed. */
@@ -28,7 +30,9 @@ export async function behindFirewalld(cluster: GuestCluster, report: Report): Pr
     await cluster.sh('systemctl start firewalld && firewall-cmd --state');
     await up(cluster);
   });
-  if (!isUp) return;
+  if (!isUp) {
+    return;
+  }
   await serves(cluster, report);
   await report.step('the pods answer after a reload', async () => {
     await cluster.sh('firewall-cmd --reload');
@@ -51,7 +55,9 @@ export async function startRootlessDocker(cluster: GuestCluster): Promise<void> 
 }
 
 export async function onRootlessDocker(cluster: GuestCluster, report: Report): Promise<void> {
-  if (!(await report.step('the cluster starts', () => up(cluster)))) return;
+  if (!(await report.step('the cluster starts', () => up(cluster)))) {
+    return;
+  }
   await report.step('it runs on the rootless engine', async () => {
     assert.match(await cluster.sh('docker ps --format "{{.Names}}"'), /wherry-default/);
     assert.equal(await cluster.machine.ok('docker ps -q'), '');

@@ -67,8 +67,9 @@ async function publish(
 ): Promise<void> {
   const file = join(mirror, location);
   mkdirSync(dirname(file), { recursive: true });
-  if (member === undefined) copyFileSync(programs[0], file);
-  else {
+  if (member === undefined) {
+    copyFileSync(programs[0], file);
+  } else {
     const prefix = member.slice(0, -basename(member).length);
     await succeed('tar', ['-chf', file, '-I', 'gzip -1', `--transform=s|.*/|${prefix}|`, ...programs], {
       timeoutMs: 600_000,

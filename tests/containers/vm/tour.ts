@@ -27,7 +27,9 @@ export async function tour(cluster: GuestCluster, report: Report): Promise<void>
   await report.step('--version names release and commit', async () => {
     assert.match(await cluster.sh('wherry --version'), /\d+\.\d+\.\d+.*\b[0-9a-f]{7}/);
   });
-  if (!(await report.step('two pods answer at the NodePort', () => cluster.applyEcho()))) return;
+  if (!(await report.step('two pods answer at the NodePort', () => cluster.applyEcho()))) {
+    return;
+  }
   await report.step('doctor finds nothing wrong', () => cluster.sh('wherry doctor'));
   await report.step('a killed container is started again', () => killContainer(cluster));
   await report.step('the pods of a killed node are replaced', () => killNode(cluster));
@@ -126,8 +128,11 @@ async function killControlPlane(cluster: GuestCluster): Promise<void> {
 export async function reboot(cluster: GuestCluster, report: Report): Promise<void> {
   await report.step('"up" resumes the cluster after a reboot, with its pods and their data', async () => {
     // The tour has left them, if it ran.
-    for (const app of ['echo', 'visits'] as const)
-      if ((await cluster.pods(`app=${app}`)).length === 0) await cluster.apply(app, 1);
+    for (const app of ['echo', 'visits'] as const) {
+      if ((await cluster.pods(`app=${app}`)).length === 0) {
+        await cluster.apply(app, 1);
+      }
+    }
     const pods = await cluster.readyPods('echo', 1);
     const visits = await visit(cluster);
     await cluster.machine.reboot();
@@ -151,5 +156,7 @@ export async function down(cluster: GuestCluster): Promise<void> {
     // Nothing is written into the package. The machine got its id at its first boot.
     `find ${installed} -newer /etc/machine-id`,
   ];
-  for (const command of leftovers) assert.equal(await cluster.machine.ok(command), '', `left behind: ${command}`);
+  for (const command of leftovers) {
+    assert.equal(await cluster.machine.ok(command), '', `left behind: ${command}`);
+  }
 }

@@ -49,14 +49,18 @@ export class FaultyDriver {
     const mount = async (call: string, effect: () => void) => {
       const failure = this.#arrive(call);
       this.#require(this.isAttached, `${call} while detached`);
-      if (failure !== 'fails') effect();
+      if (failure !== 'fails') {
+        effect();
+      }
       const { isInUse } = this.statusOn(await this.#client.get(resources.nodes, nodeName));
       this.#require(isInUse, `${call} while not reported in use`);
       return this.#answer(failure);
     };
     const unmount = (call: string, effect: () => void) => {
       const failure = this.#arrive(call);
-      if (failure === undefined) effect();
+      if (failure === undefined) {
+        effect();
+      }
       return this.#answer(failure);
     };
     const capabilities = ['STAGE_UNSTAGE_VOLUME', 'EXPAND_VOLUME'].map((type) => ({ rpc: { type } }));
@@ -104,32 +108,50 @@ export class FaultyDriver {
       this.#require(this.targets.size === 0, 'detached while published');
       this.#require(!this.isStaged, 'detached while staged');
       this.isAttached = false;
-      if (failure === undefined) await patch({ metadata: { finalizers: null } });
-      if (failure === 'fails' && !reported?.detachError) await report({ detachError: { message: 'told to fail' } });
+      if (failure === undefined) {
+        await patch({ metadata: { finalizers: null } });
+      }
+      if (failure === 'fails' && !reported?.detachError) {
+        await report({ detachError: { message: 'told to fail' } });
+      }
     } else if (metadata.finalizers === undefined) {
       await patch({ metadata: { finalizers: ['wherry.test/attacher'] } });
     } else if (reported?.attached !== true) {
       const failure = this.#arrive('ControllerPublishVolume');
       this.isAttached = failure === undefined;
-      if (failure === undefined) await report({ attached: true, attachError: null });
-      if (failure === 'fails' && !reported?.attachError) await report({ attachError: { message: 'told to fail' } });
+      if (failure === undefined) {
+        await report({ attached: true, attachError: null });
+      }
+      if (failure === 'fails' && !reported?.attachError) {
+        await report({ attachError: { message: 'told to fail' } });
+      }
     }
   }
 
   #arrive(call: string): Failure | undefined {
-    if (call.endsWith('Volume')) this.calls.add(call);
-    if (this.#fault?.call !== call) return undefined;
+    if (call.endsWith('Volume')) {
+      this.calls.add(call);
+    }
+    if (this.#fault?.call !== call) {
+      return undefined;
+    }
     this.hasHit = true;
     return this.#fault.failure;
   }
 
   async #answer(failure: Failure | undefined, answer: object = {}): Promise<object> {
-    if (failure === undefined) return answer;
-    if (failure === 'hangs') await this.#healed.promise;
+    if (failure === undefined) {
+      return answer;
+    }
+    if (failure === 'hangs') {
+      await this.#healed.promise;
+    }
     throw Object.assign(new Error('told to fail'), { rpcCode: failure === 'fails' ? status.INTERNAL : status.ABORTED });
   }
 
   #require(holds: boolean, violation: string): void {
-    if (!holds) this.violations.add(violation);
+    if (!holds) {
+      this.violations.add(violation);
+    }
   }
 }

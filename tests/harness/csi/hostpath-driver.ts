@@ -9,7 +9,9 @@ import { promisify } from 'node:util';
 import { serve } from './serve.ts';
 
 const [root = '', name = '', nodeId = ''] = process.argv.slice(2);
-if (nodeId === '') throw new Error('Say where and who: hostpath-driver.ts <root directory> <name> <node id>');
+if (nodeId === '') {
+  throw new Error('Say where and who: hostpath-driver.ts <root directory> <name> <node id>');
+}
 
 const run = promisify(execFile);
 const folder = join(root, 'plugins', name);
@@ -32,13 +34,20 @@ async function makeData(path: string): Promise<void> {
 }
 
 async function bind(from: string, to: string, readOnly: boolean): Promise<void> {
-  if (!from.startsWith('/dev/')) await mkdir(to, { recursive: true });
-  else if (!existsSync(to)) await writeFile(to, '');
+  if (!from.startsWith('/dev/')) {
+    await mkdir(to, { recursive: true });
+  } else if (!existsSync(to)) {
+    await writeFile(to, '');
+  }
   const { stdout } = await run('findmnt', ['--noheadings', '--mountpoint', to]).catch(() => ({ stdout: '' }));
   // The call is idempotent.
-  if (stdout !== '') return;
+  if (stdout !== '') {
+    return;
+  }
   await run('mount', ['--bind', from, to]);
-  if (readOnly) await run('mount', ['-o', 'remount,bind,ro', to]);
+  if (readOnly) {
+    await run('mount', ['-o', 'remount,bind,ro', to]);
+  }
 }
 
 async function unbind(path: string): Promise<void> {
@@ -53,8 +62,12 @@ const say = (what: string, volumeId: string): void => void process.stdout.write(
 /** The volume attribute `fail` names a call that fails. With `record`, each request is written to a file of the volume. */
 async function followAttributes(call: 'stage' | 'publish', request: VolumeRequest): Promise<void> {
   const { fail, record } = request.volumeContext;
-  if (fail === call) throw new Error(`${call} was told to fail`);
-  if (record === undefined) return;
+  if (fail === call) {
+    throw new Error(`${call} was told to fail`);
+  }
+  if (record === undefined) {
+    return;
+  }
   const text = JSON.stringify(request, undefined, 1).replaceAll(root, '');
   await writeFile(join(dataOf(request.volumeId), `.${call}`), `${text}\n`);
 }
@@ -69,7 +82,9 @@ const node = {
     say('stage', volumeId);
     await makeData(dataOf(volumeId));
     await followAttributes('stage', request);
-    if (request.volumeContext['device'] === undefined) await bind(dataOf(volumeId), stagingTargetPath, false);
+    if (request.volumeContext['device'] === undefined) {
+      await bind(dataOf(volumeId), stagingTargetPath, false);
+    }
     return {};
   },
   async NodeUnstageVolume({ volumeId, stagingTargetPath }: VolumeRequest) {
@@ -82,7 +97,9 @@ const node = {
     say('publish', volumeId);
     const isEphemeral = volumeContext['csi.storage.k8s.io/ephemeral'] === 'true';
     const from = isEphemeral ? dataOf(volumeId) : stagingTargetPath;
-    if (isEphemeral) await makeData(from);
+    if (isEphemeral) {
+      await makeData(from);
+    }
     if (isEphemeral) {
       await writeFile(join(from, 'pod'), volumeContext['csi.storage.k8s.io/pod.name'] ?? '');
       await writeFile(join(from, 'tokens'), volumeContext['csi.storage.k8s.io/serviceAccount.tokens'] ?? '');
@@ -99,7 +116,9 @@ const node = {
     say('unpublish', volumeId);
     await unbind(targetPath);
     // Kubelets name inline ephemeral volumes csi-…; these are deleted with their pod.
-    if (volumeId.startsWith('csi-')) await rm(dataOf(volumeId), { recursive: true, force: true });
+    if (volumeId.startsWith('csi-')) {
+      await rm(dataOf(volumeId), { recursive: true, force: true });
+    }
     return {};
   },
 };
@@ -119,13 +138,17 @@ const registration = {
 };
 
 await mkdir(folder, { recursive: true });
-for (const socket of [endpoint, registrationSocket]) await rm(socket, { force: true });
+for (const socket of [endpoint, registrationSocket]) {
+  await rm(socket, { force: true });
+}
 const servers = [
   await serve(endpoint, { 'csi.v1.Node': node }),
   await serve(registrationSocket, { 'pluginregistration.Registration': registration }),
 ];
 process.on('SIGTERM', async () => {
-  for (const server of servers) server.forceShutdown();
+  for (const server of servers) {
+    server.forceShutdown();
+  }
   await Promise.all([endpoint, registrationSocket].map((socket) => rm(socket, { force: true })));
   process.exit(0);
 });

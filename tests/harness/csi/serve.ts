@@ -21,7 +21,9 @@ export async function serve(socketPath: string, services: Readonly<Record<string
     const handlers: UntypedServiceImplementation = {};
     for (const method of service.methodsArray) {
       const answer = answers[method.name];
-      if (answer === undefined) continue;
+      if (answer === undefined) {
+        continue;
+      }
       const request = method.resolvedRequestType as Type;
       const response = method.resolvedResponseType as Type;
       const bytes = (type: Type) => (value: object) => Buffer.from(type.encode(type.fromObject(value)).finish());

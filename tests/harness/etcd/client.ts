@@ -30,7 +30,9 @@ export class EtcdClient {
       const client = new EtcdClient(url, tls);
       try {
         const { code, text } = await client.call('KV/Range', { key: 'a' });
-        if (code !== 0) throw new Error(text);
+        if (code !== 0) {
+          throw new Error(text);
+        }
         return client;
       } catch (error) {
         client.close();
@@ -78,7 +80,9 @@ export class EtcdCall {
     let needed = PREFIX_BYTES;
     let status: Readonly<Record<string, unknown>> = {};
     const note = (headers: Readonly<Record<string, unknown>>) => {
-      if (headers['grpc-status'] !== undefined) status = headers;
+      if (headers['grpc-status'] !== undefined) {
+        status = headers;
+      }
     };
     stream.on('response', note);
     stream.on('trailers', note);
@@ -89,7 +93,9 @@ export class EtcdCall {
         const bytes = Buffer.concat(chunks, length);
         chunks = [bytes];
         needed = PREFIX_BYTES + bytes.readUInt32BE(1);
-        if (length < needed) return;
+        if (length < needed) {
+          return;
+        }
         this.messages.push(decodeMessage(methods[method][1], bytes.subarray(PREFIX_BYTES, needed)));
         chunks = [bytes.subarray(needed)];
         length -= needed;

@@ -83,7 +83,9 @@ const fields = new Map(
     message,
     text.split(' ').flatMap((part): Field[] => {
       const [name, number, type] = part.split(':');
-      if (name === undefined || number === undefined || type === undefined) return [];
+      if (name === undefined || number === undefined || type === undefined) {
+        return [];
+      }
       return [{ name, number: Number(number), type: type.replace('*', ''), repeats: type.endsWith('*') }];
     }),
   ]),
@@ -91,7 +93,9 @@ const fields = new Map(
 
 function fieldsOf(name: string): readonly Field[] {
   const found = fields.get(name);
-  if (found === undefined) throw new Error(`There is no message ${name}`);
+  if (found === undefined) {
+    throw new Error(`There is no message ${name}`);
+  }
   return found;
 }
 
@@ -99,11 +103,14 @@ export function encodeMessage(name: MessageName, message: Message): Buffer {
   const parts: Buffer[] = [];
   for (const { name: property, number, type, repeats } of fieldsOf(name)) {
     const value = message[property];
-    if (value === undefined) continue;
+    if (value === undefined) {
+      continue;
+    }
     const values = repeats ? (value as readonly Value[]) : [value];
     for (const each of values) {
-      if (type === 'int') parts.push(varint(number << 3), varint(each as number | bigint | boolean));
-      else {
+      if (type === 'int') {
+        parts.push(varint(number << 3), varint(each as number | bigint | boolean));
+      } else {
         const bytes = sized(type, each);
         parts.push(varint((number << 3) | 2), varint(bytes.length), bytes);
       }
@@ -113,15 +120,21 @@ export function encodeMessage(name: MessageName, message: Message): Buffer {
 }
 
 function sized(type: string, value: Value): Buffer {
-  if (type === 'text') return Buffer.from(value as string, 'latin1');
-  if (type === 'packed') return Buffer.concat((value as readonly number[]).map(varint));
+  if (type === 'text') {
+    return Buffer.from(value as string, 'latin1');
+  }
+  if (type === 'packed') {
+    return Buffer.concat((value as readonly number[]).map(varint));
+  }
   return encodeMessage(type as MessageName, value as Message);
 }
 
 function varint(value: number | bigint | boolean): Buffer {
   const bytes: number[] = [];
   let rest = BigInt.asUintN(64, BigInt(value));
-  for (; rest > 127n; rest >>= 7n) bytes.push(Number(rest & 127n) | 128);
+  for (; rest > 127n; rest >>= 7n) {
+    bytes.push(Number(rest & 127n) | 128);
+  }
   return Buffer.from([...bytes, Number(rest)]);
 }
 
@@ -133,18 +146,25 @@ export function decodeMessage(name: MessageName, bytes: Buffer): Message {
     let value = 0n;
     for (let shift = 0n; ; shift += 7n) {
       const byte = bytes[offset++];
-      if (byte === undefined) throw new Error(`${name} ends inside a number`);
+      if (byte === undefined) {
+        throw new Error(`${name} ends inside a number`);
+      }
       value |= BigInt(byte & 127) << shift;
-      if (byte < 128) return BigInt.asIntN(64, value);
+      if (byte < 128) {
+        return BigInt.asIntN(64, value);
+      }
     }
   };
   while (offset < bytes.length) {
     const tag = Number(integer());
     const field = fieldsOf(name).find(({ number }) => number === tag >> 3);
-    if (field === undefined) throw new Error(`${name} has an unknown field ${tag >> 3}`);
+    if (field === undefined) {
+      throw new Error(`${name} has an unknown field ${tag >> 3}`);
+    }
     let value: Value;
-    if ((tag & 7) === 0) value = exact(integer());
-    else {
+    if ((tag & 7) === 0) {
+      value = exact(integer());
+    } else {
       const size = Number(integer());
       const part = bytes.subarray(offset, offset + size);
       offset += size;

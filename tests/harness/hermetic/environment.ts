@@ -18,7 +18,9 @@ export function hermeticEnvironment(inherited: Environment): HermeticEnvironment
   const { TMPDIR: chosen = '' } = inherited;
   const temporary = SHORT_PLAIN_PATH.test(chosen) ? chosen : '/tmp';
   const folder = mkdtempSync(join(temporary, 'wherry-user-'));
-  for (const name of ['bin', 'home']) mkdirSync(join(folder, name));
+  for (const name of ['bin', 'home']) {
+    mkdirSync(join(folder, name));
+  }
   symlinkSync(process.execPath, join(folder, 'bin/node'));
   symlinkSync('/bin/sh', join(folder, 'bin/sh'));
   return {

@@ -16,9 +16,13 @@ export const takeRefusals = (): readonly string[] => refusals.splice(0);
 
 function check(program: string, environment: NodeJS.ProcessEnv | null | undefined): void {
   const found = findProgram(program, environment ?? process.env);
-  if (found === undefined) return;
+  if (found === undefined) {
+    return;
+  }
   const path = realpathSync(found);
-  if (allowed.some((place) => path === place || path.startsWith(`${place}/`))) return;
+  if (allowed.some((place) => path === place || path.startsWith(`${place}/`))) {
+    return;
+  }
   const message = `${found} is a program of the host: a test that needs it belongs in a *.host.test.ts`;
   refusals.push(message);
   throw new Error(message);

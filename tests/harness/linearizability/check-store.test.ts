@@ -29,14 +29,18 @@ function corrupt(history: readonly StoreOperation[], seed: number): StoreOperati
     const at = random.integer(history.length);
     const operation = history[at];
     const before = operation?.output;
-    if (operation === undefined || before === undefined) continue;
+    if (operation === undefined || before === undefined) {
+      continue;
+    }
     const i = before.results.findIndex((result) => typeof result === 'object');
     const other: Result = readings[random.integer(readings.length)];
     const output =
       i < 0 || random.next() < 0.1
         ? { ...before, revision: before.revision + (random.next() < 0.5 ? 7 : -7) }
         : { ...before, results: before.results.with(i, other) };
-    if (JSON.stringify(output) === JSON.stringify(before)) continue;
+    if (JSON.stringify(output) === JSON.stringify(before)) {
+      continue;
+    }
     return history.with(at, { ...operation, output });
   }
 }
@@ -44,10 +48,14 @@ function corrupt(history: readonly StoreOperation[], seed: number): StoreOperati
 /** A brute-force reference: tries every order, without memoization or pruning. */
 function hasOrder(operations: readonly StoreOperation[], state = storeModel.initial): boolean {
   const left = operations.filter(({ output }) => output !== undefined);
-  if (left.length === 0) return true;
+  if (left.length === 0) {
+    return true;
+  }
   const firstEndMs = Math.min(...left.map(({ endedMs }) => endedMs));
   return operations.some((operation, i) => {
-    if (operation.startedMs > firstEndMs) return false;
+    if (operation.startedMs > firstEndMs) {
+      return false;
+    }
     const rest = operations.toSpliced(i, 1);
     return storeModel.step(state, operation.input, operation.output).some((next) => hasOrder(rest, next));
   });
@@ -64,7 +72,9 @@ describe('checkStore', () => {
     let refused = 0;
     for (let seed = 1; seed <= 20; seed++) {
       const { kind } = checkStore(corrupt(randomHistory(seed, { ...shape, operations: 100 }), seed), limits);
-      if (kind === 'violation') refused += 1;
+      if (kind === 'violation') {
+        refused += 1;
+      }
     }
     expect(refused).toBeGreaterThanOrEqual(16);
   });

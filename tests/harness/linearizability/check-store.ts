@@ -25,7 +25,9 @@ export function checkStore(
     return { kind: 'violation', why: `Nobody asked for ${kind} ${key}=${value} at revision ${revision}` };
   }
   const disorder = findDisorder(settled);
-  if (disorder !== undefined) return { kind: 'violation', why: disorder };
+  if (disorder !== undefined) {
+    return { kind: 'violation', why: disorder };
+  }
   const verdicts = partition(settled).map((part) => checkLinearizable(storeModel, part, limits));
   return (
     verdicts.find(({ kind }) => kind === 'violation') ??
@@ -52,8 +54,12 @@ function findDisorder(operations: readonly StoreOperation[]): string | undefined
       return `Revision ${highest} was known before this began at ${startedMs.toFixed(1)} ms:\n  ${told}`;
     }
     const other = writers.get(output.revision);
-    if (isWrite && other !== undefined) return `Two writes have one revision:\n  ${other}\n  ${told}`;
-    if (isWrite) writers.set(output.revision, told);
+    if (isWrite && other !== undefined) {
+      return `Two writes have one revision:\n  ${other}\n  ${told}`;
+    }
+    if (isWrite) {
+      writers.set(output.revision, told);
+    }
   }
   return undefined;
 }
@@ -64,8 +70,9 @@ function partition(operations: readonly StoreOperation[]): StoreOperation[][] {
   const parents = new Map(keys.map((key) => [key, key]));
   const rootOf = (key: string): string => {
     let root = key;
-    for (let parent = parents.get(root); parent !== undefined && parent !== root; parent = parents.get(root))
+    for (let parent = parents.get(root); parent !== undefined && parent !== root; parent = parents.get(root)) {
       root = parent;
+    }
     parents.set(key, root);
     return root;
   };
@@ -75,7 +82,9 @@ function partition(operations: readonly StoreOperation[]): StoreOperation[][] {
     );
     const within = keys.filter((key) => ranges.some(([from, end]) => from <= key && key < end));
     const all = [...keysOf(operation), ...within];
-    for (const key of all) parents.set(rootOf(key), rootOf(all[0] ?? key));
+    for (const key of all) {
+      parents.set(rootOf(key), rootOf(all[0] ?? key));
+    }
     return all[0];
   });
   const groups = Map.groupBy(operations, (_, i) => rootOf(touched[i] ?? ''));

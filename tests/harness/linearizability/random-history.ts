@@ -46,9 +46,13 @@ export function randomHistory(
     .toSorted((a, b) => a.happensMs - b.happensMs)
     .map(({ number, client, startedMs, happensMs, endedMs, isLost, happens }) => {
       const input = randomInput(random, shape, `v${number}`, revisions);
-      if (!happens) return { client, input, output: undefined, startedMs, endedMs };
+      if (!happens) {
+        return { client, input, output: undefined, startedMs, endedMs };
+      }
       const response = txn(store, toRequest(input));
-      if (isRefusal(response)) throw new Error(`The store refused: ${response.refused}`);
+      if (isRefusal(response)) {
+        throw new Error(`The store refused: ${response.refused}`);
+      }
       const output = fromResponse(response);
       events.push(...eventsOf(input, output).map((event) => ({ ...event, atMs: happensMs })));
       for (const seen of output.results.flatMap((result) => (typeof result === 'object' ? result : []))) {
@@ -61,7 +65,9 @@ export function randomHistory(
 function eventsOf({ success, failure = [] }: StoreInput, { revision, succeeded, results }: StoreOutput) {
   return (succeeded ? success : failure).flatMap((action, i): Omit<SeenEvent, 'atMs'>[] => {
     const { kind, key } = action;
-    if (kind === 'put') return [{ kind, key, value: action.value, revision }];
+    if (kind === 'put') {
+      return [{ kind, key, value: action.value, revision }];
+    }
     return kind === 'delete' && results[i] === 1 ? [{ kind, key, value: '', revision }] : [];
   });
 }
@@ -77,14 +83,22 @@ export function randomInput(
   const other = `k${random.integer(keys)}`;
   const get: Action = { kind: 'get', key };
   if (random.next() < wide) {
-    if (random.next() < 0.3) return { success: [{ kind: 'get', key: 'k', rangeEnd: 'l' }] };
+    if (random.next() < 0.3) {
+      return { success: [{ kind: 'get', key: 'k', rangeEnd: 'l' }] };
+    }
     const puts = [...new Set([key, other])].map((one): Action => ({ kind: 'put', key: one, value }));
     return { success: random.next() < 0.5 ? puts : [get, { kind: 'get', key: other }] };
   }
   const choice = random.next();
-  if (choice < 0.4) return { success: [get] };
-  if (choice < 0.7) return { success: [{ kind: 'put', key, value }] };
-  if (choice < 0.8) return { success: [{ kind: 'delete', key }] };
+  if (choice < 0.4) {
+    return { success: [get] };
+  }
+  if (choice < 0.7) {
+    return { success: [{ kind: 'put', key, value }] };
+  }
+  if (choice < 0.8) {
+    return { success: [{ kind: 'delete', key }] };
+  }
   const modRevision = revisions.get(key) ?? 0;
   return { compare: [{ key, modRevision }], success: [{ kind: 'put', key, value }], failure: [get] };
 }

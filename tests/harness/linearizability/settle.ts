@@ -33,11 +33,15 @@ export function settle(operations: readonly StoreOperation[]): StoreOperation[] 
 
   return operations.map((operation) => {
     const { input, output } = operation;
-    if (output !== undefined) return operation;
+    if (output !== undefined) {
+      return operation;
+    }
     for (const branch of [input.success, input.failure ?? []]) {
       const sighting = seen(branch);
       // The response can be inferred only for a branch that consists of puts.
-      if (sighting === undefined || branch.some(({ kind }) => kind !== 'put')) continue;
+      if (sighting === undefined || branch.some(({ kind }) => kind !== 'put')) {
+        continue;
+      }
       const results = branch.map(() => undefined);
       const told = { revision: sighting.modRevision, succeeded: branch === input.success, results };
       return { ...operation, output: told, endedMs: sighting.atMs };
@@ -59,7 +63,9 @@ function firstSightings(sightings: readonly Sighting[]): ReadonlyMap<string, Sig
   const first = new Map<string, Sighting>();
   for (const sighting of sightings) {
     const known = first.get(nameOf(sighting));
-    if (known === undefined || sighting.atMs < known.atMs) first.set(nameOf(sighting), sighting);
+    if (known === undefined || sighting.atMs < known.atMs) {
+      first.set(nameOf(sighting), sighting);
+    }
   }
   return first;
 }

@@ -30,8 +30,12 @@ function toOperation(action: Action): RequestOp {
 }
 
 function toResult(answer: ResponseOp): Result {
-  if (answer.kind === 'deleteRange') return answer.response.deleted;
-  if (answer.kind !== 'range') return undefined;
+  if (answer.kind === 'deleteRange') {
+    return answer.response.deleted;
+  }
+  if (answer.kind !== 'range') {
+    return undefined;
+  }
   return answer.response.kvs.map(({ key, value, modRevision }) => ({
     key: key.toString(),
     value: value.toString(),

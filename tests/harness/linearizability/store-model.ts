@@ -58,7 +58,9 @@ export const storeModel: Model<StoreState, StoreInput, StoreOutput> = {
   rank: ({ revision }) => revision,
   fingerprint: ({ revision, keys }) => {
     let text = `${revision}`;
-    for (const [key, held] of keys) text += `\n${key}=${held.value}${held.isExact ? '@' : '>'}${held.revision}`;
+    for (const [key, held] of keys) {
+      text += `\n${key}=${held.value}${held.isExact ? '@' : '>'}${held.revision}`;
+    }
     return text;
   },
   describe,
@@ -83,7 +85,9 @@ function guess(state: StoreState, { compare = [], success, failure = [] }: Store
     .filter((actions) => writes(state.keys, actions))
     .map((actions) => {
       const draft = new Draft(state, undefined);
-      for (const action of actions) draft.do(action);
+      for (const action of actions) {
+        draft.do(action);
+      }
       return draft.finish(state.revision);
     });
 }
@@ -92,20 +96,32 @@ function follow(state: StoreState, input: StoreInput, output: StoreOutput): read
   const { compare = [], success, failure = [] } = input;
   const { revision, succeeded, results } = output;
   const verdicts = compare.map(({ key, modRevision }) => isAt(state.keys.get(key), modRevision));
-  if (succeeded ? verdicts.includes(false) : verdicts.every((verdict) => verdict === true)) return [];
+  if (succeeded ? verdicts.includes(false) : verdicts.every((verdict) => verdict === true)) {
+    return [];
+  }
   const actions = succeeded ? success : failure;
-  if (writes(state.keys, actions) ? revision <= state.revision : revision < state.revision) return [];
+  if (writes(state.keys, actions) ? revision <= state.revision : revision < state.revision) {
+    return [];
+  }
   const draft = new Draft(state, revision);
   // A condition that held reveals the revision of an unanswered write.
-  if (succeeded) for (const { key, modRevision } of compare) draft.learn(key, modRevision);
+  if (succeeded) {
+    for (const { key, modRevision } of compare) {
+      draft.learn(key, modRevision);
+    }
+  }
   const fits = actions.every((action, i) => agrees(draft, draft.do(action), results[i], revision));
   return fits ? [draft.finish(revision)] : [];
 }
 
 /** Undefined if the key's revision is not known exactly enough to decide. */
 function isAt(held: Held | undefined, modRevision: number): boolean | undefined {
-  if (held === undefined) return modRevision === 0;
-  if (held.isExact) return held.revision === modRevision;
+  if (held === undefined) {
+    return modRevision === 0;
+  }
+  if (held.isExact) {
+    return held.revision === modRevision;
+  }
   return modRevision <= held.revision ? false : undefined;
 }
 
@@ -115,11 +131,17 @@ function writes(keys: StoreState['keys'], actions: readonly Action[]): boolean {
 
 /** Compares what the model would answer with what the store did, and learns revisions from it. */
 function agrees(draft: Draft, expected: readonly string[] | number | undefined, result: Result, now: number): boolean {
-  if (typeof expected !== 'object') return expected === result;
-  if (typeof result !== 'object' || result.length !== expected.length) return false;
+  if (typeof expected !== 'object') {
+    return expected === result;
+  }
+  if (typeof result !== 'object' || result.length !== expected.length) {
+    return false;
+  }
   return result.every(({ key, value, modRevision }, i) => {
     const held = draft.keys.get(key);
-    if (key !== expected[i] || held?.value !== value || isAt(held, modRevision) === false) return false;
+    if (key !== expected[i] || held?.value !== value || isAt(held, modRevision) === false) {
+      return false;
+    }
     draft.learn(key, modRevision);
     return modRevision <= now;
   });
@@ -142,7 +164,9 @@ class Draft {
     switch (kind) {
       case 'get': {
         const { rangeEnd } = action;
-        if (rangeEnd === undefined) return this.keys.has(key) ? [key] : [];
+        if (rangeEnd === undefined) {
+          return this.keys.has(key) ? [key] : [];
+        }
         return [...this.keys.keys()].filter((one) => one >= key && one < rangeEnd).sort();
       }
       case 'put':
@@ -153,7 +177,9 @@ class Draft {
         });
         return undefined;
       case 'delete': {
-        if (!this.keys.has(key)) return 0;
+        if (!this.keys.has(key)) {
+          return 0;
+        }
         this.#set(key, undefined);
         return 1;
       }
@@ -162,7 +188,9 @@ class Draft {
 
   learn(key: string, revision: number): void {
     const held = this.keys.get(key);
-    if (held?.isExact === false) this.#set(key, { value: held.value, revision, isExact: true });
+    if (held?.isExact === false) {
+      this.#set(key, { value: held.value, revision, isExact: true });
+    }
   }
 
   finish(revision: number): StoreState {
@@ -182,9 +210,13 @@ function describe({ compare = [], success, failure = [] }: StoreInput, output: S
   const branch = (actions: readonly Action[]) => actions.map(describeAction).join(', ') || 'nothing';
   const asked =
     conditions === '' ? branch(success) : `if ${conditions} then ${branch(success)} else ${branch(failure)}`;
-  if (output === undefined) return `${asked} → never told`;
+  if (output === undefined) {
+    return `${asked} → never told`;
+  }
   const results = output.results.flatMap((result) => {
-    if (typeof result !== 'object') return result === undefined ? [] : [`${result} deleted`];
+    if (typeof result !== 'object') {
+      return result === undefined ? [] : [`${result} deleted`];
+    }
     return [result.map(({ key, value, modRevision }) => `${key}=${value}@${modRevision}`).join(', ') || 'no key'];
   });
   const outcome = conditions === '' ? [] : [output.succeeded ? 'condition held' : 'condition did not hold'];
@@ -192,7 +224,9 @@ function describe({ compare = [], success, failure = [] }: StoreInput, output: S
 }
 
 function describeAction(action: Action): string {
-  if (action.kind === 'put') return `put ${action.key}=${action.value}`;
+  if (action.kind === 'put') {
+    return `put ${action.key}=${action.value}`;
+  }
   const end = action.kind === 'get' && action.rangeEnd !== undefined ? ` … ${action.rangeEnd}` : '';
   return `${action.kind} ${action.key}${end}`;
 }

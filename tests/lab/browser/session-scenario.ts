@@ -87,7 +87,9 @@ export async function playSession(seed: number, nextTurn: (fn: () => void) => un
   await cluster.run(
     (async () => {
       await cluster.up();
-      for (const [line] of session) await type(line);
+      for (const [line] of session) {
+        await type(line);
+      }
     })(),
   );
   const known = { names: () => ['web'], daemons: [], files: [] };

@@ -41,7 +41,9 @@ async function serve(...words) {
     timeout: 900_000,
   });
   servers.push({ child, closed: once(child, 'close') });
-  for await (const line of createInterface({ input: child.stdout })) return line;
+  for await (const line of createInterface({ input: child.stdout })) {
+    return line;
+  }
   throw new Error(`wherry ${words.join(' ')} printed no link`);
 }
 
@@ -96,7 +98,9 @@ afterEach(() => expect(mishaps.splice(0)).toEqual([]));
 afterAll(async () => {
   await browser?.close();
   await client?.close();
-  for (const { child } of servers) child.kill('SIGTERM');
+  for (const { child } of servers) {
+    child.kill('SIGTERM');
+  }
   await Promise.all(servers.map(({ closed }) => closed));
   await cluster.down();
 });
@@ -170,8 +174,9 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
   expect(await cluster.wherryOk(['fault', 'list', '--name', cluster.name])).toMatch(/kill store-2 +wherry console/);
   await select('pods/default/web');
   await shows('.inspector pre', 'nodeName: hollow-node-1');
-  for (const fault of ['partition', 'kill'])
+  for (const fault of ['partition', 'kill']) {
     await command('undo', 'Undo', page.locator('header .fault', { hasText: fault }));
+  }
   await shows('main .notice', 'Select anything');
   await page.keyboard.press('Escape');
   await press('Activity');
@@ -188,7 +193,9 @@ test('cuts a member off, says that the quorum is lost, still shows objects, and 
 test('a console that starts without the API says that the objects are not known', async () => {
   await cluster.wherryOk(['daemon', 'kill', 'apiserver', '--name', cluster.name]);
   await page.goto(await serve('console'));
-  for (const part of ['.nodes', '.services', '.workloads']) await shows(part, 'Not known');
+  for (const part of ['.nodes', '.services', '.workloads']) {
+    await shows(part, 'Not known');
+  }
   await cluster.wherryOk(['daemon', 'start', 'apiserver', '--name', cluster.name]);
   await shows('.workloads', 'There is no Deployment, and no pod.');
 });

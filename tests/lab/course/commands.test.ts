@@ -138,7 +138,9 @@ test.each(lessons)(
     expect(lines).toHaveLength(exercises[experiment].length);
     const { cluster, type } = await start(withFlagsAtStart(builtInExperiment(experiment)).cluster);
     // The exercises of the first steps use what their experiments leave.
-    if (isWarmUp) await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
+    if (isWarmUp) {
+      await cluster.run(playOn(cluster, builtInExperiment(experiment), playOptions));
+    }
     for (const [index, [afterS, shows]] of exercises[experiment].entries()) {
       await cluster.advance(afterS * 1000);
       expect((await type(lines[index])).output, lines[index]).toMatch(shows);
@@ -160,8 +162,9 @@ test.each(playable)('the hints of $name name only commands that the terminal has
   const { type } = await startPlay(name);
   const lines = hints.flatMap(commandsOf);
   expect(lines).not.toEqual([]);
-  for (const line of lines)
+  for (const line of lines) {
     expect((await type(line)).output, line).not.toMatch(/^$|simulated|unknown (command|option|flag)|needs real/);
+  }
 });
 
 const budget = 'pdb payments -n payments';
@@ -173,7 +176,8 @@ test.each([
 ])('endless-drain is not solved by a drain after "%s", even if that is undone', async (lift, restore) => {
   const { type, check } = await startPlay('endless-drain');
   const scale = 'wherry scale deployment payments -n payments --replicas 3';
-  for (const line of [lift, 'wherry drain hollow-node-1', scale, 'sleep 5', restore])
+  for (const line of [lift, 'wherry drain hollow-node-1', scale, 'sleep 5', restore]) {
     expect(await type(line)).toMatchObject({ code: 0 });
+  }
   expect(await check()).toMatch(/^For a while a safeguard/);
 });

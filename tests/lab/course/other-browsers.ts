@@ -49,7 +49,9 @@ export async function startWebKit(): Promise<Browser> {
   const call = async (path: string, body: object) => {
     const response = await fetch(`http://127.0.0.1:${port}/${path}`, { method: 'POST', body: JSON.stringify(body) });
     const { value } = await response.json();
-    if (!response.ok) throw new Error(`WebKit: ${value.error}: ${value.message}`);
+    if (!response.ok) {
+      throw new Error(`WebKit: ${value.error}: ${value.message}`);
+    }
     return value;
   };
   try {
@@ -86,7 +88,9 @@ export async function startFirefox(): Promise<Browser> {
       visit: (url) => call('browsingContext.navigate', { context, url, wait: 'complete' }),
       async evaluate(expression) {
         const answer = await call('script.evaluate', { expression, target: { context }, awaitPromise: true });
-        if (answer.type === 'exception') throw new Error(`Firefox: ${answer.exceptionDetails.text}`);
+        if (answer.type === 'exception') {
+          throw new Error(`Firefox: ${answer.exceptionDetails.text}`);
+        }
         return answer.result.value;
       },
       close,
@@ -107,8 +111,12 @@ async function connectBidi(url: string) {
   const waiting = new Map();
   socket.onmessage = ({ data }) => {
     const { id, type, result, message } = JSON.parse(data);
-    if (type === 'success') waiting.get(id).resolve(result);
-    if (type === 'error') waiting.get(id).reject(new Error(`Firefox: ${message}`));
+    if (type === 'success') {
+      waiting.get(id).resolve(result);
+    }
+    if (type === 'error') {
+      waiting.get(id).reject(new Error(`Firefox: ${message}`));
+    }
   };
   return (method: string, params: object) =>
     new Promise((resolve, reject) => {

@@ -80,7 +80,9 @@ test.each(lessons)('lesson $title', async ({ title, experiment, right }) => {
   await shows('.course', 'Open the report');
   const told = await page.locator('.narration li > :last-child').allTextContents();
   expect(told.length).toBeGreaterThan(2);
-  for (const sentence of told) expect(sentence).toMatch(/^(?!The fault begins|until |wherry )[^{|]*\.$/);
+  for (const sentence of told) {
+    expect(sentence).toMatch(/^(?!The fault begins|until |wherry )[^{|]*\.$/);
+  }
   const text = await page.locator('.course').textContent();
   expect(text).toContain('You predicted right');
   expect(text).toMatch(evidence[experiment]);
@@ -136,7 +138,9 @@ test('a lesson by keyboard, with a wrong prediction; the progress outlasts the p
   await page.locator('.course .entry').nth(3).press('Enter');
   await says('Choose an answer');
   expect(await focused()).toBe(lessons[3].title);
-  for (const key of ['Tab', 'Space', 'Tab', 'Enter']) await page.keyboard.press(key);
+  for (const key of ['Tab', 'Space', 'Tab', 'Enter']) {
+    await page.keyboard.press(key);
+  }
   await says(/^Not this time\. The answer is B\.$/);
   expect(await focused()).toBe('Run the experiment');
   const source = page.getByRole('link', { name: 'The election' });

@@ -119,8 +119,9 @@ beforeAll(async () => {
   await type(
     'create job fails --image busybox -- sh -c \'exit 1\'; patch job fails -p \'{"spec":{"backoffLimit":1}}\'',
   );
-  for (const [name, container, spec] of pods)
+  for (const [name, container, spec] of pods) {
     expect(await apply(manifest(name, container, spec))).toBe(`pod/${name} created\n`);
+  }
   await cluster.advance(100_000);
 });
 
@@ -206,8 +207,9 @@ test('what is not simulated is said by apply, in an event, in the log and by cur
   const what = 'image "redis:7" is not simulated';
   expect(await type('run cache --image redis:7 --port 6379 --expose')).toContain(what);
   await cluster.advance(3_000);
-  for (const line of ['events --for pod/cache', 'logs cache', 'curl cache:6379'])
+  for (const line of ['events --for pod/cache', 'logs cache', 'curl cache:6379']) {
     expect(await type(line), line).toContain(what);
+  }
   expect(await type('events --for pod/cache')).not.toContain('Successfully pulled');
   await type("run halfway --image alpine -- sh -c 'echo a; cat /proc/meminfo; echo b'; sleep 3");
   expect(await type('logs halfway')).toMatch(/^a\nsimulation: the file \/proc\/meminfo is not simulated.*\n$/);

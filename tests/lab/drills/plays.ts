@@ -12,7 +12,9 @@ const playsAllVariants = process.env.WHERRY_TEST_DRILL_VARIANTS === 'all';
 
 /** By the cluster that they need. An upgrade goes from the official programs to Wherry, so it has only one side. */
 export const drills = Object.groupBy(allDrills({ root: repository }), ({ size }) => {
-  if (size.upgradable) return 'upgrades';
+  if (size.upgradable) {
+    return 'upgrades';
+  }
   return size.controlPlanes > 1 ? 'replicated' : 'single';
 });
 

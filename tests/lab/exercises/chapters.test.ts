@@ -29,6 +29,9 @@ test.each(exercises)('chapter %s shows what its commands print', async (chapter)
   // The examples in the text share one cluster, and "Try it" begins on a new one.
   const [text, rest] = page.split(tryIt);
   const printed = (await withOutput(text)) + (await withOutput(tryIt)) + rest;
-  if (process.env.WHERRY_TEST_REWRITE_BOOK === 'true') writeFileSync(path, printed);
-  else expect(comparable(printed, chanceIn[chapter])).toEqual(comparable(page, chanceIn[chapter]));
+  if (process.env.WHERRY_TEST_REWRITE_BOOK === 'true') {
+    writeFileSync(path, printed);
+  } else {
+    expect(comparable(printed, chanceIn[chapter])).toEqual(comparable(page, chanceIn[chapter]));
+  }
 });

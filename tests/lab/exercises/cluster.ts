@@ -31,7 +31,9 @@ export async function simulatedCluster(settings, files = {}) {
    */
   async function run(line, manifest = {}) {
     const { code, output } = await attempt(line, manifest);
-    if (code !== 0) throw new Error(`"${line}" failed: ${output}`);
+    if (code !== 0) {
+      throw new Error(`"${line}" failed: ${output}`);
+    }
     return output;
   }
 

@@ -14,15 +14,18 @@ const notCopied = /^(\.git|\.cache|\.exercises|node_modules|lib|wherry-.*\.tgz)$
 export function startExercise(exercise, folder) {
   const modules = join(repository, 'node_modules');
   mkdirSync(join(folder, 'node_modules/@wherry'), { recursive: true });
-  for (const name of readdirSync(repository).filter((each) => !notCopied.test(each)))
+  for (const name of readdirSync(repository).filter((each) => !notCopied.test(each))) {
     cpSync(join(repository, name), join(folder, name), {
       recursive: true,
       filter: (path) => basename(path) !== 'node_modules',
     });
-  for (const name of readdirSync(modules).filter((each) => each !== '@wherry' && !each.startsWith('.vite')))
+  }
+  for (const name of readdirSync(modules).filter((each) => each !== '@wherry' && !each.startsWith('.vite'))) {
     symlinkSync(join(modules, name), join(folder, 'node_modules', name));
-  for (const name of readdirSync(join(modules, '@wherry')))
+  }
+  for (const name of readdirSync(join(modules, '@wherry'))) {
     symlinkSync(`../../packages/${name}`, join(folder, 'node_modules/@wherry', name));
+  }
   applyPatchFile(exercise, 'start', folder);
 }
 
@@ -40,11 +43,15 @@ export function applyPatchFile(exercise, kind, folder) {
  */
 export function patched(exercise, kind, read) {
   const file = join(import.meta.dirname, exercise, `${kind}.patch`);
-  if (kind === 'start' && !existsSync(file)) return [];
+  if (kind === 'start' && !existsSync(file)) {
+    return [];
+  }
   return parsePatch(readFileSync(file, 'utf8')).map((patch) => {
     const path = patch.newFileName.replace(/^b\//, '');
     const text = applyPatch(read(path), patch);
-    if (text === false) throw new Error(`Cannot apply ${exercise}/${kind}.patch: ${path} has changed`);
+    if (text === false) {
+      throw new Error(`Cannot apply ${exercise}/${kind}.patch: ${path} has changed`);
+    }
     return [path, text];
   });
 }

@@ -22,7 +22,9 @@ if (!existsSync(folder)) {
   renameSync(draft, folder);
 }
 const { status, error } = spawnSync(process.execPath, checkArguments(exercise), { cwd: folder, stdio: 'inherit' });
-if (error !== undefined) throw error;
+if (error !== undefined) {
+  throw error;
+}
 console.log(
   status === 0
     ? `Solved. Compare your answer with tests/lab/exercises/${exercise}/solution.patch.`

@@ -25,7 +25,9 @@ export async function withOutput(markdown, { seed = 1, pauseS = 2 } = {}) {
       await run.advanceTo(run.nowUs + pauseS * 1e6);
       await run.act({ kind: 'command', line, files: JSON.parse(examples) });
       await run.advanceUntil(run.shell.ended, run.nowUs + COMMAND_US_MAX);
-      if (!output.endsWith('\n')) output += '\n';
+      if (!output.endsWith('\n')) {
+        output += '\n';
+      }
     }
     blocks.push(`\`\`\`console\n${output.replace(/ +$/gm, '')}\`\`\``);
   }

@@ -44,7 +44,9 @@ const findingTrials = JSON.parse(readFileSync(join(import.meta.dirname, 'finding
 async function findingOf(name, mutation, switchedOn) {
   const first = findingTrials[name] ?? 1;
   const { found, traces } = await search(mutation, 1, CPU_SECONDS, switchedOn, first);
-  if (found && traces.length > 1) console.log(`For finding-trials.json: "${name}": ${first + traces.length - 1}`);
+  if (found && traces.length > 1) {
+    console.log(`For finding-trials.json: "${name}": ${first + traces.length - 1}`);
+  }
   return found;
 }
 
@@ -73,7 +75,9 @@ test('Ctrl-C during shrinking keeps the finding', async () => {
   const exited = once(child, 'exit');
   let command = '';
   for await (const line of createInterface(child.stdout)) {
-    if (!line.startsWith('  wherry lab run')) continue;
+    if (!line.startsWith('  wherry lab run')) {
+      continue;
+    }
     command = line.trim();
     child.kill('SIGINT');
   }

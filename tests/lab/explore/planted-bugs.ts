@@ -81,8 +81,8 @@ export const plantedBugs = [
   {
     name: 'a later list forgets deletions',
     file: 'client/src/informer/informer.ts',
-    from: 'if (!listed.has(key)) this.remove(key)',
-    to: ';',
+    from: 'if (!listed.has(key))',
+    to: 'if (false)',
   },
   {
     name: 'pods of equal priority are preempted',

@@ -146,7 +146,9 @@ test('drop-watches: streams end, and begin again afterwards', async () => {
   let later: ConfigMap | undefined;
   for await (const event of client.watch(resources.configmaps, { namespace })) {
     later ??= await write();
-    if (event.object.metadata?.uid === later.metadata?.uid) return;
+    if (event.object.metadata?.uid === later.metadata?.uid) {
+      return;
+    }
   }
   expect.fail('a watch ended after the fault');
 });
@@ -183,7 +185,9 @@ test.each(['failing-disk', 'torn-write'])(
 test('full-disk: with the mitigation full-disk-alarm, the store raises its alarm, and accepts as much as before once space is freed', async () => {
   const fill = async (times: number) => {
     const large = { metadata: { generateName: 'large-', namespace }, data: { text: 'x'.repeat(900_000) } };
-    for (let i = 0; i < times; i++) await client.create(resources.configmaps, large);
+    for (let i = 0; i < times; i++) {
+      await client.create(resources.configmaps, large);
+    }
   };
   // Past the first, small file of its log.
   await fill(2);

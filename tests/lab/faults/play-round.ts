@@ -18,14 +18,18 @@ let flagValue = 10_000;
 const restarts: Readonly<Record<string, (stage: Stage, daemons: readonly string[]) => Promise<void>>> = {
   // These commands fail for a daemon that a fault keeps down, or that dies of it at once.
   async 'a kill'(stage, daemons) {
-    for (const daemon of daemons) await stage.wherry(['daemon', 'kill', daemon]);
+    for (const daemon of daemons) {
+      await stage.wherry(['daemon', 'kill', daemon]);
+    }
     // The store first, since an API server does not start without it.
     for (const daemon of daemons.toSorted((a, b) => Number(b.startsWith('store')) - Number(a.startsWith('store')))) {
       await stage.wherry(['daemon', 'start', daemon]);
     }
   },
   async 'a crash'(stage, daemons) {
-    for (const daemon of daemons.filter((name) => stage.daemon(name).state === 'running')) stage.crash(daemon);
+    for (const daemon of daemons.filter((name) => stage.daemon(name).state === 'running')) {
+      stage.crash(daemon);
+    }
   },
   async 'a restart by up'(stage, daemons) {
     flagValue++;
@@ -57,10 +61,14 @@ export async function playRound(stage: Stage, rows: readonly Row[]): Promise<voi
       await until(stage, `"${row.fault}" ${when}`, async () =>
         row.holds?.({ stage, hits, hitsBefore: hitsBefore(row) }),
       );
-      if (row.state !== undefined) expect(stage.daemon(row.daemon).state, `${row.fault} ${when}`).toBe(row.state);
+      if (row.state !== undefined) {
+        expect(stage.daemon(row.daemon).state, `${row.fault} ${when}`).toBe(row.state);
+      }
     }
     const hits = await allHits();
-    for (const row of rows) expect(hits(row), `${row.fault} ${when}`).toBeGreaterThanOrEqual(hitsBefore(row));
+    for (const row of rows) {
+      expect(hits(row), `${row.fault} ${when}`).toBeGreaterThanOrEqual(hitsBefore(row));
+    }
   };
 
   await check('at first', () => 0);
@@ -105,7 +113,9 @@ async function until({ clock }: Stage, what: string, attempt: () => Promise<unkn
       await attempt();
       return;
     } catch (cause) {
-      if (clock.monotonicMs() > deadlineMs) throw new Error(`${what}: ${cause}`, { cause });
+      if (clock.monotonicMs() > deadlineMs) {
+        throw new Error(`${what}: ${cause}`, { cause });
+      }
     }
     await clock.sleep(POLL_MS);
   }

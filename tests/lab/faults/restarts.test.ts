@@ -27,7 +27,9 @@ let stage: Stage;
 function stateOf(pid: number): string {
   const { stdout } = spawnSync('ps', ['-o', 'state=', '-p', String(pid)], { encoding: 'utf8' });
   const state = stdout.trim().charAt(0);
-  if (state === '' || state === 'Z') return 'gone';
+  if (state === '' || state === 'Z') {
+    return 'gone';
+  }
   return state === 'T' ? 'paused' : 'running';
 }
 

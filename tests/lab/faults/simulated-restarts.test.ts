@@ -8,7 +8,9 @@ import { rounds, type Stage } from './table.ts';
 const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, stores: 3, nodes: 1, hollowNodes: 2 });
 /** A member whose disk fails is gone again at once. */
 const lastHosts = new Map();
-for (const [name, process] of cluster.processes) process.onEnd.add((host) => lastHosts.set(name, host));
+for (const [name, process] of cluster.processes) {
+  process.onEnd.add((host) => lastHosts.set(name, host));
+}
 const stage: Stage = {
   clock: cluster.world.clock,
   transport: cluster.transport(),

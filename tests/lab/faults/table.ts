@@ -73,9 +73,13 @@ async function watchOutcome(stage: Stage, agent: string): Promise<string> {
   await write(stage);
   return withTimeout(stage.clock, SILENCE_MS, async (signal) => {
     try {
-      for await (const _ of clientOf(stage, agent).watch(resources.configmaps, { namespace, signal })) return 'event';
+      for await (const _ of clientOf(stage, agent).watch(resources.configmaps, { namespace, signal })) {
+        return 'event';
+      }
     } catch (error) {
-      if (!signal.aborted) throw error;
+      if (!signal.aborted) {
+        throw error;
+      }
     }
     return signal.aborted ? 'silence' : 'end';
   });

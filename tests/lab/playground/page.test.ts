@@ -205,7 +205,9 @@ test('a here-document, a file, edit and a shell in a pod, and a link that replay
     .locator('.cm-line', { hasText: /^ {2}replicas: 3$/ })
     .first()
     .click();
-  for (const key of ['End', 'Backspace', '2', 'Control+Enter']) await page.keyboard.press(key);
+  for (const key of ['End', 'Backspace', '2', 'Control+Enter']) {
+    await page.keyboard.press(key);
+  }
   await shows('.xterm-rows', 'deployment.apps/echo edited');
   await shows('.service', /echo2\/2 ready/);
   await enter('kubectl exec -it deploy/echo -- sh', /:\/app \$/);

@@ -22,7 +22,9 @@ async function visit(viewport) {
   onTestFinished(() => user.page.context().close());
   await user.shows('.service', 'kubernetes');
   const showPane = async (name) => {
-    if (viewport === phone) await user.page.locator('.panes').getByText(name).click();
+    if (viewport === phone) {
+      await user.page.locator('.panes').getByText(name).click();
+    }
   };
   return { ...user, showPane };
 }

@@ -16,7 +16,9 @@ export async function serveSite(version = VERSION) {
   const mishaps = [];
   const server = createServer(({ url }, response) => {
     const name = url.replace(SUBPATH, '') || 'index.html';
-    if (!files.has(name)) mishaps.push(`request for ${url}`);
+    if (!files.has(name)) {
+      mishaps.push(`request for ${url}`);
+    }
     response.writeHead(files.has(name) ? 200 : 404, { 'content-type': types[extname(name)] ?? 'text/plain' });
     response.end(files.get(name));
   }).listen(0, '127.0.0.1');
@@ -83,7 +85,9 @@ export function cutTexts(page) {
       for (let around = element; !around.matches('.map'); around = around.parentElement) {
         const box = around.getBoundingClientRect();
         const isLimit = around.matches('.card') || getComputedStyle(around).overflowX === 'hidden';
-        if (isLimit && (text.right > box.right + 1 || text.bottom > box.bottom + 3)) return true;
+        if (isLimit && (text.right > box.right + 1 || text.bottom > box.bottom + 3)) {
+          return true;
+        }
       }
       return false;
     };

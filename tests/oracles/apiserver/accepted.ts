@@ -42,17 +42,27 @@ export function parseAccepted(text: string): readonly AcceptedEntry[] {
   const accepted = groups.flatMap(({ reason, entries }) => entries.map((entry) => ({ ...entry, reason })));
   for (const entry of accepted) {
     const problem = problemOf(entry);
-    if (problem !== undefined) throw new Error(`An accepted difference ${problem}: ${JSON.stringify(entry)}`);
+    if (problem !== undefined) {
+      throw new Error(`An accepted difference ${problem}: ${JSON.stringify(entry)}`);
+    }
   }
   return accepted;
 }
 
 function problemOf({ cases = [], differences = [], reason, steps, suite }: AcceptedEntry): string | undefined {
-  if (!reason) return 'has no reason';
-  if (!suite || cases.length === 0) return 'names no suite and cases';
+  if (!reason) {
+    return 'has no reason';
+  }
+  if (!suite || cases.length === 0) {
+    return 'names no suite and cases';
+  }
   const isWhole = ({ at, official, wherry }: Difference) => ![at, official, wherry].includes(undefined);
-  if (differences.length === 0 || !differences.every(isWhole)) return 'needs a place and both values';
-  if (differences.some(needsSteps) && !steps?.length) return 'in the status or the events needs its steps';
+  if (differences.length === 0 || !differences.every(isWhole)) {
+    return 'needs a place and both values';
+  }
+  if (differences.some(needsSteps) && !steps?.length) {
+    return 'in the status or the events needs its steps';
+  }
   return undefined;
 }
 
@@ -72,7 +82,9 @@ export function verdictOn(outcome: Outcome, accepted: readonly AcceptedEntry[]):
       }
       for (const name of namesLike(pattern, outcome.ran)) {
         const { found, missing } = occurrences(entry, findingsByCase.get(name) ?? []);
-        for (const difference of found) excused.add(difference);
+        for (const difference of found) {
+          excused.add(difference);
+        }
         outdated.push(...missing.map((text) => `${name}: ${text} (${entry.reason})`));
       }
     }
@@ -92,15 +104,21 @@ function occurrences({ differences, steps }: Entry, findings: readonly Finding[]
       const ofStep = findings.filter((finding) => step === undefined || finding.step === step);
       const same = ofStep.flatMap((finding) => finding.differences).filter((each) => keyOf(each) === key);
       found.push(...same);
-      if (same.length === 0) missing.push(step === undefined ? key : `step ${step}, ${key}`);
+      if (same.length === 0) {
+        missing.push(step === undefined ? key : `step ${step}, ${key}`);
+      }
     }
   }
   return { found, missing };
 }
 
 function namesLike(pattern: string, names: ReadonlySet<string>): readonly string[] {
-  if (names.has(pattern)) return [pattern];
-  if (!pattern.includes('*')) return [];
+  if (names.has(pattern)) {
+    return [pattern];
+  }
+  if (!pattern.includes('*')) {
+    return [];
+  }
   const expression = new RegExp(`^${pattern.split('*').map(RegExp.escape).join('.*')}$`, 's');
   return [...names].filter((name) => expression.test(name));
 }

@@ -34,7 +34,9 @@ export function differencesOf(official: PlainAnswer, wherry: PlainAnswer): reado
  */
 export function outcomeDifferencesOf(official: PlainAnswer, wherry: PlainAnswer): readonly Difference[] {
   const isRefusedAlike = wherry.status >= 400 && (official.status === wherry.status || official.status === 0);
-  if (isRefusedAlike) return compareEvents(official, wherry);
+  if (isRefusedAlike) {
+    return compareEvents(official, wherry);
+  }
   return differencesOf({ ...official, headers: {}, events: [] }, { ...wherry, headers: {}, events: [] });
 }
 
@@ -45,7 +47,9 @@ export function keyOf({ at, official, wherry }: Difference): string {
 
 function compareEvents(official: PlainAnswer, wherry: PlainAnswer): readonly Difference[] {
   const [theirTypes, ourTypes] = [official, wherry].map(({ events }) => events.map(({ type }) => type));
-  if (!isDeepStrictEqual(theirTypes, ourTypes)) return [{ at: 'events', official: theirTypes, wherry: ourTypes }];
+  if (!isDeepStrictEqual(theirTypes, ourTypes)) {
+    return [{ at: 'events', official: theirTypes, wherry: ourTypes }];
+  }
   return official.events.flatMap(({ object: theirs }, index) => {
     const ours = wherry.events[index]?.object;
     const repeatsBodies =
@@ -58,7 +62,9 @@ function compareEvents(official: PlainAnswer, wherry: PlainAnswer): readonly Dif
 
 function compareBodies(official, wherry): readonly Difference[] {
   const [theirs, ours] = [official, wherry].map(causesOf);
-  if (theirs.length === 0 || ours.length === 0) return compare(official, wherry, 'body');
+  if (theirs.length === 0 || ours.length === 0) {
+    return compare(official, wherry, 'body');
+  }
   const ofCauses = compareItems(theirs, ours, 'body.details.causes');
   // The message repeats the causes.
   const rest = (body) => ({
@@ -78,14 +84,18 @@ function causesOf(body): readonly string[] {
 }
 
 function compare(official: unknown, wherry: unknown, at: string): readonly Difference[] {
-  if (isDeepStrictEqual(official, wherry) || isUnset(official, wherry)) return [];
+  if (isDeepStrictEqual(official, wherry) || isUnset(official, wherry)) {
+    return [];
+  }
   if (isRecord(official) && isRecord(wherry)) {
     const [theirs, ours] = [official, wherry].map((record) => new Map(Object.entries(record)));
     const names = new Set([...theirs.keys(), ...ours.keys()]);
     return [...names].flatMap((name) => compare(theirs.get(name), ours.get(name), `${at}.${name}`));
   }
   if (Array.isArray(official) && Array.isArray(wherry)) {
-    if (official.length !== wherry.length) return compareItems(official, wherry, at);
+    if (official.length !== wherry.length) {
+      return compareItems(official, wherry, at);
+    }
     return official.flatMap((item, index) => compare(item, wherry[index], `${at}[]`));
   }
   const areTexts = typeof official === 'string' && typeof wherry === 'string';
@@ -113,7 +123,9 @@ function compareItems(official: readonly unknown[], wherry: readonly unknown[], 
           ...theirs.own.flatMap((item) => compare(item, undefined, `${at}[]`)),
           ...ours.own.flatMap((item) => compare(undefined, item, `${at}[]`)),
         ];
-  if (theirs.own.length + ours.own.length > 0 || isDeepStrictEqual(theirs.common, ours.common)) return ofItems;
+  if (theirs.own.length + ours.own.length > 0 || isDeepStrictEqual(theirs.common, ours.common)) {
+    return ofItems;
+  }
   const order = ours.common.map((text) => theirs.common.indexOf(text));
   return [{ at: `${at} (order)`, official: shown([...order.keys()]), wherry: shown(order) }];
 }
@@ -125,30 +137,43 @@ function partition(items: readonly unknown[], others: readonly unknown[]): { own
   const common: string[] = [];
   for (const item of items) {
     const index = unmatched.indexOf(textOf(item));
-    if (index === -1) own.push(item);
-    else common.push(...unmatched.splice(index, 1));
+    if (index === -1) {
+      own.push(item);
+    } else {
+      common.push(...unmatched.splice(index, 1));
+    }
   }
   return { own, common };
 }
 
 /** Writes `…` for the words that both texts begin with, and for those that both end with. */
 function differingWords(official: string, wherry: string): readonly string[] {
-  if (official.length + wherry.length <= WHOLE_TEXTS_LENGTH_MAX) return [official, wherry];
+  if (official.length + wherry.length <= WHOLE_TEXTS_LENGTH_MAX) {
+    return [official, wherry];
+  }
   const [theirs, ours] = [official, wherry].map((text) => text.split(' '));
   const shorter = Math.min(theirs.length, ours.length);
   let first = 0;
-  while (first < shorter && theirs[first] === ours[first]) first += 1;
+  while (first < shorter && theirs[first] === ours[first]) {
+    first += 1;
+  }
   let last = 0;
-  while (first + last < shorter && theirs.at(-1 - last) === ours.at(-1 - last)) last += 1;
+  while (first + last < shorter && theirs.at(-1 - last) === ours.at(-1 - last)) {
+    last += 1;
+  }
   return [theirs, ours].map((words) =>
     [...(first > 0 ? ['…'] : []), ...words.slice(first, words.length - last), ...(last > 0 ? ['…'] : [])].join(' '),
   );
 }
 
 function shown(value: unknown): unknown {
-  if (value === undefined) return ABSENT;
+  if (value === undefined) {
+    return ABSENT;
+  }
   const text = typeof value === 'string' ? value : textOf(value);
-  if (text.length <= VALUE_LENGTH_MAX) return value;
+  if (text.length <= VALUE_LENGTH_MAX) {
+    return value;
+  }
   return `${text.slice(0, 120).toWellFormed()}… <sha256 ${hash('sha256', text).slice(0, 12)}>`;
 }
 

@@ -64,7 +64,9 @@ export class ApiClient {
     sent.on('error', () => {});
     sent.end(bytes);
     const [response] = (await once(sent, 'response').catch(failed)) as [IncomingMessage | undefined];
-    if (response === undefined) return closed;
+    if (response === undefined) {
+      return closed;
+    }
     sent.setTimeout(BODY_IDLE_MS_MAX);
     const { statusCode = 0, headers: answered } = response;
     return { status: statusCode, headers: answered, body: await bodyOf(response) };
@@ -91,7 +93,9 @@ export class ApiClient {
 async function bodyOf(response: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   try {
-    for await (const chunk of response) chunks.push(chunk as Buffer);
+    for await (const chunk of response) {
+      chunks.push(chunk as Buffer);
+    }
   } catch {
     chunks.push(Buffer.from('<cut off>'));
   }
@@ -102,11 +106,15 @@ async function bodyOf(response: IncomingMessage): Promise<Buffer> {
 const closed: ApiAnswer = { status: 0, headers: {}, body: Buffer.alloc(0) };
 
 function failed(error: NodeJS.ErrnoException): readonly undefined[] {
-  if (error.code !== 'ECONNRESET') throw error;
+  if (error.code !== 'ECONNRESET') {
+    throw error;
+  }
   return [undefined];
 }
 
 function encode(body: object | string | Buffer): Buffer {
-  if (Buffer.isBuffer(body)) return body;
+  if (Buffer.isBuffer(body)) {
+    return body;
+  }
   return Buffer.from(typeof body === 'string' ? body : JSON.stringify(body));
 }

@@ -50,7 +50,9 @@ export class Blanks {
   /** A copy with up to `countMax` blanks. */
   scatter(object: object, countMax: number, draw = (each: object) => this.draw(each)): object {
     let result = object;
-    for (let left = this.#random.integer(countMax + 1); left > 0; left--) result = mutated(result, draw(result));
+    for (let left = this.#random.integer(countMax + 1); left > 0; left--) {
+      result = mutated(result, draw(result));
+    }
     return result;
   }
 
@@ -62,30 +64,40 @@ export class Blanks {
   }
 
   *#placesIn(value: unknown, schema: Schema, path: Path): Generator<Place> {
-    if (typeof value !== 'object' || value === null) return;
+    if (typeof value !== 'object' || value === null) {
+      return;
+    }
     const { properties = {}, items = {}, additionalProperties = {} } = this.#schemas.resolve(schema);
     const isList = Array.isArray(value);
     for (const name of new Set([...Object.keys(value), ...(isList ? [] : Object.keys(properties))])) {
       const inner = [...path, isList ? Number(name) : name];
       const innerSchema = isList ? items : (properties[name] ?? additionalProperties);
-      if (isWritten(inner)) yield { path: inner, empty: this.#emptyOf(innerSchema), isPresent: name in value };
+      if (isWritten(inner)) {
+        yield { path: inner, empty: this.#emptyOf(innerSchema), isPresent: name in value };
+      }
       yield* this.#placesIn(value[name], innerSchema, inner);
     }
   }
 
   #emptyOf(schema: Schema): unknown {
-    if (Schemas.formOf(schema) !== undefined) return null;
+    if (Schemas.formOf(schema) !== undefined) {
+      return null;
+    }
     return EMPTY_BY_TYPE[this.#schemas.resolve(schema).type ?? 'object'] ?? null;
   }
 }
 
 function isWritten([first, second]: Path): boolean {
-  if (first === 'metadata') return WRITTEN_METADATA.includes(String(second));
+  if (first === 'metadata') {
+    return WRITTEN_METADATA.includes(String(second));
+  }
   return first !== 'apiVersion' && first !== 'kind';
 }
 
 /** Only what leads to the path. Lists stay whole, since their items may have keys or be replaced together. */
 export function branchTo(value: unknown, [first, ...rest]: Path): unknown {
-  if (typeof first !== 'string' || typeof value !== 'object' || value === null) return value;
+  if (typeof first !== 'string' || typeof value !== 'object' || value === null) {
+    return value;
+  }
   return { [first]: branchTo(value[first], rest) };
 }

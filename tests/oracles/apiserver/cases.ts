@@ -60,6 +60,8 @@ export const namespace = 'oracle';
 
 export function resourceOf({ resources }: Material, { apiVersion, kind }: Sample): Resource {
   const found = resources.get(`${apiVersion} ${kind}`);
-  if (found === undefined) throw new Error(`The official server has no ${apiVersion} ${kind}`);
+  if (found === undefined) {
+    throw new Error(`The official server has no ${apiVersion} ${kind}`);
+  }
   return found;
 }

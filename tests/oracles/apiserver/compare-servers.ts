@@ -48,7 +48,9 @@ export async function compareServers(
   { kinds, names, share = 1 }: Selection = {},
 ): Promise<Outcome> {
   const suite = suites[name];
-  if (suite === undefined) throw new Error(`No suite "${name}"; there are ${Object.keys(suites).join(', ')}`);
+  if (suite === undefined) {
+    throw new Error(`No suite "${name}"; there are ${Object.keys(suites).join(', ')}`);
+  }
   const material = { ...whole, samples: whole.samples.filter(({ kind }) => kinds?.includes(kind) !== false) };
   const all = new Set<string>();
   const isSelected = (each: Case, index: number) => index % share === 0 && names?.has(each.name) !== false;
@@ -68,7 +70,9 @@ export async function compareServers(
 function* uniquelyNamed(cases: Iterable<Case>, taken: Set<string>): Generator<Case> {
   for (const each of cases) {
     let { name } = each;
-    for (let count = 2; taken.has(name); count += 1) name = `${each.name} (${count})`;
+    for (let count = 2; taken.has(name); count += 1) {
+      name = `${each.name} (${count})`;
+    }
     taken.add(name);
     yield { ...each, name };
   }

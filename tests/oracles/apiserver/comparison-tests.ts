@@ -25,7 +25,9 @@ export async function testComparisons(
       material = await prepareServers(servers);
     });
     afterAll(async () => {
-      for (const server of clientsOf(servers)) server.close();
+      for (const server of clientsOf(servers)) {
+        server.close();
+      }
       await stopServers();
       await recording?.save(dirname(program ?? ''), ['kube-apiserver']);
     });

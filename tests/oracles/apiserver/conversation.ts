@@ -41,14 +41,18 @@ export class Conversation {
     const written = this.#written.get(collection) ?? new Set();
     this.#written.set(collection, written);
     const name = named === undefined ? createdName(request, answer) : decodeURIComponent(named);
-    if (name !== undefined) written.add(name);
+    if (name !== undefined) {
+      written.add(name);
+    }
     const ofCollection = request.method === 'DELETE' ? [...written] : [];
     return { answer, events: await this.#watches.take(collection, name === undefined ? ofCollection : [name]) };
   }
 
   /** A dry run must cause none. That is checked where the case has written, and not for the many cases of one dry run. */
   #mayCauseEvents({ method }: ApiRequest, collection: string, query = ''): boolean {
-    if (!['POST', 'PUT', 'PATCH', 'DELETE'].includes(method)) return false;
+    if (!['POST', 'PUT', 'PATCH', 'DELETE'].includes(method)) {
+      return false;
+    }
     return this.#written.has(collection) || !new URLSearchParams(query).has('dryRun', 'All');
   }
 
@@ -56,14 +60,20 @@ export class Conversation {
     const endMs = Date.now() + DEADLINE_MS;
     for (;;) {
       const answer = await this.#server.send(await this.#withRevision(request));
-      if (request.revisionOf !== undefined && answer.status === 409 && Date.now() < endMs) continue;
-      if (request.until === undefined || answer.status === request.until || Date.now() > endMs) return answer;
+      if (request.revisionOf !== undefined && answer.status === 409 && Date.now() < endMs) {
+        continue;
+      }
+      if (request.until === undefined || answer.status === request.until || Date.now() > endMs) {
+        return answer;
+      }
       await sleep(100);
     }
   }
 
   async #withRevision(request: PatientRequest): Promise<PatientRequest> {
-    if (request.revisionOf === undefined) return request;
+    if (request.revisionOf === undefined) {
+      return request;
+    }
     const current = await this.#server.send({ method: 'GET', path: request.revisionOf });
     const { resourceVersion } = JSON.parse(String(current.body)).metadata;
     const body = request.body as Sample;
@@ -73,7 +83,9 @@ export class Conversation {
 
 /** The name in the answer to a POST, or in its body if it was refused. */
 function createdName({ method, body }: ApiRequest, answer: ApiAnswer): string | undefined {
-  if (method !== 'POST') return undefined;
+  if (method !== 'POST') {
+    return undefined;
+  }
   const isCreated = answer.status === 201 && answer.headers['content-type'] === 'application/json';
   const object = isCreated ? JSON.parse(String(answer.body)) : body;
   return object?.metadata?.name;

@@ -19,12 +19,18 @@ export async function defineKinds(server: ApiClient): Promise<void> {
   for (const file of readdirSync(folder)) {
     const definition = load(readFileSync(join(folder, file), 'utf8')) as Definition;
     const { status, body } = await server.send({ method: 'POST', path, body: definition });
-    if (status === 409) continue;
-    if (status !== 201) throw new Error(`${file}: ${status} ${body}`);
+    if (status === 409) {
+      continue;
+    }
+    if (status !== 201) {
+      throw new Error(`${file}: ${status} ${body}`);
+    }
     const [plural = '', ...group] = definition.metadata.name.split('.');
     await eventually(`${plural} are described`, async () => {
       const { body: document } = await server.send({ method: 'GET', path: '/openapi/v2' });
-      if (!document.includes(`/apis/${group.join('.')}/v1/${plural}`)) throw new Error(`No ${plural} yet`);
+      if (!document.includes(`/apis/${group.join('.')}/v1/${plural}`)) {
+        throw new Error(`No ${plural} yet`);
+      }
     });
   }
 }

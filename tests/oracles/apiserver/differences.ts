@@ -1,7 +1,9 @@
 // Differences as texts, for the controller oracle and the kubelet oracle.
 
 export function compare(official: unknown, wherry: unknown, path: string): readonly string[] {
-  if (JSON.stringify(official) === JSON.stringify(wherry)) return [];
+  if (JSON.stringify(official) === JSON.stringify(wherry)) {
+    return [];
+  }
   if (isRecord(official) && isRecord(wherry)) {
     const names = new Set([...Object.keys(official), ...Object.keys(wherry)]);
     return [...names].flatMap((name) => compare(official[name], wherry[name], `${path}.${name}`));

@@ -40,7 +40,9 @@ describe.skipIf(program === undefined).each([
     material = await prepareServers(clients);
   });
   afterAll(async () => {
-    for (const client of Object.values(clients ?? {})) client.close();
+    for (const client of Object.values(clients ?? {})) {
+      client.close();
+    }
     await official?.close();
     await plane?.close();
   });

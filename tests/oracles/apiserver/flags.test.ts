@@ -57,8 +57,12 @@ describe.skipIf(program === undefined)('both servers say the same', () => {
     clients = planes.map(({ server }) => new ApiClient(server, plane.credentials()));
   });
   afterAll(async () => {
-    for (const client of clients) client.close();
-    for (const plane of planes) await plane.close();
+    for (const client of clients) {
+      client.close();
+    }
+    for (const plane of planes) {
+      await plane.close();
+    }
     rmSync(folder, { recursive: true });
   });
 

@@ -79,7 +79,9 @@ describe.skipIf(program === undefined)('both servers', () => {
       side.off.close();
       side.on.close();
     }
-    for (const plane of planes.reverse()) await plane.close();
+    for (const plane of planes.reverse()) {
+      await plane.close();
+    }
   });
 
   /** Asks the official side and then Wherry's, and requires the same result. */

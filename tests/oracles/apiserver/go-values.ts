@@ -15,7 +15,9 @@ export function withoutStructures(text: string): string {
   let end = 0;
   for (const { 0: words, index } of text.matchAll(beginning)) {
     const start = index + words.length;
-    if (start < end) continue;
+    if (start < end) {
+      continue;
+    }
     result += `${text.slice(end, start)}<structure>`;
     end = endOfValue(text, start);
   }
@@ -23,16 +25,25 @@ export function withoutStructures(text: string): string {
 }
 
 function endOfValue(text: string, start: number): number {
-  if (text.startsWith('null', start)) return start + 'null'.length;
+  if (text.startsWith('null', start)) {
+    return start + 'null'.length;
+  }
   let depth = 0;
   let quoted = false;
   for (let at = start; at < text.length; at += 1) {
     const character = text[at];
-    if (character === '\\') at += 1;
-    else if (character === '"') quoted = !quoted;
-    else if (!quoted && (character === '{' || character === '[')) depth += 1;
-    else if (!quoted && (character === '}' || character === ']')) depth -= 1;
-    if (depth === 0 && !quoted) return at + 1;
+    if (character === '\\') {
+      at += 1;
+    } else if (character === '"') {
+      quoted = !quoted;
+    } else if (!quoted && (character === '{' || character === '[')) {
+      depth += 1;
+    } else if (!quoted && (character === '}' || character === ']')) {
+      depth -= 1;
+    }
+    if (depth === 0 && !quoted) {
+      return at + 1;
+    }
   }
   return text.length;
 }
@@ -42,6 +53,8 @@ function endOfValue(text: string, start: number): number {
  * strings, which the OpenAPI documents lack.
  */
 export function withoutTypeNames(text: string): string {
-  if (!text.includes('cannot unmarshal ')) return text;
+  if (!text.includes('cannot unmarshal ')) {
+    return text;
+  }
   return text.replace(/(?<= of type )\S+$/, (type) => type.replace(/\b(string|(v\d\w*|types)\.\w+)/g, '<type>'));
 }

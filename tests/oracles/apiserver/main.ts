@@ -22,8 +22,9 @@ const { positionals, values } = parseArgs({
 const selection = { kinds: values.kind, names: values.case && new Set(values.case), share: Number(values.share) };
 const accepted = readAccepted();
 const program = await officialApiServerProgram();
-if (program === undefined)
+if (program === undefined) {
   throw new Error('No official kube-apiserver: tests/oracles/README.md says where it comes from');
+}
 const servers = await startServers(program);
 try {
   const folder = join(repository, '.cache/oracle');
@@ -37,10 +38,17 @@ try {
     writeFileSync(join(folder, `${name}.json`), unaccepted.map((finding) => JSON.stringify(finding)).join('\n'));
     const compared = `${outcome.answerCount} answers and ${outcome.eventCount} events compared`;
     process.stdout.write(`${name}: ${compared}, ${unaccepted.length} differ, ${outdated.length} outdated\n`);
-    if (unaccepted.length + outdated.length > 0) process.exitCode = 1;
+    if (unaccepted.length + outdated.length > 0) {
+      process.exitCode = 1;
+    }
   }
 } finally {
-  for (const server of clientsOf(servers)) server.close();
-  if (values.keep) process.stdout.write(directions());
-  else await stopServers();
+  for (const server of clientsOf(servers)) {
+    server.close();
+  }
+  if (values.keep) {
+    process.stdout.write(directions());
+  } else {
+    await stopServers();
+  }
 }

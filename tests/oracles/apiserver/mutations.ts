@@ -37,28 +37,46 @@ function* walk(schemas: Schemas, schema: Schema, value: unknown, path: Path): Ge
     return;
   }
   const { type = 'object', properties, items, additionalProperties, enum: allowed } = schemas.resolve(schema);
-  if (path.length > 0) yield* values(path, [undefined, null, wrongTypes[type]]);
-  if (type === 'string') yield* values(path, [...texts, ...(allowed ?? [])]);
-  if (type === 'integer' || type === 'number') yield* values(path, integers);
-  if (type === 'boolean') yield* values(path, [value !== true]);
+  if (path.length > 0) {
+    yield* values(path, [undefined, null, wrongTypes[type]]);
+  }
+  if (type === 'string') {
+    yield* values(path, [...texts, ...(allowed ?? [])]);
+  }
+  if (type === 'integer' || type === 'number') {
+    yield* values(path, integers);
+  }
+  if (type === 'boolean') {
+    yield* values(path, [value !== true]);
+  }
   if (Array.isArray(value) && items !== undefined) {
     yield* values(path, [[], [...value, ...value.slice(0, 1)], [null], [...value, minimal(schemas, items)]]);
-    for (const [i, item] of value.entries()) yield* walk(schemas, items, item, [...path, i]);
+    for (const [i, item] of value.entries()) {
+      yield* walk(schemas, items, item, [...path, i]);
+    }
     return;
   }
-  if (typeof value !== 'object' || value === null) return;
+  if (typeof value !== 'object' || value === null) {
+    return;
+  }
   const fields = value as Readonly<Record<string, unknown>>;
   if (additionalProperties !== undefined) {
     yield* values(path, [{}, { ...fields, 'bad key!': minimal(schemas, additionalProperties) }]);
     yield* values(path, [{ ...fields, '': minimal(schemas, additionalProperties) }]);
-    for (const [name, item] of Object.entries(fields))
+    for (const [name, item] of Object.entries(fields)) {
       yield* walk(schemas, additionalProperties, item, [...path, name]);
+    }
   }
   for (const [name, field] of Object.entries(properties ?? {})) {
     const inner = [...path, name];
-    if (isIdentity(inner)) continue;
-    if (name in fields) yield* walk(schemas, field, fields[name], inner);
-    else yield* values(inner, added(schemas, field));
+    if (isIdentity(inner)) {
+      continue;
+    }
+    if (name in fields) {
+      yield* walk(schemas, field, fields[name], inner);
+    } else {
+      yield* values(inner, added(schemas, field));
+    }
   }
 }
 
@@ -68,7 +86,9 @@ function isIdentity(path: Path): boolean {
 }
 
 function* values(path: Path, of: readonly unknown[]): Generator<Mutation> {
-  for (const value of of) yield { path, value };
+  for (const value of of) {
+    yield { path, value };
+  }
 }
 
 /** Values for an absent field: a minimal one, and one with all nested fields set. */
@@ -85,14 +105,28 @@ function minimal(schemas: Schemas, schema: Schema): unknown {
 /** A value with every field set, down to `depth`. It can be decoded, but is seldom valid. */
 export function filled(schemas: Schemas, schema: Schema, depth: number): unknown {
   const form = Schemas.formOf(schema);
-  if (form !== undefined) return { quantity: '1', intOrString: 1, time: '2026-01-01T00:00:00Z' }[form];
+  if (form !== undefined) {
+    return { quantity: '1', intOrString: 1, time: '2026-01-01T00:00:00Z' }[form];
+  }
   const { type = 'object', properties, items, additionalProperties, enum: allowed } = schemas.resolve(schema);
-  if (type === 'string') return allowed?.[0] ?? (schema.format === 'byte' ? 'eA==' : 'x');
-  if (type === 'integer' || type === 'number') return 1;
-  if (type === 'boolean') return true;
-  if (type === 'array') return items === undefined || depth === 0 ? [] : [filled(schemas, items, depth - 1)];
-  if (depth === 0) return {};
-  if (additionalProperties !== undefined) return { x: filled(schemas, additionalProperties, depth - 1) };
+  if (type === 'string') {
+    return allowed?.[0] ?? (schema.format === 'byte' ? 'eA==' : 'x');
+  }
+  if (type === 'integer' || type === 'number') {
+    return 1;
+  }
+  if (type === 'boolean') {
+    return true;
+  }
+  if (type === 'array') {
+    return items === undefined || depth === 0 ? [] : [filled(schemas, items, depth - 1)];
+  }
+  if (depth === 0) {
+    return {};
+  }
+  if (additionalProperties !== undefined) {
+    return { x: filled(schemas, additionalProperties, depth - 1) };
+  }
   const fields = Object.entries(properties ?? {});
   return Object.fromEntries(fields.map(([name, field]) => [name, filled(schemas, field, depth - 1)]));
 }
@@ -101,11 +135,17 @@ export function filled(schemas: Schemas, schema: Schema, depth: number): unknown
 export function mutated(object: object, { path, value }: Mutation): object {
   const copy = structuredClone(object);
   let at = copy as Record<string | number, unknown>;
-  for (const step of path.slice(0, -1)) at = at[step] as Record<string | number, unknown>;
+  for (const step of path.slice(0, -1)) {
+    at = at[step] as Record<string | number, unknown>;
+  }
   const last = path.at(-1) ?? '';
-  if (value !== undefined) at[last] = value;
-  else if (Array.isArray(at)) at.splice(Number(last), 1);
-  else delete at[last];
+  if (value !== undefined) {
+    at[last] = value;
+  } else if (Array.isArray(at)) {
+    at.splice(Number(last), 1);
+  } else {
+    delete at[last];
+  }
   return copy;
 }
 

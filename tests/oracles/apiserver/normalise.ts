@@ -43,7 +43,9 @@ export function normalise(
   const { isOwn = false, literals = '', view = (body) => body, port } = circumstances;
   const headers: Record<string, unknown> = { 'audit-id': answer.headers['audit-id'] !== undefined };
   for (const name of comparedHeaders) {
-    if (answer.headers[name] !== undefined) headers[name] = answer.headers[name];
+    if (answer.headers[name] !== undefined) {
+      headers[name] = answer.headers[name];
+    }
   }
   const asked = isOwn ? literals : `${textOf(request.body)}${literals}`;
   return {
@@ -55,9 +57,13 @@ export function normalise(
 }
 
 function bodyOf(request: ApiRequest, { body, headers, status }: ApiAnswer, port: string): unknown {
-  if (request.isText && status < 300) return body.toString().split('\n');
+  if (request.isText && status < 300) {
+    return body.toString().split('\n');
+  }
   const type = String(headers['content-type']);
-  if (type.includes('protobuf')) return protobufTree(body);
+  if (type.includes('protobuf')) {
+    return protobufTree(body);
+  }
   const text = body
     .toString()
     .replaceAll('/official/', '/registry/')
@@ -73,7 +79,9 @@ const isWatch = ({ path }: ApiRequest): boolean => /[?&]watch=(1|true)\b|\/watch
 
 function parsed(text: string, type: string, mayBeEvents: boolean): unknown {
   try {
-    if (type.includes('yaml')) return load(text, { maxDepth: 2_000 });
+    if (type.includes('yaml')) {
+      return load(text, { maxDepth: 2_000 });
+    }
     const isEvents = mayBeEvents && (text === '' || text.startsWith('{"type":"'));
     return isEvents ? text.split('\n').filter(Boolean).map(parseJson) : parseJson(text);
   } catch {
@@ -84,12 +92,22 @@ function parsed(text: string, type: string, mayBeEvents: boolean): unknown {
 const parseJson = (text: string): unknown => JSON.parse(text);
 
 function plain(value: unknown, name: string, asked: string, parent = ''): unknown {
-  if (name === 'resourceVersion' && typeof value === 'string' && /^[1-9]\d*$/.test(value)) return '<revision>';
+  if (name === 'resourceVersion' && typeof value === 'string' && /^[1-9]\d*$/.test(value)) {
+    return '<revision>';
+  }
   // Each cluster has its own key for tokens, and a recording is of another cluster.
-  if (parent === 'keys' && (name === 'kid' || name === 'n')) return `<${String(value).length} characters>`;
-  if (name === 'goVersion') return '<runtime>';
-  if (typeof value === 'string') return plainText(value, asked);
-  if (typeof value === 'number') return asked.includes(String(value)) ? value : portless(value);
+  if (parent === 'keys' && (name === 'kid' || name === 'n')) {
+    return `<${String(value).length} characters>`;
+  }
+  if (name === 'goVersion') {
+    return '<runtime>';
+  }
+  if (typeof value === 'string') {
+    return plainText(value, asked);
+  }
+  if (typeof value === 'number') {
+    return asked.includes(String(value)) ? value : portless(value);
+  }
   if (Array.isArray(value)) {
     const items = value
       .filter((item) => isTelling(item) && !isServersStatusWrite(item))
@@ -97,7 +115,9 @@ function plain(value: unknown, name: string, asked: string, parent = ''): unknow
     // Entries of the same second are sorted by name, so their order depends on timing.
     return unordered.has(`${parent}.${name}`) ? items.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1)) : items;
   }
-  if (typeof value !== 'object' || value === null) return value;
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, plain(item, key, asked, name)]));
 }
 
@@ -118,8 +138,12 @@ function isServersStatusWrite(item): boolean {
 
 /** Leaves out the description of a column, and the zero values with which Go fills the object of a bookmark. */
 function comparedPart(item, listName: string): unknown {
-  if (listName === 'columnDefinitions') return { ...item, description: '<description>' };
-  if (item?.type !== 'BOOKMARK') return item;
+  if (listName === 'columnDefinitions') {
+    return { ...item, description: '<description>' };
+  }
+  if (item?.type !== 'BOOKMARK') {
+    return item;
+  }
   const { apiVersion, kind, metadata } = item.object;
   return { ...item, object: { apiVersion, kind, metadata } };
 }

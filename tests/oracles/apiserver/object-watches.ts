@@ -25,21 +25,29 @@ export class ObjectWatches {
 
   /** Starts to watch a collection unless that is done. One that cannot be listed, such as reviews, has no events. */
   async open(collection: string): Promise<void> {
-    if (!this.#watches.has(collection)) this.#watches.set(collection, CollectionWatch.open(this.#server, collection));
+    if (!this.#watches.has(collection)) {
+      this.#watches.set(collection, CollectionWatch.open(this.#server, collection));
+    }
     // A custom resource may be served later.
-    if ((await this.#watches.get(collection)) === undefined) this.#watches.delete(collection);
+    if ((await this.#watches.get(collection)) === undefined) {
+      this.#watches.delete(collection);
+    }
   }
 
   /** The events of these objects since they were last taken, in the order of their revisions. */
   async take(collection: string, names: readonly string[]): Promise<readonly WatchEvent[]> {
     const watch = await this.#watches.get(collection);
-    if (watch === undefined) return [];
+    if (watch === undefined) {
+      return [];
+    }
     const events = await Promise.all(names.map((name) => watch.take(name)));
     return events.flat().sort((a, b) => revisionOf(a.object) - revisionOf(b.object));
   }
 
   async close(): Promise<void> {
-    for (const watch of this.#watches.values()) (await watch)?.close();
+    for (const watch of this.#watches.values()) {
+      (await watch)?.close();
+    }
   }
 }
 
@@ -56,7 +64,9 @@ class CollectionWatch {
 
   static async open(server: ApiClient, collection: string): Promise<CollectionWatch | undefined> {
     const { status, body } = await server.send({ method: 'GET', path: collection });
-    if (status !== 200) return undefined;
+    if (status !== 200) {
+      return undefined;
+    }
     const { items, metadata } = JSON.parse(String(body));
     const stream = await server.stream(`${collection}?watch=true&resourceVersion=${metadata.resourceVersion}`);
     return new CollectionWatch(server, collection, stream, items ?? []);
@@ -85,7 +95,9 @@ class CollectionWatch {
     const signal = AbortSignal.timeout(DEADLINE_MS);
     while (!this.#hasReached(name, stored)) {
       const failure = `The watch has not shown ${path} as ${stored === undefined ? 'deleted' : `of revision ${stored}`}`;
-      if (this.#end !== undefined) throw new Error(`${failure}: ${this.#end}`);
+      if (this.#end !== undefined) {
+        throw new Error(`${failure}: ${this.#end}`);
+      }
       await once(this.#progress, 'progress', { signal }).catch((cause) => {
         throw new Error(failure, { cause });
       });
@@ -116,8 +128,11 @@ class CollectionWatch {
       return;
     }
     const name = this.#keyOf(event.object);
-    if (event.type === 'DELETED') this.#revisions.delete(name);
-    else this.#revisions.set(name, revisionOf(event.object));
+    if (event.type === 'DELETED') {
+      this.#revisions.delete(name);
+    } else {
+      this.#revisions.set(name, revisionOf(event.object));
+    }
     this.#untaken.set(name, [...(this.#untaken.get(name) ?? []), event]);
     this.#progress.emit('progress');
   }

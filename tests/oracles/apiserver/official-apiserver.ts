@@ -33,17 +33,23 @@ export function startOfficialApiserver({ program, port, home }: OfficialOptions)
 export async function stopOfficialApiserver(home: string): Promise<void> {
   const pidFile = join(home, 'official.pid');
   const pid = runningPid(pidFile);
-  if (pid === undefined) return;
+  if (pid === undefined) {
+    return;
+  }
   process.kill(pid, 'SIGKILL');
   await eventually('the official API server is gone', async () => {
-    if (runningPid(pidFile) !== undefined) throw new Error(`Process ${pid} is still there`);
+    if (runningPid(pidFile) !== undefined) {
+      throw new Error(`Process ${pid} is still there`);
+    }
   });
   rmSync(pidFile);
 }
 
 /** The pid in the file, if that process is still this program. */
 function runningPid(pidFile: string): number | undefined {
-  if (!existsSync(pidFile)) return undefined;
+  if (!existsSync(pidFile)) {
+    return undefined;
+  }
   const pid = Number(readFileSync(pidFile, 'utf8'));
   const command = `/proc/${pid}/cmdline`;
   return existsSync(command) && readFileSync(command, 'utf8').includes('kube-apiserver') ? pid : undefined;

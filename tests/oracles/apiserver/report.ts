@@ -21,7 +21,9 @@ export function classesOf(findings: readonly Finding[]): readonly DifferenceClas
     for (const difference of differences) {
       const found = classes.get(difference) ?? { count: 0, examples: [] };
       found.count += 1;
-      if (found.examples.length < examplesMax) found.examples.push(step === 0 ? name : `${name} (step ${step + 1})`);
+      if (found.examples.length < examplesMax) {
+        found.examples.push(step === 0 ? name : `${name} (step ${step + 1})`);
+      }
       classes.set(difference, found);
     }
   }

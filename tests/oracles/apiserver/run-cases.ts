@@ -38,13 +38,17 @@ export class CaseRunner {
   async run(cases: Iterable<Case>, atOnce: number): Promise<void> {
     const waiting = cases[Symbol.iterator]();
     const work = async (): Promise<void> => {
-      for (let next = waiting.next(); next.done !== true; next = waiting.next()) await this.#runCase(next.value);
+      for (let next = waiting.next(); next.done !== true; next = waiting.next()) {
+        await this.#runCase(next.value);
+      }
     };
     await Promise.all(Array.from({ length: atOnce }, work));
   }
 
   async close(): Promise<void> {
-    for (const watches of this.#watches.values()) await watches.close();
+    for (const watches of this.#watches.values()) {
+      await watches.close();
+    }
   }
 
   async #runCase(each: Case): Promise<void> {
@@ -65,10 +69,14 @@ export class CaseRunner {
         throw new Error(`${each.name}: ${title} expects ${expects}, but the official server answers ${answer}`);
       }
       const differences = (each.isRandom ? outcomeDifferencesOf : differencesOf)(official, wherry);
-      if (differences.length === 0) continue;
+      if (differences.length === 0) {
+        continue;
+      }
       const sent = request.body;
       this.findings.push({ case: each.name, step: index + 1, request: title, sent, differences, official, wherry });
-      if (each.isRandom) return;
+      if (each.isRandom) {
+        return;
+      }
     }
   }
 
@@ -76,7 +84,9 @@ export class CaseRunner {
   async #play({ after = [], before = [], literals, steps, view }: Case, server: ApiClient) {
     const watches = this.#watches.getOrInsertComputed(server, () => new ObjectWatches(server));
     const conversation = new Conversation(server, watches);
-    for (const request of before) await conversation.exchange(request);
+    for (const request of before) {
+      await conversation.exchange(request);
+    }
     const answers: ApiAnswer[] = [];
     const played = [];
     for (const step of steps) {
@@ -87,7 +97,9 @@ export class CaseRunner {
       const plain = normalise(request, { answer, events }, { isOwn, literals, view, port: server.port });
       played.push({ request, plain });
     }
-    for (const request of after) await conversation.exchange(request);
+    for (const request of after) {
+      await conversation.exchange(request);
+    }
     return played;
   }
 }

@@ -32,7 +32,9 @@ export class Schemas {
 
   ofKind(apiVersion: string, kind: string): Schema {
     const name = this.#kinds.get(`${apiVersion} ${kind}`);
-    if (name === undefined) throw new Error(`The official server knows no ${apiVersion} ${kind}`);
+    if (name === undefined) {
+      throw new Error(`The official server knows no ${apiVersion} ${kind}`);
+    }
     return { $ref: `#/definitions/${name}` };
   }
 
@@ -44,9 +46,15 @@ export class Schemas {
   /** The format of a value that has a special string form. */
   static formOf(schema: Schema): 'quantity' | 'intOrString' | 'time' | undefined {
     const { $ref = '' } = schema;
-    if (schema['x-kubernetes-int-or-string'] === true) return 'intOrString';
-    if ($ref.endsWith('.Quantity')) return 'quantity';
-    if ($ref.endsWith('.IntOrString')) return 'intOrString';
+    if (schema['x-kubernetes-int-or-string'] === true) {
+      return 'intOrString';
+    }
+    if ($ref.endsWith('.Quantity')) {
+      return 'quantity';
+    }
+    if ($ref.endsWith('.IntOrString')) {
+      return 'intOrString';
+    }
     return $ref.endsWith('.Time') || $ref.endsWith('.MicroTime') ? 'time' : undefined;
   }
 }

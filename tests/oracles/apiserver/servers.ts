@@ -51,15 +51,21 @@ export function askOfficial<T>(
 export async function startServers(program: string | undefined, recording?: Recording): Promise<Servers> {
   await stopOfficialApiserver(home);
   await cluster.up();
-  for (const daemon of ['scheduler-1', 'controller-manager-1']) await cluster.wherryOk(['daemon', 'kill', daemon]);
+  for (const daemon of ['scheduler-1', 'controller-manager-1']) {
+    await cluster.wherryOk(['daemon', 'kill', daemon]);
+  }
   const clientAt = (at: number) => new ApiClient(`https://127.0.0.1:${at}`, cluster.credentials());
-  if (program !== undefined) startOfficialApiserver({ program, port: officialPort, home });
+  if (program !== undefined) {
+    startOfficialApiserver({ program, port: officialPort, home });
+  }
   const servers = {
     official: program === undefined ? undefined : clientAt(officialPort),
     wherry: clientAt(port),
     recording,
   };
-  for (const server of clientsOf(servers)) await eventually('ready', () => isReady(server));
+  for (const server of clientsOf(servers)) {
+    await eventually('ready', () => isReady(server));
+  }
   return servers;
 }
 
@@ -76,5 +82,7 @@ export async function stopServers(): Promise<void> {
 
 async function isReady(server: ApiClient): Promise<void> {
   const { status, body } = await server.send({ method: 'GET', path: '/readyz' });
-  if (status !== 200) throw new Error(`${status} ${body}`);
+  if (status !== 200) {
+    throw new Error(`${status} ${body}`);
+  }
 }

@@ -56,20 +56,26 @@ describe.skipIf(program === undefined)('two servers on one store', () => {
     let compared = 0;
     for (const sample of readSamples()) {
       const resource = resources.get(`${sample.apiVersion} ${sample.kind}`);
-      if (!resource?.verbs.includes('update') || leftOut.includes(sample.kind)) continue;
+      if (!resource?.verbs.includes('update') || leftOut.includes(sample.kind)) {
+        continue;
+      }
       const collection = collectionPath(resource, namespace);
       const { metadata } = objectOf(await writer.send({ method: 'POST', path: collection, body: sample }));
       const path = `${collection}/${metadata.name}`;
       const body = objectOf(await other.send({ method: 'GET', path }));
       const { resourceVersion } = objectOf(await other.send({ method: 'PUT', path, body })).metadata;
-      if (resourceVersion !== metadata.resourceVersion) found.push(`${sample.kind} ${metadata.name}`);
+      if (resourceVersion !== metadata.resourceVersion) {
+        found.push(`${sample.kind} ${metadata.name}`);
+      }
       compared++;
 
       // No controller runs that would remove the finalizers.
       objectOf(await official.send({ method: 'DELETE', path }));
       const { kvs } = await store.range({ key: Buffer.from('/registry/'), rangeEnd: Buffer.from('/registry0') });
       for (const { key, value } of kvs) {
-        if (Buffer.from(value).includes(metadata.uid)) await store.deleteRange({ key });
+        if (Buffer.from(value).includes(metadata.uid)) {
+          await store.deleteRange({ key });
+        }
       }
     }
     expect(compared).toBeGreaterThan(70);

@@ -20,7 +20,9 @@ export function verdictText(suite: string, { outdated, unaccepted }: Verdict): s
 
 /** An entry has only the two codes, so this gives the messages. */
 function statusComment({ case: name, official, request, step, wherry }: Finding): readonly string[] {
-  if (official.status === wherry.status) return [];
+  if (official.status === wherry.status) {
+    return [];
+  }
   const [theirs, ours] = [official, wherry].map(
     ({ body, status }) => `${status} ${JSON.stringify(body?.message ?? '')}`,
   );

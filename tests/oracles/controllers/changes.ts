@@ -67,7 +67,9 @@ export function changeScenarios(name: string, fixtureOf: (name: string) => Fixtu
     );
   }
   for (const { apart } of all) {
-    if (apart === undefined) continue;
+    if (apart === undefined) {
+      continue;
+    }
     scenarios[`changes-${name}-${apart}`] = scenario((changes) => changes.filter((change) => change.apart === apart));
   }
   return scenarios;
@@ -90,14 +92,22 @@ async function playChanges(p: Play, fixture: Fixture, changes: readonly Change[]
     const label = `${target}${subresource && `/${subresource}`} ${patch === undefined ? policy : JSON.stringify(patch)}`;
     const tolerated = change === changes[0] ? [] : REFUSED;
     const undos = await Promise.all(p.sides.map((side) => apply(p, side, change, manifests, tolerated)));
-    if (undos.every((undo) => undo === undefined)) continue;
+    if (undos.every((undo) => undo === undefined)) {
+      continue;
+    }
     await sleep(waitMs);
-    if (!(await agrees(p, label, manifests)) || isLast(change)) return;
+    if (!(await agrees(p, label, manifests)) || isLast(change)) {
+      return;
+    }
     // Which of several unequal pods a controller deletes is up to chance, so pods are always made equal again.
     const isBrief = change.isBrief === true || policy === 'Held' || /^Pod\/.*\*/.test(target);
-    if (!isBrief && p.below(2) === 0) continue;
+    if (!isBrief && p.below(2) === 0) {
+      continue;
+    }
     await Promise.all(undos.map((undo) => undo?.()));
-    if (!(await agrees(p, `undoing ${label}`, manifests))) return;
+    if (!(await agrees(p, `undoing ${label}`, manifests))) {
+      return;
+    }
   }
 }
 
@@ -127,16 +137,22 @@ async function apply(p: Play, side: Side, change: Change, manifests: readonly It
   }
   const path = p.path(resolved(p, side, target));
   const before = await side.send('GET', path, undefined, tolerated);
-  if (before.kind === 'Status') return undefined;
+  if (before.kind === 'Status') {
+    return undefined;
+  }
   if (patch !== undefined) {
     const to = subresource === undefined ? path : `${path}/${subresource}`;
     const body = await p.withUids(side, patch, tolerated);
-    if (body === undefined) return undefined;
+    if (body === undefined) {
+      return undefined;
+    }
     const answer = await side.send('PATCH', to, body, tolerated);
     return answer.kind === 'Status' ? undefined : () => side.send('PATCH', to, inverse(patch, before), REFUSED);
   }
   const finalizers = [...((before.metadata['finalizers'] as string[] | undefined) ?? []), ...held.finalizers];
-  if (policy === 'Held') await side.send('PATCH', path, { metadata: { finalizers } }, tolerated);
+  if (policy === 'Held') {
+    await side.send('PATCH', path, { metadata: { finalizers } }, tolerated);
+  }
   await side.send('DELETE', path, { propagationPolicy: policy === 'Held' ? 'Background' : policy }, tolerated);
   return async () => {
     if (policy === 'Held') {
@@ -145,12 +161,16 @@ async function apply(p: Play, side: Side, change: Change, manifests: readonly It
       await p.compare(undefined);
     }
     const manifest = manifests.find(({ kind, metadata }) => `${kind}/${metadata.name}` === target);
-    if (manifest !== undefined) await p.createOn(side, manifest, REFUSED);
+    if (manifest !== undefined) {
+      await p.createOn(side, manifest, REFUSED);
+    }
   };
 }
 
 function resolved(p: Play, side: Side, target: string): string {
-  if (!target.endsWith('*')) return target;
+  if (!target.endsWith('*')) {
+    return target;
+  }
   const contents = side.contents(p.name);
   const masked = maskOf(contents);
   const [first] = [...contents.present.values()]

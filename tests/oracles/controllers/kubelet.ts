@@ -21,12 +21,16 @@ export function startKubelet(side: Side): () => void {
   const failed = (error: Error): void => side.fail(error);
   side.onChange = (item) => {
     const { name, uid = '', namespace } = item.metadata;
-    if (item.kind === 'Node' && !name.endsWith('.silent')) nodes.add(name);
+    if (item.kind === 'Node' && !name.endsWith('.silent')) {
+      nodes.add(name);
+    }
     if (item.kind === 'VolumeAttachment' && at(item, 'status.attached') !== true) {
       side.send('PATCH', `${pathOf(item.kind)}/${name}/status`, { status: { attached: true } }, [404]).catch(failed);
     }
     const next = nextReport(item);
-    if (next === undefined || sent.get(uid) === next) return;
+    if (next === undefined || sent.get(uid) === next) {
+      return;
+    }
     sent.set(uid, next);
     const path = `${pathOf('Pod', namespace)}/${name}`;
     const report = () =>
@@ -36,7 +40,9 @@ export function startKubelet(side: Side): () => void {
     queues.set(uid, (queues.get(uid) ?? Promise.resolve()).then(report).catch(failed));
   };
   const timer = setInterval(() => {
-    for (const name of nodes) renewLease(side, name).catch(failed);
+    for (const name of nodes) {
+      renewLease(side, name).catch(failed);
+    }
   }, 10_000);
   return () => clearInterval(timer);
 }
@@ -45,12 +51,16 @@ async function renewLease(side: Side, name: string): Promise<void> {
   const leases = '/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases';
   const spec = { holderIdentity: name, renewTime: new Date().toISOString().replace('Z', '000Z') };
   const answer = await side.send('PATCH', `${leases}/${name}`, { spec }, [404]);
-  if (answer.kind === 'Status') await side.send('POST', leases, { metadata: { name }, spec }, [409]);
+  if (answer.kind === 'Status') {
+    await side.send('POST', leases, { metadata: { name }, spec }, [409]);
+  }
 }
 
 /** The state that the kubelet has yet to report of a pod, which it keeps in `status.message`. */
 export function nextReport(pod: Item): string | undefined {
-  if (pod.kind !== 'Pod' || at(pod, 'spec.nodeName') === undefined) return undefined;
+  if (pod.kind !== 'Pod' || at(pod, 'spec.nodeName') === undefined) {
+    return undefined;
+  }
   const { annotations = {}, deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;
   const isStopping = deletionTimestamp !== undefined && annotations[SLOW_STOP] === undefined;
   if (['Succeeded', 'Failed'].includes(at<string>(pod, 'status.phase') ?? '')) {

@@ -9,12 +9,18 @@ const { positionals, values } = parseArgs({
   options: { seed: { type: 'string', default: '1' } },
 });
 const seed = Number(values.seed);
-if (!Number.isSafeInteger(seed)) throw new Error(`--seed must be a whole number, not ${values.seed}`);
+if (!Number.isSafeInteger(seed)) {
+  throw new Error(`--seed must be a whole number, not ${values.seed}`);
+}
 const names = Object.keys(scenarios);
 const unknown = positionals.find((prefix) => !names.some((name) => name.startsWith(prefix)));
-if (unknown !== undefined) throw new Error(`No scenario begins with "${unknown}". There are: ${names.join(', ')}`);
+if (unknown !== undefined) {
+  throw new Error(`No scenario begins with "${unknown}". There are: ${names.join(', ')}`);
+}
 const programs = await officialFolder();
-if (programs === undefined) throw new Error('No official programs: tests/oracles/README.md says how to get them');
+if (programs === undefined) {
+  throw new Error('No official programs: tests/oracles/README.md says how to get them');
+}
 
 await runScenarios({
   programs,
@@ -25,6 +31,8 @@ await runScenarios({
   patience: PATIENCE,
   onReport: (name, report) => {
     process.stdout.write(`${name}: ${report === '' ? 'same' : 'differs'}\n${report}`);
-    if (report !== '') process.exitCode = 1;
+    if (report !== '') {
+      process.exitCode = 1;
+    }
   },
 });

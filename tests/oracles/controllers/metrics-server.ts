@@ -25,8 +25,11 @@ const apis = { 'metrics.k8s.io': 'v1beta1', 'custom.metrics.k8s.io': 'v1beta2', 
 export async function startMetricsServer(side: Side): Promise<() => void> {
   const server = createServer(side.credentials(), (request, response) => {
     const body = respond(side, new URL(request.url ?? '', 'https://localhost'));
-    if (body === undefined) response.writeHead(404).end();
-    else response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+    if (body === undefined) {
+      response.writeHead(404).end();
+    } else {
+      response.writeHead(200, { 'content-type': 'application/json' }).end(JSON.stringify(body));
+    }
   });
   // A request that meets the closing of an idle connection fails, and an autoscaler reports that.
   server.keepAliveTimeout = 0;
@@ -56,22 +59,30 @@ export async function startMetricsServer(side: Side): Promise<() => void> {
 function respond(side: Side, url: URL): object | undefined {
   const [, root, group, version, , namespace, ...rest] = url.pathname.split('/').map(decodeURIComponent);
   const apiVersion = `${group}/${version}`;
-  if (root !== 'apis') return undefined;
+  if (root !== 'apis') {
+    return undefined;
+  }
   if (namespace === undefined) {
     const resources = [{ name: 'pods', singularName: '', namespaced: true, kind: 'PodMetrics', verbs: ['get'] }];
     return { kind: 'APIResourceList', apiVersion: 'v1', groupVersion: apiVersion, resources };
   }
   const objects = [...side.contents(namespace).present.values()];
   const script = objects.find(({ kind, metadata }) => kind === 'ConfigMap' && metadata.name === METRICS);
-  if (script === undefined) return undefined;
+  if (script === undefined) {
+    return undefined;
+  }
   const data = at<Record<string, string>>(script, 'data') ?? {};
   const selector = parseLabelSelector(url.searchParams.get('labelSelector') ?? '');
   const pods = objects.filter(({ kind, metadata }) => kind === 'Pod' && labelsMatch(selector, metadata.labels));
   const timestamp = new Date().toISOString();
   const list = (kind: string, items: readonly object[]) => ({ kind, apiVersion, metadata: {}, items });
-  if (group === 'metrics.k8s.io') return list('PodMetricsList', pods.flatMap(podMetrics));
+  if (group === 'metrics.k8s.io') {
+    return list('PodMetricsList', pods.flatMap(podMetrics));
+  }
   const name = rest.at(-1) ?? '';
-  if (name === 'unserved') return undefined;
+  if (name === 'unserved') {
+    return undefined;
+  }
   const values = (key: string) => data[key]?.split(' ') ?? [];
   if (group === 'external.metrics.k8s.io') {
     const items = values(name).map((value) => ({ metricName: name, timestamp, value }));
@@ -91,7 +102,9 @@ function respond(side: Side, url: URL): object | undefined {
 
 function podMetrics({ metadata: { name, namespace, annotations = {} } }: Item): readonly object[] {
   const text = annotations[USAGE];
-  if (text === undefined) return [];
+  if (text === undefined) {
+    return [];
+  }
   const containers = Object.entries(JSON.parse(text)).map(([container, usage]) => ({ name: container, usage }));
   const timestamp = new Date().toISOString();
   return [{ metadata: { name, namespace }, timestamp, window: annotations[WINDOW] ?? '0s', containers }];

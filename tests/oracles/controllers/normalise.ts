@@ -58,11 +58,15 @@ export function snapshotOf(contents: Contents): Snapshot {
   for (const item of objects.sort(byText)) {
     const key = `${item.kind} ${item.metadata.name}`;
     let count = 1;
-    while (`${key} #${count}` in snapshot) count += 1;
+    while (`${key} #${count}` in snapshot) {
+      count += 1;
+    }
     snapshot[key.endsWith('*') ? `${key} #${count}` : key] = item;
   }
   for (const text of masked(items.filter(({ kind }) => kind === 'Event').map(eventText)) as string[]) {
-    if (!raced.test(text)) snapshot[text] = true;
+    if (!raced.test(text)) {
+      snapshot[text] = true;
+    }
   }
   return snapshot;
 }
@@ -82,11 +86,15 @@ function generatedNames(items: readonly Item[]): readonly (readonly [string, str
   const hashes: [string, string][] = [];
   for (const item of items) {
     const { name, labels = {} } = item.metadata;
-    if (isGenerated(item)) suffixes.push([name, `${name.slice(0, -5)}*`]);
+    if (isGenerated(item)) {
+      suffixes.push([name, `${name.slice(0, -5)}*`]);
+    }
     const hash =
       labels['pod-template-hash'] ?? labels['controller.kubernetes.io/hash'] ?? labels['controller-revision-hash'];
     const image = at(item['data'] ?? item, 'spec.template.spec.containers.0.image');
-    if (hash !== undefined && image !== undefined) hashes.push([hash, `<${image}>`]);
+    if (hash !== undefined && image !== undefined) {
+      hashes.push([hash, `<${image}>`]);
+    }
   }
   return [...suffixes, ...hashes];
 }
@@ -100,14 +108,24 @@ function withoutCounters(item: Item): unknown {
 }
 
 function canonical(name: string, value: unknown): unknown {
-  if (dropped.has(name)) return undefined;
-  if (name === 'nodePort' || name === 'healthCheckNodePort') return '<port>';
+  if (dropped.has(name)) {
+    return undefined;
+  }
+  if (name === 'nodePort' || name === 'healthCheckNodePort') {
+    return '<port>';
+  }
   if (Array.isArray(value)) {
-    if (name === 'conditions') return Object.fromEntries(value.sort(byText).map((one) => [one.type, one]));
+    if (name === 'conditions') {
+      return Object.fromEntries(value.sort(byText).map((one) => [one.type, one]));
+    }
     return unordered.has(name) ? value.sort(byText) : value;
   }
-  if (typeof value !== 'object' || value === null) return value;
-  if (name === 'annotations' && Object.keys(value).length === 0) return undefined;
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
+  if (name === 'annotations' && Object.keys(value).length === 0) {
+    return undefined;
+  }
   return Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

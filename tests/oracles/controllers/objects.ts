@@ -63,7 +63,9 @@ export const kinds: Readonly<Record<string, Row>> = {
 
 export function rowOf(kind: string): Row {
   const row = kinds[kind];
-  if (row === undefined) throw new Error(`Add ${kind} to the kinds of objects.ts`);
+  if (row === undefined) {
+    throw new Error(`Add ${kind} to the kinds of objects.ts`);
+  }
   return row;
 }
 
@@ -85,7 +87,9 @@ export const SCENARIO = 'oracle/scenario';
 /** A scenario has the namespace of its name, cluster-scoped objects named `<scenario>.<anything>`, and those it labels. */
 export function scenarioOf(item: Item): string {
   const labelled = item.metadata.labels?.[SCENARIO];
-  if (labelled !== undefined) return labelled;
+  if (labelled !== undefined) {
+    return labelled;
+  }
   const { name, namespace } = item.kind === 'Event' ? (item['involvedObject'] as Item['metadata']) : item.metadata;
   return namespace ?? (at<string>(item, 'spec.source.persistentVolumeName') ?? name).replace(/\..*/, '');
 }
@@ -93,6 +97,8 @@ export function scenarioOf(item: Item): string {
 /** Whether its name ends in a random suffix. */
 export function isGenerated({ kind, metadata }: Item): boolean {
   // Upstream's mirroring controller drops generateName when it updates a slice.
-  if (kind === 'EndpointSlice' && /-[b-z2-9]{5}$/.test(metadata.name)) return true;
+  if (kind === 'EndpointSlice' && /-[b-z2-9]{5}$/.test(metadata.name)) {
+    return true;
+  }
   return metadata.generateName !== undefined && metadata.labels?.['statefulset.kubernetes.io/pod-name'] === undefined;
 }

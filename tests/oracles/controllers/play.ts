@@ -75,16 +75,22 @@ export class Play {
   /** In order, each with its `status` if it has one. A string `uid:Kind/name` becomes that object's uid. */
   async create(...items: readonly Item[]): Promise<void> {
     await this.#onBoth(async (side) => {
-      for (const item of items) await this.createOn(side, item);
+      for (const item of items) {
+        await this.createOn(side, item);
+      }
     });
   }
 
   async createOn(side: Side, item: Item, tolerated: readonly number[] = []): Promise<void> {
     const path = pathOf(item.kind, item.metadata.namespace ?? this.name);
     const body = await this.withUids(side, { apiVersion: rowOf(item.kind)[0], ...item }, tolerated);
-    if (body === undefined) return;
+    if (body === undefined) {
+      return;
+    }
     const { kind } = await side.send('POST', path, body, tolerated);
-    if (item.status === undefined || kind === 'Node' || kind === 'Status') return;
+    if (item.status === undefined || kind === 'Node' || kind === 'Status') {
+      return;
+    }
     await side.send('PATCH', `${path}/${item.metadata.name}/status`, { status: item.status });
   }
 
@@ -124,7 +130,9 @@ export class Play {
   }
 
   record(step: Step): void {
-    for (const difference of step.differences) this.#reported.add(difference);
+    for (const difference of step.differences) {
+      this.#reported.add(difference);
+    }
     this.steps.push(step);
   }
 
@@ -145,12 +153,16 @@ export class Play {
       }
       const quietMs = Date.now() - changedMs;
       const isLate = Date.now() - startMs > DEADLINE_MS;
-      if (quietMs < this.#patience.agreedMs && !isLate) continue;
+      if (quietMs < this.#patience.agreedMs && !isLate) {
+        continue;
+      }
       const step = this.#step(until, after);
       const isBusy = this.sides.some((side) => this.#items(side).some(isAwaited));
       const isUnreached = step.differences.some((text) => text.startsWith('never'));
       const mayChange = (step.differences.length > 0 || isBusy) && quietMs < this.#patience.differingMs;
-      if ((!isUnreached && !mayChange) || isLate) return step;
+      if ((!isUnreached && !mayChange) || isLate) {
+        return step;
+      }
       await sleep(350);
     }
   }
@@ -194,7 +206,9 @@ export class Play {
     let text = JSON.stringify(value);
     for (const [whole, target = ''] of text.matchAll(/"uid:([^"]+)"/g)) {
       const named = await side.send('GET', this.path(target), undefined, tolerated);
-      if (named.kind === 'Status') return undefined;
+      if (named.kind === 'Status') {
+        return undefined;
+      }
       text = text.replace(whole, JSON.stringify(named.metadata.uid));
     }
     return JSON.parse(text);
@@ -227,9 +241,12 @@ function isAwaited(item: Item): boolean {
   if (item.metadata.deletionTimestamp === undefined && observing.has(item.kind)) {
     return at(item, 'status.observedGeneration') !== item.metadata.generation;
   }
-  if (item.kind === 'Job')
+  if (item.kind === 'Job') {
     return at(item, 'spec.managedBy') === undefined && Object.keys(item.status ?? {}).length === 0;
-  if (item.kind !== 'Pod') return false;
+  }
+  if (item.kind !== 'Pod') {
+    return false;
+  }
   const isUnseen = at(item, 'spec.nodeName') === undefined && at(item, 'status.conditions') === undefined;
   return (isUnseen && at(item, 'spec.schedulerName') === 'default-scheduler') || nextReport(item) !== undefined;
 }

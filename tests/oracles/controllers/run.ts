@@ -42,8 +42,9 @@ export async function runScenarios(run: Run): Promise<void> {
   const stops = started.map(startKubelet);
   try {
     const sides = await Promise.all(starts);
-    if (run.scenarios.some(([, { metrics }]) => metrics))
+    if (run.scenarios.some(([, { metrics }]) => metrics)) {
       stops.push(...(await Promise.all(sides.map(startMetricsServer))));
+    }
     for (const entry of run.scenarios.filter(([, { alone }]) => alone)) {
       const play = await playOne(run, sides, entry);
       await report(run, play);
@@ -56,13 +57,17 @@ export async function runScenarios(run: Run): Promise<void> {
     const waiting = run.scenarios.filter(([, { alone }]) => !alone).values();
     const played: Play[] = [];
     const worker = async (): Promise<void> => {
-      for (const entry of waiting) played.push(await playOne(run, sides, entry));
+      for (const entry of waiting) {
+        played.push(await playOne(run, sides, entry));
+      }
     };
     await Promise.all(Array.from({ length: AT_ONCE }, worker));
     await Promise.all(played.map((play) => report(run, play)));
     await run.onEnd?.(sides);
   } finally {
-    for (const stop of stops) stop();
+    for (const stop of stops) {
+      stop();
+    }
     await Promise.all(started.map((side) => side.close()));
   }
 }
@@ -91,7 +96,9 @@ async function playOne(run: Run, sides: readonly Side[], [name, scenario]: Run['
 }
 
 async function report(run: Run, play: Play): Promise<void> {
-  if (run.scenarios.find(([name]) => name === play.name)?.[1].events !== false) await play.settleEvents();
+  if (run.scenarios.find(([name]) => name === play.name)?.[1].events !== false) {
+    await play.settleEvents();
+  }
   keepSnapshots(run, play);
   const { name, steps } = play;
   writeFileSync(join(folder, `${name}.json`), JSON.stringify(steps, undefined, 1));

@@ -82,7 +82,9 @@ export class Side {
       side.#spawn([...program, ...common, `--secure-port=${port}`, ...flags], logFile);
       side.#daemons.push({ daemon, port, logFile });
     }
-    for (const kind of Object.keys(kinds)) side.#watch(kind).catch((error: Error) => side.fail(error));
+    for (const kind of Object.keys(kinds)) {
+      side.#watch(kind).catch((error: Error) => side.fail(error));
+    }
     return side;
   }
 
@@ -97,7 +99,9 @@ export class Side {
 
   /** @throws once a daemon, a watch or the kubelet has failed */
   contents(scenario: string): Contents {
-    if (this.#failure !== undefined) throw this.#failure;
+    if (this.#failure !== undefined) {
+      throw this.#failure;
+    }
     const found = this.#contents.get(scenario) ?? { present: new Map(), seen: new Map(), changes: 0 };
     this.#contents.set(scenario, found);
     return found;
@@ -110,7 +114,9 @@ export class Side {
   async send(method: string, path: string, body?: object, tolerated: readonly number[] = []): Promise<Item> {
     const headers = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {};
     const answer = await this.#client.send({ method, path, headers, ...(body !== undefined && { body }) });
-    if (Math.floor(answer.status / 100) === 2 || tolerated.includes(answer.status)) return JSON.parse(`${answer.body}`);
+    if (Math.floor(answer.status / 100) === 2 || tolerated.includes(answer.status)) {
+      return JSON.parse(`${answer.body}`);
+    }
     throw new Error(`${method} ${path}: ${answer.status} ${answer.body}`);
   }
 
@@ -126,12 +132,16 @@ export class Side {
   }
 
   fail(error: Error): void {
-    if (!this.#closing.signal.aborted) this.#failure ??= error;
+    if (!this.#closing.signal.aborted) {
+      this.#failure ??= error;
+    }
   }
 
   async close(): Promise<void> {
     this.#closing.abort();
-    for (const child of this.#children) await killChild(child);
+    for (const child of this.#children) {
+      await killChild(child);
+    }
     this.#client.close();
     await this.#plane.close();
   }
@@ -152,14 +162,21 @@ export class Side {
     // After the loop has thrown, an unhandled error of the stream would hide the first failure.
     for await (const line of createInterface({ input }).on('error', (error) => this.fail(error))) {
       const { type, object } = JSON.parse(line) as { type?: string; object?: Item };
-      if (object === undefined || type === 'ERROR') throw new Error(`The watch of ${kind} failed: ${line}`);
+      if (object === undefined || type === 'ERROR') {
+        throw new Error(`The watch of ${kind} failed: ${line}`);
+      }
       const contents = this.contents(scenarioOf(object));
       const { uid = '' } = object.metadata;
       contents.changes += 1;
       contents.seen.set(uid, object);
-      if (type === 'DELETED') contents.present.delete(uid);
-      else contents.present.set(uid, object);
-      if (type !== 'DELETED') this.onChange(object);
+      if (type === 'DELETED') {
+        contents.present.delete(uid);
+      } else {
+        contents.present.set(uid, object);
+      }
+      if (type !== 'DELETED') {
+        this.onChange(object);
+      }
     }
     throw new Error(`The watch of ${kind} ended`);
   }

@@ -20,12 +20,16 @@ export function verdictOf(
   let text = JSON.stringify(theirs);
   for (const { name, from, to } of rules.translations) {
     const translated = text.replace(from, to);
-    if (translated !== text) allowed.push(name);
+    if (translated !== text) {
+      allowed.push(name);
+    }
     text = translated;
   }
   const official = JSON.parse(text) as Snapshot;
   const found = [...new Set([...Object.keys(official), ...Object.keys(wherry)])].flatMap((key) => {
-    if (key in official && key in wherry) return compare(official[key], wherry[key], `${key} `);
+    if (key in official && key in wherry) {
+      return compare(official[key], wherry[key], `${key} `);
+    }
     return [`${key in official ? 'missing' : 'extra'} ${key}`];
   });
   const accepted = acceptedIn(scenario, rules);

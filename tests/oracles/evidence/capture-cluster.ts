@@ -19,7 +19,9 @@ const api = new ApiClient(server, credentials);
 const get = async (path: string) => String((await api.send({ method: 'GET', path })).body);
 
 async function metricsOf({ name, kind, probe }): Promise<string> {
-  if (kind !== 'kubelet') return (await requestProbe(probe, '/metrics', DEADLINE_MS, credentials))?.body ?? '';
+  if (kind !== 'kubelet') {
+    return (await requestProbe(probe, '/metrics', DEADLINE_MS, credentials))?.body ?? '';
+  }
   const path = `/api/v1/nodes/${name.replace('kubelet-', '')}/proxy/metrics`;
   return (await Promise.all(['', '/probes', '/resource'].map((ending) => get(path + ending)))).join('\n');
 }
@@ -27,7 +29,9 @@ async function metricsOf({ name, kind, probe }): Promise<string> {
 const daemons: DaemonCapture[] = [];
 for (const { record, state } of observeDaemons(layout)) {
   const { name, kind } = record.spec;
-  if (!comparedKinds.includes(kind)) continue;
+  if (!comparedKinds.includes(kind)) {
+    continue;
+  }
   const files = readdirSync(layout.logs).filter((each) => each.startsWith(`${name}.`) && !each.includes('.audit'));
   const log = files.map((each) => readFileSync(join(layout.logs, each), 'utf8')).join('');
   daemons.push({ daemon: kind, log, metrics: state === 'running' ? await metricsOf(record.spec) : '' });

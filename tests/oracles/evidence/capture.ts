@@ -41,8 +41,12 @@ export function evidenceOf(...captures: readonly Capture[]): Evidence {
   const families = new Map<string, Family>();
   for (const { daemon, log, metrics } of captures.flatMap(({ daemons }) => daemons)) {
     const scrape = readScrape(metrics);
-    for (const sign of [...scrape.moved, ...messageSigns(log)]) signs.add(`${daemon} ${sign}`);
-    for (const [name, family] of scrape.families) families.set(`${daemon} ${name}`, family);
+    for (const sign of [...scrape.moved, ...messageSigns(log)]) {
+      signs.add(`${daemon} ${sign}`);
+    }
+    for (const [name, family] of scrape.families) {
+      families.set(`${daemon} ${name}`, family);
+    }
   }
   return { signs, families, facts: new Set(captures.flatMap(({ observed = [] }) => observed)) };
 }
@@ -74,5 +78,7 @@ export function keep(scenario: string, side: SideName, capture: Capture): void {
 }
 
 export function keepAll(scenario: string, captures: Captures): void {
-  for (const [side, capture] of Object.entries(captures)) keep(scenario, side, capture);
+  for (const [side, capture] of Object.entries(captures)) {
+    keep(scenario, side, capture);
+  }
 }

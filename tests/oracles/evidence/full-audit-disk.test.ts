@@ -19,7 +19,9 @@ test('on a full disk each lost event is counted and logged without its object, a
 
   log.write({ auditID: 'first' });
   expect(() => writeFileSync(join(folder, 'filler'), Buffer.alloc(2 << 20))).toThrow('ENOSPC');
-  for (const auditID of ['cut', 'refused']) log.write({ auditID, requestObject: 'secret'.repeat(20_000) });
+  for (const auditID of ['cut', 'refused']) {
+    log.write({ auditID, requestObject: 'secret'.repeat(20_000) });
+  }
   rmSync(join(folder, 'filler'));
   log.write({ auditID: 'last' });
 

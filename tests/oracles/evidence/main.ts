@@ -19,7 +19,9 @@ const { positionals, values } = parseArgs({
 });
 const all = Object.keys(scenarios);
 const unknown = positionals.find((prefix) => !all.some((name) => name.startsWith(prefix)));
-if (unknown !== undefined) throw new Error(`No scenario begins with "${unknown}". There are: ${all.join(', ')}`);
+if (unknown !== undefined) {
+  throw new Error(`No scenario begins with "${unknown}". There are: ${all.join(', ')}`);
+}
 const recorded = recordedScenarios(readRecording());
 /** An experiment that has no recording yet is chosen only by its whole name. */
 const isChosen = (name: string): boolean =>
@@ -29,7 +31,11 @@ const chosen = all.filter(isChosen);
 await (values.record ? record() : check());
 
 async function record(): Promise<void> {
-  if (values.fresh) for (const name of chosen) forget(name, 'official');
+  if (values.fresh) {
+    for (const name of chosen) {
+      forget(name, 'official');
+    }
+  }
   await sideBySide([...new Set([...chosen.flatMap(healthyOf), ...chosen])], AT_ONCE, async (name) => {
     const runs = name in daemonScenarios ? 3 : 2;
     while (keptCount(name, 'official') < runs) {
@@ -45,7 +51,9 @@ async function record(): Promise<void> {
     recording = withScenario(recording, name, runsOf(name), healthyRuns);
   }
   writeRecording(recording);
-  if (!recorded.filter(isOfCluster).every((name) => chosen.includes(name))) return;
+  if (!recorded.filter(isOfCluster).every((name) => chosen.includes(name))) {
+    return;
+  }
   for (const { signs } of unusedExceptions(recording)) {
     console.log(`No official run has a sign that needs this exception of chance.ts: ${signs}`);
     process.exitCode = 1;
@@ -55,7 +63,9 @@ async function record(): Promise<void> {
 async function check(): Promise<void> {
   const recording = readRecording();
   const missing = chosen.find((name) => !recorded.includes(name));
-  if (missing !== undefined) throw new Error(`${missing} has no recording: add --record`);
+  if (missing !== undefined) {
+    throw new Error(`${missing} has no recording: add --record`);
+  }
   const comparisons: Comparison[] = [];
   await sideBySide(chosen, AT_ONCE, async (name) => {
     const comparison = values.report
@@ -64,7 +74,9 @@ async function check(): Promise<void> {
     const { equal, excused, differences } = comparison;
     comparisons.push(comparison);
     console.log([`${name}: ${equal.length} equal, ${excused.size} accepted`, ...differences].join('\n  '));
-    if (differences.length > 0) process.exitCode = 1;
+    if (differences.length > 0) {
+      process.exitCode = 1;
+    }
   });
   for (const [title, kind] of Object.entries({ messages: /^\S+ logs /, series: /^\S+ moves /, events: /^event / })) {
     const count = (signsOf) => comparisons.flatMap(signsOf).filter((sign) => kind.test(sign)).length;
@@ -72,5 +84,7 @@ async function check(): Promise<void> {
       `${title}: ${count(({ equal }) => equal)} equal, ${count(({ excused }) => [...excused.keys()])} accepted`,
     );
   }
-  if (positionals.length === 0) writeFileSync(MISSING_METRICS_FILE, missingMetrics(recording, comparisons));
+  if (positionals.length === 0) {
+    writeFileSync(MISSING_METRICS_FILE, missingMetrics(recording, comparisons));
+  }
 }

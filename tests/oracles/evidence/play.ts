@@ -21,6 +21,8 @@ export const onStage =
     for (;;) {
       await sleep(isEnough === undefined ? OBSERVED_MS : 4_000);
       const capture = await stage.capture();
-      if (isEnough === undefined || isEnough(capture) || Date.now() > endMs) return { [side]: capture };
+      if (isEnough === undefined || isEnough(capture) || Date.now() > endMs) {
+        return { [side]: capture };
+      }
     }
   };

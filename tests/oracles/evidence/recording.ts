@@ -79,9 +79,13 @@ export function readRecording(): Recording {
   const recording = { signs: empty(), occasionalSigns: empty(), families: {} };
   for (const line of readFileSync(FILE, 'utf8').trim().split('\n')) {
     const { scenarios: showing = [], family, ...row } = JSON.parse(line);
-    if (family !== undefined) recording.families[family] = row;
+    if (family !== undefined) {
+      recording.families[family] = row;
+    }
     for (const [part, field] of Object.entries(fields).filter(([, name]) => name in row)) {
-      for (const scenario of showing) recording[part][scenario]?.push(row[field]);
+      for (const scenario of showing) {
+        recording[part][scenario]?.push(row[field]);
+      }
     }
   }
   return recording;

@@ -14,7 +14,9 @@ export function messageSigns(log: string): readonly string[] {
   const lines = log.split('\n').filter((line) => line.startsWith('{') && line.endsWith('}'));
   return lines.flatMap((line) => {
     const { msg = '', err = '', v = 0 } = JSON.parse(line);
-    if (v > 0 || msg === '' || ofRace.test(line)) return [];
+    if (v > 0 || msg === '' || ofRace.test(line)) {
+      return [];
+    }
     // Many of upstream's controllers have this one message, and tell who they are by the error's first words.
     const error = msg === 'Unhandled Error' ? `: ${headOf(err.message ?? err)}` : '';
     const cause = causes.find((words) => line.includes(words));
@@ -69,18 +71,28 @@ export function readScrape(text: string): Scrape {
   const moved: string[] = [];
   for (const block of text.split(/^# HELP /m).slice(1)) {
     const [, name, type] = /^# TYPE (\S+) (\S+)/m.exec(block);
-    if (/^(go|process|nodejs)_/.test(name)) continue;
+    if (/^(go|process|nodejs)_/.test(name)) {
+      continue;
+    }
     const labels = new Set<string>();
     const buckets = new Set<number>();
     const samples = block.slice(block.indexOf('\n')).matchAll(/^(\w+)(?:\{(.*)\})? (\S+)/gm);
     for (const [, sample, labelText = '', value] of samples) {
       const pairs = [...labelText.matchAll(/(\w+)="((?:\\.|[^"])*)"/g)];
       const bound = pairs.find(([, label]) => label === 'le')?.[2];
-      if (bound !== undefined && bound !== '+Inf') buckets.add(Number(Number(bound).toPrecision(6)));
-      if (sample !== (['histogram', 'summary'].includes(type) ? `${name}_count` : name)) continue;
-      for (const [, label] of pairs) labels.add(label);
+      if (bound !== undefined && bound !== '+Inf') {
+        buckets.add(Number(Number(bound).toPrecision(6)));
+      }
+      if (sample !== (['histogram', 'summary'].includes(type) ? `${name}_count` : name)) {
+        continue;
+      }
+      for (const [, label] of pairs) {
+        labels.add(label);
+      }
       const kept = pairs.filter(([, label, content]) => content !== '' && !changingLabels.test(label));
-      if (Number(value) !== 0) moved.push(`moves ${name}{${kept.map(([, a, b]) => `${a}=${b}`).sort()}}`);
+      if (Number(value) !== 0) {
+        moved.push(`moves ${name}{${kept.map(([, a, b]) => `${a}=${b}`).sort()}}`);
+      }
     }
     const isStable = block.startsWith(`${name} [STABLE]`);
     families.set(name, { type, isStable, labels: [...labels].sort(), buckets: [...buckets] });

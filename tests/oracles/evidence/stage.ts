@@ -87,16 +87,22 @@ export class Stage implements AsyncDisposable {
     const client = this.#clientOf(`https://127.0.0.1:${port}`);
     this.#scraped.set(daemon, client);
     await eventually(`${daemon} serves`, async () => child.exitCode ?? (await send(client, 'GET', '/metrics')));
-    if (child.exitCode !== null) throw new Error(`${daemon} ended:\n${log.slice(-2000)}`);
+    if (child.exitCode !== null) {
+      throw new Error(`${daemon} ended:\n${log.slice(-2000)}`);
+    }
   }
 
   /** @returns the port of an HTTPS server on loopback, with a certificate of the cluster's CA */
   async troubledService(trouble: Trouble): Promise<number> {
     const [port] = await freePorts(1);
-    if (trouble === 'down') return port;
+    if (trouble === 'down') {
+      return port;
+    }
     const [cert, key] = ['crt', 'key'].map((ending) => readFileSync(this.path(`pki/apiserver.${ending}`)));
     const server = createServer({ cert, key }, (_, response) => {
-      if (trouble === 'nonsense') response.writeHead(200, { 'content-type': 'application/json' }).end('nonsense');
+      if (trouble === 'nonsense') {
+        response.writeHead(200, { 'content-type': 'application/json' }).end('nonsense');
+      }
     });
     await once(server.listen(port, '127.0.0.1'), 'listening');
     this.#stack.defer(() => server.close().closeAllConnections());
@@ -110,7 +116,9 @@ export class Stage implements AsyncDisposable {
       const path =
         kind in kinds ? pathOf(kind, metadata.namespace ?? 'default') : `/apis/${apiVersion}/${kind.toLowerCase()}s`;
       await this.send('POST', path, { apiVersion, ...item });
-      if (status !== undefined) await this.send('PATCH', `${path}/${metadata.name}/status`, { status });
+      if (status !== undefined) {
+        await this.send('PATCH', `${path}/${metadata.name}/status`, { status });
+      }
     }
   }
 
@@ -121,7 +129,9 @@ export class Stage implements AsyncDisposable {
   /** Repeats a request until the scenario ends. */
   everySecond(request: () => Promise<unknown>): void {
     const repeat = async (): Promise<void> => {
-      while (!this.#stack.disposed) await Promise.all([request(), sleep(1000)]);
+      while (!this.#stack.disposed) {
+        await Promise.all([request(), sleep(1000)]);
+      }
     };
     repeat().catch((error: Error) => {
       this.#failure ??= error;
@@ -129,7 +139,9 @@ export class Stage implements AsyncDisposable {
   }
 
   async capture(): Promise<Capture> {
-    if (this.#failure !== undefined) throw this.#failure;
+    if (this.#failure !== undefined) {
+      throw this.#failure;
+    }
     const daemons: DaemonCapture[] = [];
     for (const [daemon, client] of this.#scraped) {
       daemons.push({ daemon, metrics: await send(client, 'GET', '/metrics'), log: this.logs.get(daemon)() });
@@ -155,6 +167,8 @@ export class Stage implements AsyncDisposable {
 async function send(client: ApiClient, method: string, path: string, body?: object): Promise<string> {
   const headers = method === 'PATCH' ? { 'content-type': 'application/merge-patch+json' } : {};
   const answer = await client.send({ method, path, headers, body });
-  if (Math.floor(answer.status / 100) !== 2) throw new Error(`${method} ${path}: ${answer.status} ${answer.body}`);
+  if (Math.floor(answer.status / 100) !== 2) {
+    throw new Error(`${method} ${path}: ${answer.status} ${answer.body}`);
+  }
   return String(answer.body);
 }

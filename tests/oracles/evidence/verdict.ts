@@ -24,9 +24,13 @@ export function verdictOf(recording: Recording, scenario: string, shown: Evidenc
   for (const sign of requiredSigns(recording, scenario, shown.facts)) {
     const entry = entries.find(({ signs, instead }) => signs.test(sign) && (instead === undefined || isShown(instead)));
     // A message may name a cause that the official one did not.
-    if (shown.signs.has(sign) || coarse.has(sign) || isShown(`${sign} … `)) equal.push(sign);
-    else if (entry === undefined) differences.push(`missing: ${sign}`);
-    else excused.set(sign, entry);
+    if (shown.signs.has(sign) || coarse.has(sign) || isShown(`${sign} … `)) {
+      equal.push(sign);
+    } else if (entry === undefined) {
+      differences.push(`missing: ${sign}`);
+    } else {
+      excused.set(sign, entry);
+    }
   }
   return { equal, excused, differences };
 }
@@ -35,7 +39,9 @@ export function verdictOf(recording: Recording, scenario: string, shown: Evidenc
 export function differingShapes(recording: Recording, shown: Evidence): readonly string[] {
   return [...shown.families].flatMap(([name, ours]) => {
     const theirs = recording.families[name];
-    if (!theirs?.isStable) return [];
+    if (!theirs?.isStable) {
+      return [];
+    }
     // A metric without a series shows only its type.
     const parts = ours.labels.length + ours.buckets.length === 0 ? ['type'] : ['type', 'labels', 'buckets'];
     const differing = parts.filter((part) => !isDeepStrictEqual(ours[part], theirs[part]));

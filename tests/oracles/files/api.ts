@@ -47,7 +47,9 @@ export class Api implements AsyncDisposable {
   /** @throws Error unless it succeeds */
   async must(method: string, path: string, body?: object): Promise<Reply> {
     const reply = await this.request(method, path, { body });
-    if (reply.code >= 300) throw new Error(`${method} ${path}: ${reply.code} ${JSON.stringify(reply.body)}`);
+    if (reply.code >= 300) {
+      throw new Error(`${method} ${path}: ${reply.code} ${JSON.stringify(reply.body)}`);
+    }
     return reply;
   }
 

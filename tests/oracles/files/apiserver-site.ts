@@ -66,8 +66,9 @@ export function ofApiserver(subject: ServerSubject): Subject {
 async function open(subject: ServerSubject, side: Side): Promise<Site> {
   await using parts = new AsyncDisposableStack();
   const program = side === 'official' ? await officialApiServerProgram() : undefined;
-  if (side === 'official' && program === undefined)
+  if (side === 'official' && program === undefined) {
     throw new Error('Cannot record without the official kube-apiserver');
+  }
   const store = parts.adopt(await StoreProcesses.make(1), (started) => started.close());
   store.startAll();
   await store.leader();
@@ -106,7 +107,9 @@ async function open(subject: ServerSubject, side: Side): Promise<Site> {
     await subject.prepare?.(server, places);
     return {};
   });
-  if (first.kind === 'exits') throw new Error(`${subject.name}: the right file is refused: ${first.message}`);
+  if (first.kind === 'exits') {
+    throw new Error(`${subject.name}: the right file is refused: ${first.message}`);
+  }
   const kept = parts.move();
   return { run: (text) => run(text, subject.probe), [Symbol.asyncDispose]: () => kept.disposeAsync() };
 }

@@ -39,11 +39,17 @@ export async function compare(
       problems.push(`${each.name}: is not recorded; run "npm run oracle:files -- --record ${subject.name}"`);
       continue;
     }
-    if (!isChosen(each, official, index)) continue;
+    if (!isChosen(each, official, index)) {
+      continue;
+    }
     const problem = problemOf(each, official, await site.run(each.text));
     const isAccepted = Object.hasOwn(accepted, each.name);
-    if (problem !== undefined && !isAccepted) problems.push(`${each.name}: ${problem}`);
-    if (problem === undefined && isAccepted) problems.push(`${each.name}: is accepted, but does not differ`);
+    if (problem !== undefined && !isAccepted) {
+      problems.push(`${each.name}: ${problem}`);
+    }
+    if (problem === undefined && isAccepted) {
+      problems.push(`${each.name}: is accepted, but does not differ`);
+    }
   }
   return problems;
 }

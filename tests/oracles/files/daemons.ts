@@ -77,7 +77,9 @@ export async function runWherry(start: (host: Host) => Promise<unknown>, observe
   try {
     await start(host).catch((error: unknown) => fail(messageOf(error)));
     await until(async () => failure !== undefined || (await observer.hasStarted()));
-    if (failure !== undefined) return { kind: 'exits', message: failure };
+    if (failure !== undefined) {
+      return { kind: 'exits', message: failure };
+    }
     return { kind: 'starts', probe: await observer.probe(), warnings: warnings.join('\n') };
   } finally {
     await scope.close();
@@ -87,7 +89,9 @@ export async function runWherry(start: (host: Host) => Promise<unknown>, observe
 export async function until(isDone: () => boolean | Promise<boolean>): Promise<void> {
   const endMs = Date.now() + DEADLINE_MS;
   while (!(await isDone())) {
-    if (Date.now() > endMs) throw new Error(`Not within ${DEADLINE_MS} ms: ${isDone}`);
+    if (Date.now() > endMs) {
+      throw new Error(`Not within ${DEADLINE_MS} ms: ${isDone}`);
+    }
     await sleep(POLL_MS);
   }
 }

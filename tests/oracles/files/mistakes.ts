@@ -27,11 +27,15 @@ export function casesOf({ right, more = {}, ignoresCase }: Omit<Subject, 'name' 
   for (const path of keyPaths(document, [])) {
     // A key that several items of a list have is tried in the first of them.
     const general = path.filter((step) => typeof step === 'string').join('.');
-    if (seen.has(general)) continue;
+    if (seen.has(general)) {
+      continue;
+    }
     seen.add(general);
     cases.push(...keyCases(document, path, ignoresCase));
   }
-  for (const [name, text] of Object.entries(more)) cases.push({ name, text, keys: [] });
+  for (const [name, text] of Object.entries(more)) {
+    cases.push({ name, text, keys: [] });
+  }
   return cases;
 }
 
@@ -57,20 +61,28 @@ function wholeFileCases(document: Fields): readonly Case[] {
     texts['another kind'] = toYaml({ ...document, apiVersion: 'v1', kind: 'ConfigMap' });
     for (const version of ['v1alpha1', 'v1beta1', 'v1beta2', 'v1', 'v2']) {
       const other = apiVersion.replace(/[^/]+$/, version);
-      if (other !== apiVersion) texts[`version ${version}`] = toYaml({ ...document, apiVersion: other });
+      if (other !== apiVersion) {
+        texts[`version ${version}`] = toYaml({ ...document, apiVersion: other });
+      }
     }
-    if (apiVersion.includes('/')) texts['no group'] = toYaml({ ...document, apiVersion: apiVersion.split('/')[1] });
+    if (apiVersion.includes('/')) {
+      texts['no group'] = toYaml({ ...document, apiVersion: apiVersion.split('/')[1] });
+    }
   }
   for (const [key, value] of Object.entries(content)) {
     const inner = Array.isArray(value) ? value[0] : value;
-    if (isObject(inner)) texts[`only the content of ${key}`] = toYaml(inner);
+    if (isObject(inner)) {
+      texts[`only the content of ${key}`] = toYaml(inner);
+    }
   }
   return Object.entries(texts).map(([name, text]) => ({ name, text, keys: [] }));
 }
 
 function* keyPaths(value: unknown, path: Path): Generator<Path> {
   if (Array.isArray(value)) {
-    for (const [index, item] of value.entries()) yield* keyPaths(item, [...path, index]);
+    for (const [index, item] of value.entries()) {
+      yield* keyPaths(item, [...path, index]);
+    }
   } else if (isObject(value)) {
     for (const [key, child] of Object.entries(value)) {
       yield [...path, key];
@@ -106,11 +118,15 @@ function keyCases(document: Fields, path: Path, ignoresCase = false): readonly C
     });
 
   rename('misspelt', `${key}x`);
-  if (/^[a-z]/.test(key)) rename('capitalised', key.charAt(0).toUpperCase() + key.slice(1));
+  if (/^[a-z]/.test(key)) {
+    rename('capitalised', key.charAt(0).toUpperCase() + key.slice(1));
+  }
   add('missing', related, (parent) => delete parent[key]);
   set('blank', related, null);
   set('of another type', [key], ofAnotherType(value));
-  for (const [what, wrong] of wrongValues(value)) set(what, related, wrong);
+  for (const [what, wrong] of wrongValues(value)) {
+    set(what, related, wrong);
+  }
   add('doubled', [key], (parent) => {
     parent[key + SECOND] = zeroOf(value);
   });
@@ -129,15 +145,25 @@ function keyCases(document: Fields, path: Path, ignoresCase = false): readonly C
 }
 
 function ofAnotherType(value: unknown): unknown {
-  if (Array.isArray(value)) return value[0];
-  if (isObject(value)) return [value];
+  if (Array.isArray(value)) {
+    return value[0];
+  }
+  if (isObject(value)) {
+    return [value];
+  }
   return typeof value === 'string' ? 7 : String(value);
 }
 
 function wrongValues(value: unknown): readonly (readonly [what: string, value: unknown])[] {
-  if (typeof value === 'string') return [['with a misspelt value', `${value}x`]];
-  if (Array.isArray(value)) return [['with a blank item', [...value, null]]];
-  if (typeof value !== 'number') return [];
+  if (typeof value === 'string') {
+    return [['with a misspelt value', `${value}x`]];
+  }
+  if (Array.isArray(value)) {
+    return [['with a blank item', [...value, null]]];
+  }
+  if (typeof value !== 'number') {
+    return [];
+  }
   return [
     ['negative', -2],
     ['a fraction', value + 0.5],
@@ -146,9 +172,15 @@ function wrongValues(value: unknown): readonly (readonly [what: string, value: u
 }
 
 function zeroOf(value: unknown): unknown {
-  if (Array.isArray(value)) return [];
-  if (isObject(value)) return {};
-  if (typeof value === 'string') return '';
+  if (Array.isArray(value)) {
+    return [];
+  }
+  if (isObject(value)) {
+    return {};
+  }
+  if (typeof value === 'string') {
+    return '';
+  }
   return typeof value === 'number' ? 0 : false;
 }
 

@@ -43,11 +43,15 @@ export async function startMockWith(pair: { cert: string; key: string }, answer:
     const port = request.socket.remotePort;
     unused.delete(port);
     const socket = sockets.get(port);
-    if (socket === undefined) return;
+    if (socket === undefined) {
+      return;
+    }
     const credentials = credentialsOf(request);
     // A daemon may be killed while it sends.
     const body = await text(request).catch(() => undefined);
-    if (body === undefined || socket.destroyed) return;
+    if (body === undefined || socket.destroyed) {
+      return;
+    }
     const call = { path: request.url?.split('?')[0] ?? '', credentials, body };
     calls.push(call);
     const result = answer(call) ?? 404;
@@ -62,11 +66,15 @@ export async function startMockWith(pair: { cert: string; key: string }, answer:
     unused.add(port);
     socket.on('close', () => {
       sockets.delete(port);
-      if (unused.delete(port) && calls.length === 0) wasLeft = true;
+      if (unused.delete(port) && calls.length === 0) {
+        wasLeft = true;
+      }
     });
   });
   const disconnect = (): void => {
-    for (const socket of sockets.values()) socket.destroy();
+    for (const socket of sockets.values()) {
+      socket.destroy();
+    }
     sockets.clear();
     unused.clear();
   };

@@ -68,12 +68,16 @@ async function open<S extends FlagSpec>(subject: NodeSubject<S>, side: Side): Pr
   };
   const { cert, key } = await testAuthority();
   const files = { 'ca.crt': cert, 'ca.key': key, kubeconfig: KUBECONFIG, ...subject.files };
-  for (const [path, text] of Object.entries(files)) write(path, text);
+  for (const [path, text] of Object.entries(files)) {
+    write(path, text);
+  }
   const flags = subject.flags.map(fill);
   let start = () => readAsWherry(subject, flags);
   if (side === 'official') {
     const programs = await officialFolder(['kubelet', 'kube-proxy']);
-    if (programs === undefined) throw new Error(`Cannot record without the official ${subject.daemon.name}`);
+    if (programs === undefined) {
+      throw new Error(`Cannot record without the official ${subject.daemon.name}`);
+    }
     const command = [join(programs, subject.daemon.name), ...flags, ...subject.official.flags.map(fill)];
     parts.use(await subject.official.prepare?.(folder));
     start = () => runIsolated(subject, command, folder);
@@ -105,7 +109,9 @@ async function readAsWherry<S extends FlagSpec>(subject: NodeSubject<S>, argv: r
   const { daemon } = subject;
   try {
     const settings = await readSettings(daemon, daemon.standIn, ['--stand-in', ...argv]);
-    if (typeof settings === 'string' || daemon.configFormat === undefined) throw new Error('It has read no file');
+    if (typeof settings === 'string' || daemon.configFormat === undefined) {
+      throw new Error('It has read no file');
+    }
     const configuration = configurationOf(daemon.configFormat, daemon.flags, await subject.start(settings.flags));
     return { kind: 'starts', probe: probeOf(subject.probed, configuration), warnings: settings.warnings?.join('\n') };
   } catch (error) {
@@ -122,8 +128,12 @@ function probeOf(paths: readonly string[], configuration: Json): Probe {
 
 /** Go does not tell an absent value from an empty one, and its maps have no order. */
 function textOf(value: Json): string {
-  if (Array.isArray(value)) return value.map(textOf).join();
-  if (value === null || typeof value !== 'object') return value ? String(value) : '';
+  if (Array.isArray(value)) {
+    return value.map(textOf).join();
+  }
+  if (value === null || typeof value !== 'object') {
+    return value ? String(value) : '';
+  }
   return Object.entries(value)
     .map(([key, inner = null]) => `${key}=${textOf(inner)}`)
     .sort()

@@ -29,9 +29,14 @@ export function readRecord(subject: string, cases: readonly Case[]): Map<string,
   const outcomes = new Map<string, Outcome>();
   for (const { name, text } of cases) {
     const line = lines.find((each) => each.case === name && each.digest === digestOf(text));
-    if (line === undefined) continue;
-    if (line.exits !== undefined) outcomes.set(name, { kind: 'exits', message: line.exits });
-    else outcomes.set(name, { kind: 'starts', probe: { ...right, ...line.starts } });
+    if (line === undefined) {
+      continue;
+    }
+    if (line.exits !== undefined) {
+      outcomes.set(name, { kind: 'exits', message: line.exits });
+    } else {
+      outcomes.set(name, { kind: 'starts', probe: { ...right, ...line.starts } });
+    }
   }
   return outcomes;
 }
@@ -39,18 +44,23 @@ export function readRecord(subject: string, cases: readonly Case[]): Map<string,
 /** @throws Error unless the program started with the right file, and every probe has the same questions */
 export function writeRecord(subject: string, cases: readonly Case[], outcomes: ReadonlyMap<string, Outcome>): void {
   const right = outcomes.get(RIGHT);
-  if (right?.kind !== 'starts') throw new Error(`${subject}: the right file is refused: ${right?.message}`);
+  if (right?.kind !== 'starts') {
+    throw new Error(`${subject}: the right file is refused: ${right?.message}`);
+  }
   const lines: Line[] = [];
   for (const { name, text } of cases) {
     const outcome = outcomes.get(name);
-    if (outcome === undefined) continue;
+    if (outcome === undefined) {
+      continue;
+    }
     const common = { case: name, digest: digestOf(text) };
     if (outcome.kind === 'exits') {
       lines.push({ ...common, exits: outcome.message.replace(/\s+/g, ' ').trim().slice(-MESSAGE_LENGTH_MAX) });
       continue;
     }
-    if (Object.keys(outcome.probe).join() !== Object.keys(right.probe).join())
+    if (Object.keys(outcome.probe).join() !== Object.keys(right.probe).join()) {
       throw new Error(`${subject}, ${name}: the probe has other questions than that of the right file`);
+    }
     const differing = Object.entries(outcome.probe).filter(([key, value]) => value !== right.probe[key]);
     lines.push({ ...common, starts: name === RIGHT ? right.probe : Object.fromEntries(differing) });
   }

@@ -17,7 +17,9 @@ export async function runScheduler(
   observer: Observer,
 ): Promise<Outcome> {
   const args = [...given, '--secure-port=0'];
-  if (side === 'wherry') return runWherry((host) => startOurs(args, host), observer);
+  if (side === 'wherry') {
+    return runWherry((host) => startOurs(args, host), observer);
+  }
   const outcome = await runOfficial([join(await fetchOfficial(), 'kube-scheduler'), ...args], observer);
   return outcome.kind === 'exits' ? { ...outcome, message: places.hide(outcome.message) } : outcome;
 }
@@ -28,7 +30,9 @@ function startOurs(args: readonly string[], host: Host): Promise<void> {
     loaded: (module) => module,
     async connectExtenders(configured) {
       const connected = configured.map((each) => connectExtender(each, host));
-      for (const { close } of connected) host.scope.onClose(close);
+      for (const { close } of connected) {
+        host.scope.onClose(close);
+      }
       return connected.map(({ extender }) => extender);
     },
   });

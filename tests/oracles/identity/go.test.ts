@@ -130,7 +130,9 @@ describe.skipIf(programs === undefined)('as Go', () => {
     const make = () => {
       // Go also checks that a point is on its curve, which we leave to the check of a signature.
       let chain = oddChain(choose, nowMs);
-      while (createPrivateKey(chain.key).asymmetricKeyType === 'ec') chain = oddChain(choose, nowMs);
+      while (createPrivateKey(chain.key).asymmetricKeyType === 'ec') {
+        chain = oddChain(choose, nowMs);
+      }
       const { about, pem } = withChangedByte(chain.cert);
       return { about, bundle: pem, cert: pem, nowMs };
     };
@@ -141,7 +143,9 @@ describe.skipIf(programs === undefined)('as Go', () => {
     const sign = (question) => {
       const request = parseRequest(question.request);
       const problem = signatureProblem(request, request.publicKey, checkSignature, true);
-      if (problem !== undefined) throw new Error(problem);
+      if (problem !== undefined) {
+        throw new Error(problem);
+      }
       const times = { notBeforeMs: nowMs, notAfterMs: nowMs };
       return createCertificate(
         { ...request, ...times, serialNumber: random.bytes(16), publicKey: request.publicKey.raw, usages: [] },

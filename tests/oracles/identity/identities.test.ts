@@ -87,7 +87,9 @@ describe.skipIf(recording.isLive && program === undefined)('as the official prog
 
   async function inTurn(cases, answer) {
     const lines = [];
-    for (const each of cases) lines.push(await answer(each));
+    for (const each of cases) {
+      lines.push(await answer(each));
+    }
     return lines;
   }
 
@@ -256,9 +258,13 @@ describe.skipIf(recording.isLive && program === undefined)('as the official prog
           metadata: { name: `r${index}` },
           spec,
         });
-        if (code !== 201) return code;
+        if (code !== 201) {
+          return code;
+        }
         const approved = { ...body, status: { conditions: [{ type: 'Approved', status: 'True' }] } };
-        if (sender === 'administrator') await side.must('PUT', `${requests}/r${index}/approval`, approved);
+        if (sender === 'administrator') {
+          await side.must('PUT', `${requests}/r${index}/approval`, approved);
+        }
         return undefined;
       }),
     );
@@ -271,7 +277,9 @@ describe.skipIf(recording.isLive && program === undefined)('as the official prog
         expect(certificateFor(CASES)).not.toBe('');
         return inTurn(cases.entries(), async ([index, { about, sender, key }]) => {
           const cert = certificateFor(index);
-          if (cert === '') return `${sender}: ${about}: ${refusals[side === ours ? 0 : 1][index] ?? 'not issued'}`;
+          if (cert === '') {
+            return `${sender}: ${about}: ${refusals[side === ours ? 0 : 1][index] ?? 'not issued'}`;
+          }
           const [{ rawSubject, names, keyUsages, extendedUsages }] = parseCertificates(cert);
           return `${sender}: ${about}: ${JSON.stringify([btoa(String.fromCharCode(...rawSubject)), names, keyUsages, extendedUsages])} ${await side.whoIs({ cert, key })}`;
         });
@@ -326,7 +334,9 @@ describe.skipIf(recording.isLive && program === undefined)('as the official prog
         });
       await eventually('the webhooks are called', async () => expect((await call(0)).code).not.toBe(201));
       // The webhooks here run on OpenSSL, which drops its first client in Go if it takes its own chain for invalid.
-      if (side === official) await inTurn(chains.keys(), call);
+      if (side === official) {
+        await inTurn(chains.keys(), call);
+      }
       return inTurn(
         chains.entries(),
         async ([index, { about }]) =>

@@ -16,7 +16,9 @@ export class IdentityClient {
   }
 
   async close() {
-    for (const session of this.#sessions.values()) session.destroy();
+    for (const session of this.#sessions.values()) {
+      session.destroy();
+    }
     await this.cluster.down();
   }
 
@@ -57,7 +59,9 @@ export class IdentityClient {
       { ':method': method, ':path': path, 'content-type': type, ...headers },
       { endStream: body === undefined },
     );
-    if (body !== undefined) stream.end(JSON.stringify(body));
+    if (body !== undefined) {
+      stream.end(JSON.stringify(body));
+    }
     const chunks = [];
     let head = {};
     stream.on('response', (received) => {
@@ -69,7 +73,9 @@ export class IdentityClient {
     const code = head[':status'] ?? 0;
     // The official server ends a connection after a request that is not authenticated.
     if (cert === undefined || code === 0 || code >= 400) {
-      if (this.#sessions.get(cert) === session) this.#sessions.delete(cert);
+      if (this.#sessions.get(cert) === session) {
+        this.#sessions.delete(cert);
+      }
       session.close();
     }
     const text = String(Buffer.concat(chunks));
@@ -85,7 +91,9 @@ export class IdentityClient {
    */
   async must(method, path, body = undefined) {
     const answer = await this.send(undefined, method, path, body);
-    if (!(answer.code >= 200 && answer.code < 300)) throw new Error(`${method} ${path}: ${JSON.stringify(answer)}`);
+    if (!(answer.code >= 200 && answer.code < 300)) {
+      throw new Error(`${method} ${path}: ${JSON.stringify(answer)}`);
+    }
     return answer.body;
   }
 
@@ -93,10 +101,16 @@ export class IdentityClient {
   async whoIs(who) {
     const { code, body } = await this.send(who, 'POST', '/apis/authentication.k8s.io/v1/selfsubjectreviews', {});
     // Go ends the handshake for a certificate that it cannot parse, which Node.js cannot do.
-    if (code === 0 || code === 401) return 'nobody';
+    if (code === 0 || code === 401) {
+      return 'nobody';
+    }
     // By default Wherry answers 401 to anonymous requests, and the official server 403.
-    if (code === 403 && body.message.includes('User "system:anonymous"')) return 'nobody';
-    if (code !== 201) return `${code} ${body.message ?? body}`;
+    if (code === 403 && body.message.includes('User "system:anonymous"')) {
+      return 'nobody';
+    }
+    if (code !== 201) {
+      return `${code} ${body.message ?? body}`;
+    }
     return JSON.stringify(body.status.userInfo, ['username', 'uid', 'groups', 'extra', 'team', 'a/b']).replace(
       /[0-9a-f-]{36}/,
       'UID',

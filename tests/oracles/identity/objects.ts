@@ -71,8 +71,11 @@ export async function createObjects(side) {
       [identities.node, `${core}/secrets/own`],
       [identities['bootstrap token'], '/api/v1/nodes/node-1'],
     ];
-    for (const [who, path] of reads)
-      if ((await side.send(who, 'GET', path)).code !== 200) throw new Error(`cannot read ${path}`);
+    for (const [who, path] of reads) {
+      if ((await side.send(who, 'GET', path)).code !== 200) {
+        throw new Error(`cannot read ${path}`);
+      }
+    }
   });
   return identities;
 }

@@ -111,8 +111,11 @@ export function oddSubject(choose) {
   const own = chance(0.7) ? [attribute('O', 'system:nodes'), attribute('CN', users[0])] : [];
   const sets = [];
   for (const each of [...some(2, extra), ...own, ...some(1, extra)]) {
-    if (sets.length > 0 && chance(0.2)) sets.at(-1).push(each);
-    else sets.push([each]);
+    if (sets.length > 0 && chance(0.2)) {
+      sets.at(-1).push(each);
+    } else {
+      sets.push([each]);
+    }
   }
   return sets;
 }
@@ -163,7 +166,9 @@ function signed(fields, signer) {
 }
 
 function algorithmOf({ algorithm: { keyType, hash } }) {
-  if (keyType === 'RSA') return sequence(oid('1.2.840.113549.1.1.11'), encode(Tag.null));
+  if (keyType === 'RSA') {
+    return sequence(oid('1.2.840.113549.1.1.11'), encode(Tag.null));
+  }
   return sequence(oid(keyType === 'Ed25519' ? '1.3.101.112' : `1.2.840.10045.4.3.${hash === 'SHA384' ? 3 : 2}`));
 }
 

@@ -43,31 +43,49 @@ const nodeResources = [
 export async function permissionsOf(side, identities) {
   const verbsOf = new Map();
   const add = (identity, object, allowed) => {
-    for (const verb of allowed)
+    for (const verb of allowed) {
       verbsOf.set(`${identity}: ${object}`, new Set(verbsOf.get(`${identity}: ${object}`)).add(verb));
+    }
   };
   // What every user may do is listed once.
   const everyone = await rulesOf(side, side.issue([[['CN', 'nobody']]]), 'kube-system');
-  for (const [object, verb] of everyone.values()) add('every user', object, [verb]);
-  for (const path of paths) if ((await side.send({}, 'GET', path)).code === 200) add('anonymous', path, ['get']);
+  for (const [object, verb] of everyone.values()) {
+    add('every user', object, [verb]);
+  }
+  for (const path of paths) {
+    if ((await side.send({}, 'GET', path)).code === 200) {
+      add('anonymous', path, ['get']);
+    }
+  }
   for (const [identity, who] of Object.entries(identities)) {
     // Upstream's controller-manager acts through a service account for each controller. Wherry's has their roles itself.
     const users = identity === 'controller-manager' ? [who, ...(await controllerAccounts(side))] : [who];
     const rulesIn = async (namespace) =>
       new Map((await Promise.all(users.map((user) => rulesOf(side, user, namespace)))).flatMap((rules) => [...rules]));
     const anywhere = await rulesIn('elsewhere');
-    for (const [key, [object, verb]] of anywhere) if (!everyone.has(key)) add(identity, object, [verb]);
+    for (const [key, [object, verb]] of anywhere) {
+      if (!everyone.has(key)) {
+        add(identity, object, [verb]);
+      }
+    }
     for (const namespace of ['default', 'kube-system', 'kube-public']) {
-      for (const [key, [object, verb]] of await rulesIn(namespace))
-        if (!anywhere.has(key)) add(identity, `${object} in ${namespace}`, [verb]);
+      for (const [key, [object, verb]] of await rulesIn(namespace)) {
+        if (!anywhere.has(key)) {
+          add(identity, `${object} in ${namespace}`, [verb]);
+        }
+      }
     }
   }
-  for (const [object, allowed] of await nodeAnswers(side, identities.node)) add('node', object, allowed);
+  for (const [object, allowed] of await nodeAnswers(side, identities.node)) {
+    add('node', object, allowed);
+  }
   return Object.fromEntries([...verbsOf].map(([subject, allowed]) => [subject, [...allowed].sort()]));
 }
 
 async function controllerAccounts(side) {
-  if (!side.isOfficial) return [];
+  if (!side.isOfficial) {
+    return [];
+  }
   const lists = await Promise.all(
     ['clusterrolebindings', 'rolebindings'].map((kind) =>
       side.must('GET', `/apis/rbac.authorization.k8s.io/v1/${kind}`),

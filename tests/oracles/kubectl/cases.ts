@@ -20,8 +20,12 @@ export function readCases(): readonly Case[] {
       .split('\n')
       .flatMap((text) => {
         const heading = /^\[(.*)\]$/.exec(text)?.[1];
-        if (heading !== undefined) given = heading.match(/\S+/g) ?? [];
-        if (heading !== undefined || text === '' || text.startsWith('#')) return [];
+        if (heading !== undefined) {
+          given = heading.match(/\S+/g) ?? [];
+        }
+        if (heading !== undefined || text === '' || text.startsWith('#')) {
+          return [];
+        }
         const [line, differs] = text.split(' # differs: ');
         return [{ group: file.replace('.txt', ''), line, given, differs }];
       });

@@ -33,13 +33,19 @@ export class Front {
     this.#server.on('request', (message, response) => {
       const { method, headersDistinct } = message;
       const path = message.url.replace(GATEWAY, '');
-      if (path.startsWith('/down')) return response.writeHead(502).end();
+      if (path.startsWith('/down')) {
+        return response.writeHead(502).end();
+      }
       const stream = this.#note(message);
-      if (stream !== undefined) return response.end(`log of ${stream.pod} ${stream.query.get('container')}\n`);
+      if (stream !== undefined) {
+        return response.end(`log of ${stream.pod} ${stream.query.get('container')}\n`);
+      }
       const { host: _, ...headers } = headersDistinct;
       const onward = request(server, { method, path, headers, agent: this.#agent }, (answer) => {
         // The program may have ended meanwhile.
-        if (response.destroyed) return answer.destroy();
+        if (response.destroyed) {
+          return answer.destroy();
+        }
         response.writeHead(answer.statusCode, answer.headers).flushHeaders();
         // On an error, pipeline destroys both streams, which tells the program.
         pipeline(answer, response, () => {});
@@ -48,8 +54,9 @@ export class Front {
     });
     const sockets = new WebSocketServer({ noServer: true });
     this.#server.on('upgrade', (message, socket, head) => {
-      if (message.method === 'GET')
+      if (message.method === 'GET') {
         return sockets.handleUpgrade(message, socket, head, (one) => sockets.emit('connection', one, message));
+      }
       // kubectl's port-forward falls back to SPDY, in which nothing needs to be said.
       this.#note(message);
       socket
@@ -63,9 +70,15 @@ export class Front {
     sockets.on('connection', (socket, message) => {
       const { kind, query } = this.#note(message);
       socket.on('error', () => socket.terminate());
-      if (kind === 'exec') execute(socket, query, container);
-      if (kind === 'attach') execute(socket, new URLSearchParams({ command: 'true' }), container);
-      if (kind === 'portforward') socket.close(1000);
+      if (kind === 'exec') {
+        execute(socket, query, container);
+      }
+      if (kind === 'attach') {
+        execute(socket, new URLSearchParams({ command: 'true' }), container);
+      }
+      if (kind === 'portforward') {
+        socket.close(1000);
+      }
     });
   }
 
@@ -83,9 +96,13 @@ export class Front {
   #note({ method, url }: IncomingMessage) {
     const { pathname, searchParams: query } = new URL(url.replace(GATEWAY, ''), 'http://front');
     const [, root, collection] = COLLECTION.exec(pathname) ?? [];
-    if (method !== 'GET' && !/reviews$/.test(pathname)) this.written.add(root + collection);
+    if (method !== 'GET' && !/reviews$/.test(pathname)) {
+      this.written.add(root + collection);
+    }
     const [, namespace, pod, kind] = STREAM.exec(pathname) ?? [];
-    if (kind === undefined) return undefined;
+    if (kind === undefined) {
+      return undefined;
+    }
     // kubectl names the ports inside its stream, and tar's arguments are judged by the files that they write.
     const isCompared = ([key, value]) =>
       value !== 'false' && key !== 'ports' && !(key === 'command' && query.get('command') === 'tar');
@@ -100,14 +117,24 @@ export class Front {
 function execute(socket: WebSocket, query: URLSearchParams, cwd: string): void {
   const send = (channel: number) => (data) => socket.send(Buffer.concat([Buffer.of(channel), Buffer.from(data)]));
   const child = spawn('env', query.getAll('command'), { cwd });
-  if (query.get('stdout') === 'true') child.stdout.on('data', send(STDOUT));
-  if (query.get('stderr') === 'true') child.stderr.on('data', send(STDERR));
+  if (query.get('stdout') === 'true') {
+    child.stdout.on('data', send(STDOUT));
+  }
+  if (query.get('stderr') === 'true') {
+    child.stderr.on('data', send(STDERR));
+  }
   // A command need not read its input.
   child.stdin.on('error', () => {});
-  if (query.get('stdin') !== 'true') child.stdin.end();
+  if (query.get('stdin') !== 'true') {
+    child.stdin.end();
+  }
   socket.on('message', (data: Buffer) => {
-    if (data[0] === STDIN) child.stdin.write(data.subarray(1));
-    if (data[0] === CLOSE) child.stdin.end();
+    if (data[0] === STDIN) {
+      child.stdin.write(data.subarray(1));
+    }
+    if (data[0] === CLOSE) {
+      child.stdin.end();
+    }
   });
   child.on('close', (code) => {
     const details = { causes: [{ reason: 'ExitCode', message: String(code) }] };

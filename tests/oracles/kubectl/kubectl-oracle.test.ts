@@ -31,7 +31,9 @@ describe.runIf(programs)('wherry has the effects of kubectl', () => {
       const own = await oracle.run('wherry', one);
       const errors = `kubectl: ${official.stderr}\nwherry: ${own.stderr}`;
       expect(own.stderr).not.toMatch(/^ {4}at /m);
-      if (one.differs === undefined) return expect(own.effects, errors).toEqual(official.effects);
+      if (one.differs === undefined) {
+        return expect(own.effects, errors).toEqual(official.effects);
+      }
       expect(own.effects, 'the difference is gone').not.toEqual(official.effects);
       expect(manual).toContain(one.differs);
     });

@@ -30,7 +30,9 @@ export function normaliseOutput(text: string): string {
 
 function sortLastApplied(annotations): void {
   const key = 'kubectl.kubernetes.io/last-applied-configuration';
-  if (!annotations?.[key]?.startsWith('{"kind"')) return;
+  if (!annotations?.[key]?.startsWith('{"kind"')) {
+    return;
+  }
   const object = JSON.parse(annotations[key]);
   annotations[key] = `${goJson({ ...object, metadata: { annotations: {}, ...object.metadata } })}\n`;
 }

@@ -19,12 +19,16 @@ export async function createObjects(client: ApiClient, discovery: Discovery, obj
   const used = [];
   for (const object of objects) {
     const resource = await discovery.ofObject(object);
-    for (const owner of object.metadata.ownerReferences ?? []) owner.uid ??= uids.get(owner.kind + owner.name);
+    for (const owner of object.metadata.ownerReferences ?? []) {
+      owner.uid ??= uids.get(owner.kind + owner.name);
+    }
     const options = { namespace: object.metadata.namespace ?? 'work', fieldManager: 'given' };
     const { metadata } = await client.create(resource, object, options);
     uids.set(object.kind + metadata.name, metadata.uid);
     const { status } = object;
-    if (status) await client.patch(resource, metadata.name, { status }, { ...options, subresource: 'status' });
+    if (status) {
+      await client.patch(resource, metadata.name, { status }, { ...options, subresource: 'status' });
+    }
     used.push(resource);
   }
   return used;
@@ -44,12 +48,18 @@ export async function takeObjects(client: ApiClient, collections: Iterable<strin
   for (const collection of collections) {
     for (const object of (await send('GET', collection))?.items ?? []) {
       const { name, namespace, finalizers, resourceVersion } = object.metadata;
-      if (Number(resourceVersion) <= revision) continue;
+      if (Number(resourceVersion) <= revision) {
+        continue;
+      }
       const path = `${namespace ? collection.replace(/[^/]+$/, `namespaces/${namespace}/$&`) : collection}/${name}`;
       objects[path] = object;
-      if (finalizers) await send('PATCH', path, { metadata: { finalizers: null } });
+      if (finalizers) {
+        await send('PATCH', path, { metadata: { finalizers: null } });
+      }
       await send('DELETE', path, { gracePeriodSeconds: 0, propagationPolicy: 'Background' });
-      if (collection === '/api/v1/namespaces') await send('PUT', `${path}/finalize`, { metadata: { name }, spec: {} });
+      if (collection === '/api/v1/namespaces') {
+        await send('PUT', `${path}/finalize`, { metadata: { name }, spec: {} });
+      }
     }
   }
   return objects;

@@ -20,11 +20,14 @@ const proxyVariables = ['HTTPS_PROXY', 'HTTP_PROXY', 'NO_PROXY'].flatMap((name) 
 
 /** Leaves only the API server to act on objects, and creates those that all cases share. */
 export async function prepare(cluster: Cluster): Promise<void> {
-  for (const daemon of ['scheduler-1', 'controller-manager-1']) await cluster.wherryOk(['daemon', 'kill', daemon]);
+  for (const daemon of ['scheduler-1', 'controller-manager-1']) {
+    await cluster.wherryOk(['daemon', 'kill', daemon]);
+  }
   await cluster.withClient(async (client) => {
     await createObjects(client, new Discovery(client), readObjects(['shared']));
-    for (const type of ['widgets', 'podmetrics', 'nodemetrics'])
+    for (const type of ['widgets', 'podmetrics', 'nodemetrics']) {
       await eventually(`${type} are served`, () => new Discovery(client).find(type));
+    }
   });
 }
 
@@ -69,8 +72,9 @@ export class Oracle {
     front.streams.length = 0;
     this.#proxy.requests.length = 0;
     const revision = Number((await client.list(resources.namespaces)).metadata.resourceVersion);
-    for (const resource of await createObjects(client, this.#discovery, readObjects(given)))
+    for (const resource of await createObjects(client, this.#discovery, readObjects(given))) {
       front.written.add(collectionPath(resource));
+    }
     const { stdout, stderr } = await run('bash', ['-c', `${functions}\n${line}`], { cwd: folder, environment });
     const effects = {
       output: normaliseOutput(stdout).split('\n'),
@@ -97,7 +101,9 @@ export class Oracle {
     };
     writeFileSync(join(home, 'kubeconfig'), JSON.stringify(kubeconfig));
     const { server, ...pems } = this.#cluster.credentials();
-    for (const [name, pem] of Object.entries(pems)) writeFileSync(join(home, `${name}.pem`), pem);
+    for (const [name, pem] of Object.entries(pems)) {
+      writeFileSync(join(home, `${name}.pem`), pem);
+    }
     return {
       PROGRAM: program === 'kubectl' ? this.#kubectl : join(repository, 'wherry'),
       PATH: `${dirname(this.#kubectl)}:${process.env.PATH}`,
@@ -126,7 +132,9 @@ function readFiles(folder: string): Record<string, string> {
     globSync(['**/*', '**/.*'], { cwd: folder }).map((name) => {
       const path = join(folder, name);
       const stats = lstatSync(path);
-      if (stats.isSymbolicLink()) return [name, `link to ${readlinkSync(path)}`];
+      if (stats.isSymbolicLink()) {
+        return [name, `link to ${readlinkSync(path)}`];
+      }
       return [name, `mode ${stats.mode.toString(8)}\n${stats.isFile() ? readFileSync(path, 'latin1') : ''}`];
     }),
   );

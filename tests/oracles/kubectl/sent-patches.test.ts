@@ -59,7 +59,9 @@ describe.runIf(clients && server)('wherry sends what kubectl sends', { timeout: 
   }, TIMEOUT_MS);
   afterAll(async () => {
     recorder?.close();
-    for (const client of clientsOf(servers)) client.close();
+    for (const client of clientsOf(servers)) {
+      client.close();
+    }
     await stopServers();
     rmSync(folder, { recursive: true, force: true });
   });
@@ -125,9 +127,13 @@ describe.runIf(clients && server)('wherry sends what kubectl sends', { timeout: 
       const diffed = await compare(['diff', '-f', 'objects.yaml'], usable);
       expectNone(diffed.differences);
       patchCount += [...applied.writes.values(), ...diffed.writes.values()].filter(isPatch).length;
-      for (const write of applied.writes.values()) await servers.official.send(write);
+      for (const write of applied.writes.values()) {
+        await servers.official.send(write);
+      }
       for (const subject of subjects) {
-        if (subject.random.next() < 0.4) await servers.official.send(writeOfAnother(subject));
+        if (subject.random.next() < 0.4) {
+          await servers.official.send(writeOfAnother(subject));
+        }
       }
     }
     expect(patchCount).toBeGreaterThan(subjects.length * 2);
@@ -156,7 +162,9 @@ const isPatch = ({ method }: ApiRequest): boolean => method === 'PATCH';
 /** With blanks, and now and then with its lists in another order and an item twice. */
 function variantOf({ random, blanks }: Subject, object: object): Sample {
   const rearranged = (_name: string, value: unknown): unknown => {
-    if (!Array.isArray(value) || value.length === 0 || random.next() > 0.1) return value;
+    if (!Array.isArray(value) || value.length === 0 || random.next() > 0.1) {
+      return value;
+    }
     return shuffled(random, random.next() < 0.3 ? [...value, pick(random, value)] : value);
   };
   const copy = JSON.parse(JSON.stringify(object, rearranged));
@@ -173,9 +181,13 @@ function writeOfAnother(subject: Subject): ApiRequest {
  * answer, and always asks.
  */
 function comparedPart(write: ApiRequest | undefined): ApiRequest | undefined {
-  if (write === undefined || !isPatch(write)) return write;
+  if (write === undefined || !isPatch(write)) {
+    return write;
+  }
   const { metadata, ...rest } = write.body as Sample;
-  if (metadata?.resourceVersion === undefined) return Object.keys(write.body).length === 0 ? undefined : write;
+  if (metadata?.resourceVersion === undefined) {
+    return Object.keys(write.body).length === 0 ? undefined : write;
+  }
   const { resourceVersion: _, ...others } = metadata;
   return { ...write, body: Object.keys(others).length === 0 ? rest : { ...rest, metadata: others } };
 }

@@ -42,12 +42,16 @@ export class WriteRecorder {
   /** A creation is answered with an object that has only its name, and a patch with the stored one. */
   async #answer(request: IncomingMessage): Promise<ApiAnswer> {
     const { method = '', url = '', headers } = request;
-    if (method === 'GET') return this.#target.send({ method, path: url, headers: { accept: headers.accept ?? '*/*' } });
+    if (method === 'GET') {
+      return this.#target.send({ method, path: url, headers: { accept: headers.accept ?? '*/*' } });
+    }
     const [path = ''] = url.split('?');
     const body = JSON.parse(await text(request));
     const name = method === 'POST' ? body.metadata.name : path.split('/').at(-1);
     this.#writes.set(name, { method, path, body, headers: { 'content-type': headers['content-type'] ?? '' } });
-    if (method !== 'POST') return this.#target.send({ method: 'GET', path });
+    if (method !== 'POST') {
+      return this.#target.send({ method: 'GET', path });
+    }
     const created = { apiVersion: body.apiVersion, kind: body.kind, metadata: { name } };
     return { status: 201, headers, body: Buffer.from(JSON.stringify(created)) };
   }

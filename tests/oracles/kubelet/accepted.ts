@@ -21,9 +21,13 @@ export function parseAccepted(text: string): readonly AcceptedDifference[] {
     if (line.startsWith('# ')) {
       reason = line.slice(2);
       cases = [];
-    } else if (line.startsWith('[')) cases = line.slice(1, -1).split(' ');
-    else if (reason === '' || cases.length === 0) throw new Error(`No reason or no case for the difference: ${line}`);
-    else found.push({ cases, difference: line, reason });
+    } else if (line.startsWith('[')) {
+      cases = line.slice(1, -1).split(' ');
+    } else if (reason === '' || cases.length === 0) {
+      throw new Error(`No reason or no case for the difference: ${line}`);
+    } else {
+      found.push({ cases, difference: line, reason });
+    }
   }
   return found;
 }
@@ -41,7 +45,9 @@ export function problemsOf(
   const expected = list.filter(({ cases }) => cases.includes(name)).map(({ difference }) => difference);
   const unexpected = found.filter((difference) => !expected.includes(difference));
   // The list describes Wherry on Docker. On containerd it differs less.
-  if (runtime === 'containerd') return unexpected;
+  if (runtime === 'containerd') {
+    return unexpected;
+  }
   const unused = translations
     .filter(({ witness }) => witness === name)
     .filter((one) => differencesOf(official, wherry, one).length === found.length)

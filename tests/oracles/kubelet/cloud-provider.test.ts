@@ -31,7 +31,9 @@ async function removeAll() {
   await removeOfficialNode();
   await cluster.down();
   await removeImages();
-  for (const folder of [scratch, cluster.home]) rmSync(folder, { recursive: true, force: true });
+  for (const folder of [scratch, cluster.home]) {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }
 
 describe.skipIf(!(await canRun()))('kubelets with --cloud-provider=external (cgroup v1 only)', () => {

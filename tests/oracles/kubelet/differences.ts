@@ -52,13 +52,17 @@ export function differencesOf(theirs: Observation, ours: Observation, without?: 
 
 /** Gives both values in full, since an accepted difference is exact. */
 function compare(official: unknown, wherry: unknown, path: string): readonly string[] {
-  if (JSON.stringify(official) === JSON.stringify(wherry)) return [];
-  if (Array.isArray(official) && Array.isArray(wherry) && official.length === wherry.length)
+  if (JSON.stringify(official) === JSON.stringify(wherry)) {
+    return [];
+  }
+  if (Array.isArray(official) && Array.isArray(wherry) && official.length === wherry.length) {
     return official.flatMap((item, at) => compare(item, wherry[at], `${path}[]`));
-  if (isObject(official) && isObject(wherry))
+  }
+  if (isObject(official) && isObject(wherry)) {
     return Object.keys({ ...official, ...wherry }).flatMap((name) =>
       compare(official[name], wherry[name], `${path}.${name}`),
     );
+  }
   return [`${path}: official ${JSON.stringify(official) ?? 'nothing'} | wherry ${JSON.stringify(wherry) ?? 'nothing'}`];
 }
 
@@ -108,7 +112,9 @@ const eventLine = ({ type, reason, involvedObject, message, source }: PodEvent):
   );
 
 function compareOutput(name: string, official: string, wherry: string): readonly string[] {
-  if (official === wherry) return [];
+  if (official === wherry) {
+    return [];
+  }
   const lines = (text: string) =>
     text
       .split(/(?<=\n)/)

@@ -29,7 +29,9 @@ printf "$ANSWER"
 /** Makes the images in Docker, by way of a tree of files in `folder`. */
 export async function makeImages(folder: string): Promise<void> {
   const root = join(folder, 'image');
-  for (const path of ['bin', 'etc', 'tmp', 'home/app']) mkdirSync(join(root, path), { recursive: true });
+  for (const path of ['bin', 'etc', 'tmp', 'home/app']) {
+    mkdirSync(join(root, path), { recursive: true });
+  }
   writeFileSync(join(root, 'etc/passwd'), 'root:x:0:0::/root:/bin/sh\napp:x:1000:1001::/home/app:/bin/sh\n');
   writeFileSync(join(root, 'etc/group'), 'root:x:0:\nwheel:x:10:root\napp:x:1001:\nextra:x:2000:app\n');
   writeFileSync(join(root, 'home/app/file'), 'of the image\n');
@@ -47,5 +49,7 @@ export async function makeImages(folder: string): Promise<void> {
 export async function removeImages(): Promise<void> {
   const { stdout } = await run('docker', ['images', '--format={{.Repository}}:{{.Tag}}', 'wherry-test/kubelet-oracle']);
   const present = stdout.split('\n').filter((name) => name !== '');
-  if (present.length > 0) await succeed('docker', ['rmi', ...present]);
+  if (present.length > 0) {
+    await succeed('docker', ['rmi', ...present]);
+  }
 }

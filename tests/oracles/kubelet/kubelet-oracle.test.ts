@@ -48,7 +48,9 @@ test.skipIf(!hasCgroupV1)(
       const shares = await recording.answer('CPU shares of a core', async () =>
         perCore(`${place.controlGroup}/kubepods`),
       );
-      if (recording.isLive) await recording.save(await fetchOfficial(['kubelet']), ['kubelet']);
+      if (recording.isLive) {
+        await recording.save(await fetchOfficial(['kubelet']), ['kubelet']);
+      }
       expect(problems).toEqual([]);
       expect(perCore('wherry'), 'the CPU shares of all pods').toBe(shares);
     });

@@ -26,8 +26,9 @@ const all = Object.entries({ ...groups, seeded: Object.assign({}, groups['seeded
   ([group, cases]) => Object.entries(cases).map(([name, podCase]) => ({ group, name, podCase })),
 );
 const unknown = positionals.filter((word) => !all.some(({ group, name }) => word === group || word === name));
-if (unknown.length > 0)
+if (unknown.length > 0) {
   throw new Error(`No group or case ${unknown.join(', ')}; groups: ${Object.keys(groups).join(', ')}`);
+}
 const chosen = all.filter(
   ({ group, name }) => positionals.length === 0 || positionals.includes(group) || positionals.includes(name),
 );
@@ -35,7 +36,9 @@ const chosen = all.filter(
 function differences(named: NamedCase): readonly string[] {
   const official = kept('official', named);
   const wherry = kept('wherry', named);
-  if (official === undefined || wherry === undefined) return ['not observed on both nodes'];
+  if (official === undefined || wherry === undefined) {
+    return ['not observed on both nodes'];
+  }
   return problemsOf(named.name, official, wherry);
 }
 
@@ -54,7 +57,9 @@ for (const containerd2 of values.report ? [] : [false, true]) {
     .filter((named) => !values.differing || differences(named).length > 0);
   const ours = due.filter((named) => !values.resume || kept('wherry', named) === undefined);
   const theirs = due.filter((named) => values.fresh || kept('official', named) === undefined);
-  if (ours.length + theirs.length === 0) continue;
+  if (ours.length + theirs.length === 0) {
+    continue;
+  }
   process.stdout.write(`Running ${ours.length} pods on Wherry's kubelet and ${theirs.length} on the official one\n`);
   const csi = due.some(({ group }) => group === 'csi');
   await withNodes({ official: theirs.length > 0, containerd2, csi }, async ({ wherry, official }) => {

@@ -37,7 +37,9 @@ export async function prepareSite(site: Site, options: SiteOptions): Promise<str
   const plugins = await unpackedPackage('containernetworking-plugins', 'bookworm');
   const gateway = peerAddress.replace(/\d+$/, '1');
   const address = peerAddress.replace(/\d+$/, String(198 + site.number));
-  for (const name of ['lib', 'log', 'cni']) mkdirSync(at(name), { recursive: true });
+  for (const name of ['lib', 'log', 'cni']) {
+    mkdirSync(at(name), { recursive: true });
+  }
   const pki = cluster.path('pki');
   await issueCertificate(site, pki, address);
   const server = `https://${gateway}:${new URL(cluster.credentials().server).port}`;
@@ -56,7 +58,9 @@ export async function prepareSite(site: Site, options: SiteOptions): Promise<str
 /** Also removes the leftovers of a killed run. The node's mounts end with its last process. */
 export async function removeSite(site: Site): Promise<void> {
   await endEverythingOf(site);
-  if (existsSync(`/run/netns/${site.namespace}`)) await succeed('ip', ['netns', 'delete', site.namespace]);
+  if (existsSync(`/run/netns/${site.namespace}`)) {
+    await succeed('ip', ['netns', 'delete', site.namespace]);
+  }
   await removeControlGroup(site.controlGroup);
   rmSync(site.folder, { recursive: true, force: true });
 }

@@ -22,7 +22,9 @@ const registryPort = 17_792;
 export const emptyRegistry = `127.0.0.1:${registryPort}`;
 
 export const hasCgroupV1 = existsSync('/sys/fs/cgroup/cpuset/cpuset.cpus');
-if (!hasCgroupV1) leaveOut('the official node is set up for cgroup v1, and this machine has none');
+if (!hasCgroupV1) {
+  leaveOut('the official node is set up for cgroup v1, and this machine has none');
+}
 export const canRun = async (): Promise<boolean> => hasCgroupV1 && (await officialFolder(['kubelet'])) !== undefined;
 
 const onContainerd = testRuntime === 'containerd';
@@ -57,7 +59,11 @@ export async function withNodes(
   try {
     await Promise.all([once(registry, 'listening'), upWithStrictUmask()]);
     await makeImages(scratch);
-    if (onContainerd) for (const image of images) await cluster.wherryOk(['image', 'load', image]);
+    if (onContainerd) {
+      for (const image of images) {
+        await cluster.wherryOk(['image', 'load', image]);
+      }
+    }
     const api = new ApiClient(cluster.credentials().server, cluster.credentials());
     const side = (n: number, root: string, enter: readonly string[]): Side => ({
       cluster,
@@ -72,8 +78,12 @@ export async function withNodes(
     const address = addresses.find(({ type }) => type === 'InternalIP')?.address ?? '';
     const enter = needs.official ? await startOfficialNode(cluster, address, needs.containerd2 === true) : [];
     const official = side(2, '/var/lib/kubelet', enter);
-    if (needs.official) await prepare(official);
-    if (needs.csi) stopDrivers = await startDrivers(needs.official ? [wherry, official] : [wherry]);
+    if (needs.official) {
+      await prepare(official);
+    }
+    if (needs.csi) {
+      stopDrivers = await startDrivers(needs.official ? [wherry, official] : [wherry]);
+    }
     await use({ wherry, official }).finally(() => api.close());
   } finally {
     registry.close();
@@ -93,19 +103,27 @@ async function removeNodes(): Promise<void> {
   await cluster.down();
   await removeImages();
   await detachLoopDevices(scratch);
-  for (const folder of [scratch, cluster.home]) rmSync(folder, { recursive: true, force: true });
+  for (const folder of [scratch, cluster.home]) {
+    rmSync(folder, { recursive: true, force: true });
+  }
 }
 
 /** Makes the side's namespace, and waits until it and the node can take pods. */
 async function prepare(side: Side): Promise<NodeStatus> {
   await makeNamespace(side);
-  for (const object of fixtures) await create(side, object);
+  for (const object of fixtures) {
+    await create(side, object);
+  }
   const isUsable = async (): Promise<NodeStatus> => {
     const node = (await send(side, { method: 'GET', path: `/api/v1/nodes/${side.node}` })) as ReadNode;
     const ready = node.status.conditions.find(({ type }) => type === 'Ready');
-    if (ready?.status !== 'True') throw new Error(JSON.stringify(ready));
+    if (ready?.status !== 'True') {
+      throw new Error(JSON.stringify(ready));
+    }
     // The NoExecute taint of a node that was not Ready stays until the next check of the nodes.
-    if (node.spec.taints !== undefined) throw new Error(JSON.stringify(node.spec.taints));
+    if (node.spec.taints !== undefined) {
+      throw new Error(JSON.stringify(node.spec.taints));
+    }
     return node.status;
   };
   return eventually(`${side.node} is Ready`, isUsable);

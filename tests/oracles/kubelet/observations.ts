@@ -24,13 +24,18 @@ export const digestOf = (podCase: PodCase): string =>
 
 /** The last observation, unless the case has changed since. */
 export function kept(side: SideName, { name, podCase }: NamedCase): Observation | undefined {
-  if (!existsSync(fileOf(side, name))) return undefined;
+  if (!existsSync(fileOf(side, name))) {
+    return undefined;
+  }
   const { digest, observation } = JSON.parse(readFileSync(fileOf(side, name), 'utf8'));
   return digest === digestOf(podCase) ? observation : undefined;
 }
 
 /** Without an observation, the earlier one is deleted. */
 export function keep(side: SideName, { name, podCase }: NamedCase, observation: Observation | undefined): void {
-  if (observation === undefined) rmSync(fileOf(side, name), { force: true });
-  else writeFileSync(fileOf(side, name), JSON.stringify({ digest: digestOf(podCase), observation }, null, 1));
+  if (observation === undefined) {
+    rmSync(fileOf(side, name), { force: true });
+  } else {
+    writeFileSync(fileOf(side, name), JSON.stringify({ digest: digestOf(podCase), observation }, null, 1));
+  }
 }

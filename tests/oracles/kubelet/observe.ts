@@ -46,7 +46,9 @@ const quietMs = 2000;
 
 export async function send({ api }: Side, request: ApiRequest): Promise<unknown> {
   const { status, body } = await api.send(request);
-  if (status < 200 || status > 299) throw new Error(`${request.method} ${request.path}: ${status} ${body}`);
+  if (status < 200 || status > 299) {
+    throw new Error(`${request.method} ${request.path}: ${status} ${body}`);
+  }
   return JSON.parse(body.toString());
 }
 
@@ -68,13 +70,19 @@ export function create(side: Side, object: Fields): Promise<unknown> {
 }
 
 async function prepare(side: Side, { before, objects = [] }: PodCase): Promise<void> {
-  if (before !== undefined) await succeed('sh', ['-ec', before]);
+  if (before !== undefined) {
+    await succeed('sh', ['-ec', before]);
+  }
   for (const object of objects) {
     const { metadata, spec } = (await create(side, object)) as { metadata: { name: string }; spec?: Fields };
-    if (spec?.['volumeName'] === undefined) continue;
+    if (spec?.['volumeName'] === undefined) {
+      continue;
+    }
     const path = `/api/v1/namespaces/${side.namespace}/persistentvolumeclaims/${metadata.name}`;
     const isBound = await matches('"phase":"Bound"', async () => sortedJson(await send(side, { method: 'GET', path })));
-    if (!isBound) throw new Error(`The claim ${metadata.name} was not bound`);
+    if (!isBound) {
+      throw new Error(`The claim ${metadata.name} was not bound`);
+    }
   }
 }
 
@@ -93,10 +101,14 @@ export async function inTurns<Named extends { readonly podCase: PodCase }>(
 ): Promise<void> {
   const waiting = cases.filter(({ podCase }) => !podCase.isAlone).values();
   const worker = async (): Promise<void> => {
-    for (const named of waiting) await work(named);
+    for (const named of waiting) {
+      await work(named);
+    }
   };
   await Promise.all(Array.from({ length: podsAtOnce }, worker));
-  for (const named of cases.filter(({ podCase }) => podCase.isAlone)) await work(named);
+  for (const named of cases.filter(({ podCase }) => podCase.isAlone)) {
+    await work(named);
+  }
 }
 
 /** Creates the pod, takes its steps, and deletes it. */
@@ -115,7 +127,9 @@ export async function observe(shared: Side, name: string, template: PodCase): Pr
   await create(side, { kind: 'Pod', metadata: held, spec: { ...spec, nodeName: side.node } });
   try {
     for (const step of steps) {
-      if (!(await run.take(step))) return { ...(await run.observation()), unmet: step };
+      if (!(await run.take(step))) {
+        return { ...(await run.observation()), unmet: step };
+      }
     }
     return await run.observation();
   } finally {
@@ -139,8 +153,12 @@ class PodRun {
 
   /** @returns false if the step timed out */
   async take(step: Step): Promise<boolean> {
-    if ('status' in step) return matches(step.status, async () => sortedJson((await this.#pod()).status));
-    if ('log' in step) return matches(step.log, () => this.#log('container=main'));
+    if ('status' in step) {
+      return matches(step.status, async () => sortedJson((await this.#pod()).status));
+    }
+    if ('log' in step) {
+      return matches(step.log, () => this.#log('container=main'));
+    }
     if ('event' in step) {
       const lines = async () => (await this.#events()).map(({ reason, message }) => `${reason} ${message}`).join('\n');
       return matches(step.event, lines);
@@ -151,21 +169,35 @@ class PodRun {
       const progress = ({ metadata, status }: Pod) => `${metadata.deletionGracePeriodSeconds} ${status['phase']}`;
       return matches('^0 (Succeeded|Failed)', async () => progress(await this.#pod()));
     }
-    if ('record' in step) return this.#record(step.record === true);
+    if ('record' in step) {
+      return this.#record(step.record === true);
+    }
     const node = `/api/v1/nodes/${this.#side.node}`;
-    if ('nodeIs' in step)
+    if ('nodeIs' in step) {
       return matches(step.nodeIs, async () => sortedJson(await send(this.#side, { method: 'GET', path: node })));
+    }
     const pathOf = ({ kind, name }) => `/api/v1/namespaces/${this.#side.namespace}/${kind.toLowerCase()}s/${name}`;
-    if ('patch' in step) await this.#patch(step.patch, step.subresource);
-    else if ('add' in step) await this.#change(this.#path, 'json', [{ op: 'add', path: step.add, value: step.value }]);
-    else if ('update' in step) await this.#change(pathOf(step.update), 'merge', step.with);
-    else if ('node' in step) await this.#change(node, 'merge', step.node);
-    else if ('remove' in step) await send(this.#side, { method: 'DELETE', path: pathOf(step.remove) });
-    else if ('deleting' in step) await send(this.#side, { method: 'DELETE', path: this.#path, body: step.deleting });
-    else if ('pauseMs' in step) await sleep(step.pauseMs);
-    else if ('create' in step) await create(this.#side, step.create);
-    else if ('query' in step) this.#output[`log?${step.query}`] = await this.#log(step.query);
-    else await this.#kubectl(step.kubectl, step.input ?? '');
+    if ('patch' in step) {
+      await this.#patch(step.patch, step.subresource);
+    } else if ('add' in step) {
+      await this.#change(this.#path, 'json', [{ op: 'add', path: step.add, value: step.value }]);
+    } else if ('update' in step) {
+      await this.#change(pathOf(step.update), 'merge', step.with);
+    } else if ('node' in step) {
+      await this.#change(node, 'merge', step.node);
+    } else if ('remove' in step) {
+      await send(this.#side, { method: 'DELETE', path: pathOf(step.remove) });
+    } else if ('deleting' in step) {
+      await send(this.#side, { method: 'DELETE', path: this.#path, body: step.deleting });
+    } else if ('pauseMs' in step) {
+      await sleep(step.pauseMs);
+    } else if ('create' in step) {
+      await create(this.#side, step.create);
+    } else if ('query' in step) {
+      this.#output[`log?${step.query}`] = await this.#log(step.query);
+    } else {
+      await this.#kubectl(step.kubectl, step.input ?? '');
+    }
     return true;
   }
 
@@ -174,7 +206,9 @@ class PodRun {
     // The official kubelet refreshes a pod's volumes side by side, so the first view may show some as they were.
     for (const step of withViews ? [`${number}-first`, `${number}`] : []) {
       await this.#patch({ metadata: { annotations: { step } } });
-      if (!(await matches('^true$', async () => String(await this.#readViews(step, number))))) return false;
+      if (!(await matches('^true$', async () => String(await this.#readViews(step, number))))) {
+        return false;
+      }
     }
     this.#earlier.push((await this.#quietPod()).status);
     return true;
@@ -183,10 +217,14 @@ class PodRun {
   /** @returns whether the pod has settled, and each container that runs has printed its view of this step */
   async #readViews(step: string, number: number): Promise<boolean> {
     const pod = await this.#pod();
-    if (!isSettled(pod)) return false;
+    if (!isSettled(pod)) {
+      return false;
+    }
     for (const name of runningNames(pod)) {
       const view = new RegExp(`^view ${step}\\n(.*)^end ${step}$`, 'ms').exec(await this.#log(`container=${name}`));
-      if (view === null) return false;
+      if (view === null) {
+        return false;
+      }
       this.#output[`${name} at ${number}`] = view[1];
     }
     return true;
@@ -261,7 +299,9 @@ function isSandboxLeft({ status }: Pod): boolean {
 
 async function matches(expression: string, read: () => Promise<string>): Promise<boolean> {
   for (const endMs = Date.now() + stepTimeoutMs; Date.now() < endMs; await sleep(pollMs)) {
-    if (new RegExp(expression, 'm').test(await read())) return true;
+    if (new RegExp(expression, 'm').test(await read())) {
+      return true;
+    }
   }
   return false;
 }

@@ -15,10 +15,16 @@ export const runningNames = (pod: Pod): readonly string[] =>
 /** Whether the kubelet has done all that the pod's spec asks for. */
 export function isSettled(pod: Pod): boolean {
   const { metadata, spec, status } = pod;
-  if (isPodTerminal(pod)) return true;
+  if (isPodTerminal(pod)) {
+    return true;
+  }
   const isDone = ({ container, status: { state, image } = {} }): boolean => {
-    if (state?.running !== undefined) return image.endsWith(container.image);
-    if (state?.terminated === undefined || isSidecar(container)) return false;
+    if (state?.running !== undefined) {
+      return image.endsWith(container.image);
+    }
+    if (state?.terminated === undefined || isSidecar(container)) {
+      return false;
+    }
     return spec.restartPolicy === 'Never' || (spec.restartPolicy === 'OnFailure' && state.terminated.exitCode === 0);
   };
   const debugging = (status.ephemeralContainerStatuses ?? []).filter(({ state }) => state.waiting === undefined);

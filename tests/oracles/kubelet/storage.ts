@@ -23,7 +23,9 @@ export async function startDrivers(sides: readonly Side[]): Promise<() => void> 
   const children: ChildProcess[] = [];
   for (const [name, spec] of Object.entries(drivers)) {
     for (const side of sides) {
-      if (side === sides[0]) await create(side, { kind: 'CSIDriver', metadata: { name }, spec });
+      if (side === sides[0]) {
+        await create(side, { kind: 'CSIDriver', metadata: { name }, spec });
+      }
       const driver = [
         process.execPath,
         join(repository, 'tests/harness/csi/hostpath-driver.ts'),
@@ -41,12 +43,16 @@ export async function startDrivers(sides: readonly Side[]): Promise<() => void> 
       const text = JSON.stringify(
         await send(side, { method: 'GET', path: `/apis/storage.k8s.io/v1/csinodes/${side.node}` }),
       );
-      if (!Object.keys(drivers).every((name) => text.includes(`"name":"${name}"`))) throw new Error(text);
+      if (!Object.keys(drivers).every((name) => text.includes(`"name":"${name}"`))) {
+        throw new Error(text);
+      }
     };
     await eventually(`the CSI drivers of ${side.node} are registered`, areRegistered, { timeoutMs: 120_000 });
   }
   return () => {
-    for (const child of children) child.kill('SIGKILL');
+    for (const child of children) {
+      child.kill('SIGKILL');
+    }
   };
 }
 
@@ -55,5 +61,7 @@ export async function detachLoopDevices(folder: string): Promise<void> {
   const lines = (await succeed('losetup', ['--list', '--noheadings', '--output=NAME,BACK-FILE'])).split('\n');
   const ours = lines.filter((line) => line.includes(` ${folder}/`));
   const holders = lines.filter((line) => /\/volumeDevices\/pods-2-/.test(line));
-  for (const line of [...holders, ...ours]) await succeed('losetup', ['--detach', line.split(' ')[0] ?? '']);
+  for (const line of [...holders, ...ours]) {
+    await succeed('losetup', ['--detach', line.split(' ')[0] ?? '']);
+  }
 }

@@ -48,7 +48,9 @@ const withContainers =
     const containersOf = ({ earlier = [], status }: Observation): readonly Fields[] =>
       [...earlier, status].flatMap((one) => statusLists.flatMap((list) => (one[list] ?? []) as Fields[]));
     const ours = containersOf(copy.wherry);
-    for (const [at, theirs] of containersOf(copy.official).entries()) change(theirs, ours[at] ?? {});
+    for (const [at, theirs] of containersOf(copy.official).entries()) {
+      change(theirs, ours[at] ?? {});
+    }
     return copy;
   };
 
@@ -57,14 +59,18 @@ export const translations: readonly Translation[] = [
     reason: 'containerd names an image in full, and Docker without the default registry',
     witness: 'user-numeric-group',
     apply: withContainers((official, wherry) => {
-      if (official['image'] === `docker.io/${wherry['image']}`) official['image'] = wherry['image'];
+      if (official['image'] === `docker.io/${wherry['image']}`) {
+        official['image'] = wherry['image'];
+      }
     }),
   },
   {
     reason: 'containerd 1.6 does not report the user; `id` in the container is compared',
     witness: 'user-numeric-group',
     apply: withContainers((official, wherry) => {
-      if (official['user'] === undefined) delete wherry['user'];
+      if (official['user'] === undefined) {
+        delete wherry['user'];
+      }
     }),
   },
   {
@@ -93,7 +99,9 @@ export const translations: readonly Translation[] = [
     reason: 'Upstream forgets how the earlier run of a container ended, once it has removed that run',
     apply: withContainers((official, wherry) => {
       const isForgotten = Number(official['restartCount']) > 0 && JSON.stringify(official['lastState']) === '{}';
-      if (isForgotten) wherry['lastState'] = {};
+      if (isForgotten) {
+        wherry['lastState'] = {};
+      }
     }),
   },
   {

@@ -23,14 +23,18 @@ export function filesOf(member: string, peer: string): Files {
 
 function offsetOf(file: string, text: string): number {
   const offset = readFileSync(file).indexOf(text);
-  if (offset === -1) throw new Error(`${file} does not hold "${text}"`);
+  if (offset === -1) {
+    throw new Error(`${file} does not hold "${text}"`);
+  }
   return offset;
 }
 
 /** Changes one bit of each copy of the text. */
 function change(file: string, text: string): void {
   const bytes = readFileSync(file);
-  for (let at = offsetOf(file, text); at !== -1; at = bytes.indexOf(text)) bytes[at] = (bytes[at] ?? 0) ^ 1;
+  for (let at = offsetOf(file, text); at !== -1; at = bytes.indexOf(text)) {
+    bytes[at] = (bytes[at] ?? 0) ^ 1;
+  }
   writeFileSync(file, bytes);
 }
 
@@ -41,7 +45,9 @@ export const damages = {
   'the log loses half of its zeros': ({ log }) => truncateSync(log, statSync(log).size >> 1),
   'a bit of the log changes': ({ log }) => change(log, LATE),
   'the log is removed': ({ member }) => {
-    for (const name of globSync('**/*.wal', { cwd: member })) rmSync(join(member, name));
+    for (const name of globSync('**/*.wal', { cwd: member })) {
+      rmSync(join(member, name));
+    }
   },
   'the state is emptied': ({ state }) => truncateSync(state, 0),
   'the state is removed': ({ state }) => rmSync(state),

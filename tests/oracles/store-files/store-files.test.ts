@@ -97,7 +97,9 @@ describe.each([
     copy(join(store.folder, 'whole'), member);
     damages[damage](filesOf(member, memberOf((victim + 1) % count)));
     // The cluster goes on meanwhile, so a copy of a peer is behind that peer.
-    if (count > 1) await (await store.client(undefined, DEADLINE_MS)).put({ key: 'later', value: '' });
+    if (count > 1) {
+      await (await store.client(undefined, DEADLINE_MS)).put({ key: 'later', value: '' });
+    }
     const logged = store.output.length;
     store.start(victim);
     try {
@@ -115,7 +117,9 @@ async function fill(store: StoreProcesses, victim: number): Promise<void> {
   await eventually('a read', () => client.range({ key: 'key-' }));
   const put = (index: number, value: string) => client.put({ key: `key-${index}`, value });
   const values = ['x'.repeat(600_000), 'x'.repeat(600_000), EARLY];
-  for (let i = 0; i < KEYS - 1; i++) await put(i, values[i] ?? 'a value');
+  for (let i = 0; i < KEYS - 1; i++) {
+    await put(i, values[i] ?? 'a value');
+  }
   const folder = join(store.folder, `store-${victim + 1}`);
   await eventually('a snapshot that replaces the first segment', async () => {
     expect(globSync('**/*.snap', { cwd: folder })).not.toEqual([]);
@@ -140,7 +144,9 @@ async function outcomeOf(store: StoreProcesses, index: number, logged: number): 
   const client = await store.client(undefined, 1_000);
   try {
     return await eventually('the member exits or serves', async () => {
-      if (code === undefined && store.members.length > 1) throw new Error('it runs');
+      if (code === undefined && store.members.length > 1) {
+        throw new Error('it runs');
+      }
       if (code === undefined) {
         const { count } = await client.range({ key: 'key-', rangeEnd: 'key.', countOnly: true, serializable: true });
         return serves(count);

@@ -86,45 +86,68 @@ export async function playFaults(
     servers.set(run, await run.driver.listen(cluster.path('data', NODE), NODE));
   };
   running.defer(() => {
-    for (const server of servers.values()) server.forceShutdown();
+    for (const server of servers.values()) {
+      server.forceShutdown();
+    }
   });
-  for (const run of all) await listen(run);
+  for (const run of all) {
+    await listen(run);
+  }
   const remove = (name: string) => client.delete(resources.pods, name, inDefault);
   const untilAll = (what: string, holds: (run: Run, seen: Seen) => boolean) =>
     eventually(what, () => check(client, all, holds), patiently);
 
   await Promise.all(all.map(({ name, driver }) => createClaim(client, name, driver.name)));
   for (const { name, call } of all) {
-    if (call === 'NodeExpandVolume') await growDisk(client, name);
+    if (call === 'NodeExpandVolume') {
+      await growDisk(client, name);
+    }
     await createPod(client, name, NODE, name);
   }
   await untilAll('the pods without a faulty set-up run', (run, { first }) => !isTearDown(run) || runs(first));
-  for (const { name } of all.filter(isTearDown)) await remove(name);
+  for (const { name } of all.filter(isTearDown)) {
+    await remove(name);
+  }
   await untilAll('each fault has hit, and the API shows that', showsFault);
 
   const restarted = restarts ? [`kubelet-${NODE}`, 'controller-manager-1'] : [];
-  for (const daemon of restarted) await cluster.wherryOk(['daemon', 'kill', daemon]);
-  for (const run of all) {
-    if (isTearDown(run) && run.isWanted) await createPod(client, `${run.name}-next`, NODE, run.name);
-    if (!isTearDown(run) && !run.isWanted) await remove(run.name);
+  for (const daemon of restarted) {
+    await cluster.wherryOk(['daemon', 'kill', daemon]);
   }
-  if (restarts) await deleteLeaderLease(cluster, 'controller-manager');
-  for (const daemon of restarted) await cluster.wherryOk(['daemon', 'start', daemon]);
+  for (const run of all) {
+    if (isTearDown(run) && run.isWanted) {
+      await createPod(client, `${run.name}-next`, NODE, run.name);
+    }
+    if (!isTearDown(run) && !run.isWanted) {
+      await remove(run.name);
+    }
+  }
+  if (restarts) {
+    await deleteLeaderLease(cluster, 'controller-manager');
+  }
+  for (const daemon of restarted) {
+    await cluster.wherryOk(['daemon', 'start', daemon]);
+  }
   await untilAll(
     'deleted pods end despite the faults',
     (run, { first }) => run.isWanted || first === undefined || isPodTerminal(first),
   );
   await sleep(WATCH_MS);
 
-  for (const { driver } of all) driver.heal();
+  for (const { driver } of all) {
+    driver.heal();
+  }
   // A registrar that was refused exits and is restarted. The official kubelet waits for its new socket.
-  for (const run of all.filter(({ call }) => call === 'NodeGetInfo')) await listen(run);
+  for (const run of all.filter(({ call }) => call === 'NodeGetInfo')) {
+    await listen(run);
+  }
   await untilAll(
     'each pod has its disk',
     (run, { first, second }) => !run.isWanted || (runs(second ?? first) && run.driver.targets.size === 1),
   );
-  for (const run of all.filter(({ isWanted }) => isWanted))
+  for (const run of all.filter(({ isWanted }) => isWanted)) {
     await remove(isTearDown(run) ? `${run.name}-next` : run.name);
+  }
   await untilAll('each disk is released', ({ driver }, { node, first, second, attachment }) => {
     const { isInUse, isListed } = driver.statusOn(node);
     return !isInUse && !isListed && (first ?? second ?? attachment) === undefined;
@@ -135,9 +158,12 @@ export async function playFaults(
 function showsFault(run: Run, { node, first }: Seen): boolean {
   const { call, driver } = run;
   const { isInUse, isListed } = driver.statusOn(node);
-  if (!driver.hasHit || isInUse !== (call !== 'ControllerUnpublishVolume') || isListed !== call.startsWith('Node'))
+  if (!driver.hasHit || isInUse !== (call !== 'ControllerUnpublishVolume') || isListed !== call.startsWith('Node')) {
     return false;
-  if (!isTearDown(run)) return call === 'NodeGetInfo' || first?.status?.phase === 'Pending';
+  }
+  if (!isTearDown(run)) {
+    return call === 'NodeGetInfo' || first?.status?.phase === 'Pending';
+  }
   return call === 'NodeUnpublishVolume' ? first !== undefined : first === undefined;
 }
 
@@ -149,7 +175,9 @@ async function check(client: ApiClient, all: readonly Run[], holds: (run: Run, s
     const attachment = attachments.find(({ spec }) => spec.attacher === run.driver.name);
     return !holds(run, { node, first: pods.get(run.name), second: pods.get(`${run.name}-next`), attachment });
   });
-  if (failing.length > 0) throw new Error(failing.map(({ name, title }) => `${name} (${title})`).join('; '));
+  if (failing.length > 0) {
+    throw new Error(failing.map(({ name, title }) => `${name} (${title})`).join('; '));
+  }
 }
 
 /** @returns what stops it, and throws if it has failed */

@@ -17,7 +17,9 @@ export async function createClaim(client: ApiClient, name: string, driver: strin
   await client.create(resources.persistentvolumeclaims, { metadata: { name }, spec: claim }, inDefault);
   const isBound = async () => {
     const { status } = await client.get(resources.persistentvolumeclaims, name, inDefault);
-    if (status?.phase !== 'Bound') throw new Error(`it is ${status?.phase}`);
+    if (status?.phase !== 'Bound') {
+      throw new Error(`it is ${status?.phase}`);
+    }
   };
   await eventually(`the claim ${name} is bound`, isBound, patiently);
 }

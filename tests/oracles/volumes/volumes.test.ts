@@ -53,7 +53,9 @@ async function playOnBoth(restarts: boolean): Promise<readonly Drivers[]> {
 
 describe.skipIf(folder === undefined)('CSI volumes', () => {
   beforeAll(async () => {
-    for (const cluster of Object.values(sides)) await cluster.up();
+    for (const cluster of Object.values(sides)) {
+      await cluster.up();
+    }
   });
   afterAll(() =>
     Promise.all(
@@ -84,7 +86,9 @@ describe.skipIf(folder === undefined)('CSI volumes', () => {
     beforeAll(async () => {
       client = clientOf(cluster.kubeconfig);
       const annotations = { 'volumes.kubernetes.io/controller-managed-attach-detach': 'true' };
-      for (const name of ['a', 'b']) await client.create(resources.nodes, { metadata: { name, annotations } });
+      for (const name of ['a', 'b']) {
+        await client.create(resources.nodes, { metadata: { name, annotations } });
+      }
     });
     afterAll(() => client.close());
 

@@ -54,7 +54,9 @@ beforeAll(async () => {
 }, 300_000);
 
 afterAll(async () => {
-  for (const client of open) client.close();
+  for (const client of open) {
+    client.close();
+  }
   await cluster.down();
 });
 
@@ -95,11 +97,15 @@ describe('an API server with 10,000 pods', () => {
     await kubelet.request('POST', lease, leaseOf(0));
     let renewals = 0;
     const renewing = (async () => {
-      while (flooding) await kubelet.request('PATCH', `${lease}/${name}`, leaseOf(++renewals), merge);
+      while (flooding) {
+        await kubelet.request('PATCH', `${lease}/${name}`, leaseOf(++renewals), merge);
+      }
     })();
     let highestMb = 0;
     const looking = (async () => {
-      for (; flooding; await sleep(50)) highestMb = Math.max(highestMb, memoryOf(pids).rssMb);
+      for (; flooding; await sleep(50)) {
+        highestMb = Math.max(highestMb, memoryOf(pids).rssMb);
+      }
     })();
     const flooders = await Promise.all(Array.from({ length: FLOODERS }, (_, i) => connect(`user-${i}`, 'flooders')));
     const lists = flooders.flatMap((client) =>

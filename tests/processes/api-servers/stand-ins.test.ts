@@ -89,7 +89,9 @@ beforeAll(async () => {
 });
 
 afterAll(async () => {
-  for (const { child } of running) child.kill('SIGKILL');
+  for (const { child } of running) {
+    child.kill('SIGKILL');
+  }
   await Promise.all(running.map(({ ended }) => ended));
   rmSync(folder, { recursive: true, force: true });
 });

@@ -154,7 +154,9 @@ test('status and up name a fault, and a daemon without a record is still listed'
 test('logs are JSON lines', async () => {
   const lines = (await cluster.wherryOk(['daemon', 'logs', 'apiserver', '--tail', '2'])).trim().split('\n');
   expect(lines).toHaveLength(2);
-  for (const line of lines) expect(JSON.parse(line)).toHaveProperty('msg');
+  for (const line of lines) {
+    expect(JSON.parse(line)).toHaveProperty('msg');
+  }
 });
 
 test.skipIf(onEtcd)('an unknown name is answered with the valid names', async () => {

@@ -54,8 +54,9 @@ describe.each(Object.entries(programs))('%s', (_, make) => {
     store.start(DIVERGED);
     await isAlarmed();
     await logs('same compact revision then hashes must match');
-    for (const write of ['put a 1', 'del key', 'lease grant 60', 'compact 2'])
+    for (const write of ['put a 1', 'del key', 'lease grant 60', 'compact 2']) {
       expect(await ctl.failure(...write.split(' '))).toContain('etcdserver: corrupt cluster');
+    }
     expect(await ctl.lines('get', 'key')).toEqual(['key', 'right']);
     expect(await diverged.lines('get', 'key')).toEqual(['key', 'wrong']);
 

@@ -34,15 +34,21 @@ beforeAll(async () => {
   opened.push(() => ours.close());
 });
 afterAll(async () => {
-  for (const close of opened.splice(0).reverse()) await close();
+  for (const close of opened.splice(0).reverse()) {
+    await close();
+  }
 });
 
 /** Fields that differ between any two clusters; only their presence is compared. */
 const owned = new Set(['clusterId', 'memberId', 'raftTerm']);
 
 function comparable(value: Value): Value {
-  if (Array.isArray(value)) return value.map(comparable);
-  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    return value.map(comparable);
+  }
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
   return Object.fromEntries(
     Object.entries(value as Message).map(([name, each]) => [name, owned.has(name) ? 'its own' : comparable(each)]),
   );
@@ -61,7 +67,9 @@ async function answers(etcd: EtcdClient, method: Method, requests: readonly Mess
   for (const request of requests) {
     // etcd answers a membership change before its Raft node counts it as applied, and until then silently drops the
     // next one (etcd-io/etcd#14040). A linearizable read passes through that node, and so waits for it.
-    if (method.startsWith('Cluster/')) await etcd.call('KV/Range', { key: 'a' });
+    if (method.startsWith('Cluster/')) {
+      await etcd.call('KV/Range', { key: 'a' });
+    }
     const { code, text, messages } = await etcd.call(method, request);
     const { [method]: later } = newer;
     const known = messages.map((message) => (later === undefined ? message : { ...message, [later]: undefined }));
@@ -332,7 +340,9 @@ async function watchTranscript(etcd: EtcdClient): Promise<Value[]> {
   const now = Number((compact.messages[0].header as Message).revision);
   const heard = async (count: number, ...requests: readonly Message[]) => {
     const from = call.messages.length;
-    for (const request of requests) call.send(request);
+    for (const request of requests) {
+      call.send(request);
+    }
     await eventually(
       JSON.stringify([requests, call.messages], (_, value) => (typeof value === 'bigint' ? `${value}` : value)),
       () => expect(call.messages.length).toBeGreaterThanOrEqual(from + count),
@@ -440,7 +450,9 @@ describe.each([
   });
 
   it('lists in pages of one revision', async () => {
-    for (let i = 0; i < 5; i++) await answer('KV/Put', { key: `${prefix}p/${i}`, value: `${i}` });
+    for (let i = 0; i < 5; i++) {
+      await answer('KV/Put', { key: `${prefix}p/${i}`, value: `${i}` });
+    }
     const first = await answer('KV/Range', { ...everyPod, limit: 2 });
     const revision = revisionOf(first);
     expect(first).toMatchObject({ more: 1, count: 5 });

@@ -26,7 +26,9 @@ beforeAll(async () => {
 afterAll(async () => {
   await client?.close();
   await cluster?.down();
-  if (cluster !== undefined) rmSync(cluster.home, { recursive: true, force: true });
+  if (cluster !== undefined) {
+    rmSync(cluster.home, { recursive: true, force: true });
+  }
   await etcd?.close();
 });
 
@@ -71,7 +73,9 @@ test('the etcd leader dies, then all members: no acknowledged write is lost, and
     signal: stop.signal,
   });
   const watching = (async () => {
-    for await (const { object } of watch) seen.push(object.metadata?.name ?? '');
+    for await (const { object } of watch) {
+      seen.push(object.metadata?.name ?? '');
+    }
   })();
   const writer = new AcknowledgedWriter(client, 'etcd');
   await writer.progress(30);

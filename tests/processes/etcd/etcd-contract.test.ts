@@ -5,7 +5,9 @@ import type { StoreProcesses } from '../../harness/store-processes.ts';
 
 const running: StoreProcesses[] = [];
 afterEach(async () => {
-  for (const etcd of running.splice(0)) await etcd.close();
+  for (const etcd of running.splice(0)) {
+    await etcd.close();
+  }
 });
 
 storeContract({

@@ -47,7 +47,9 @@ describe.each([
       [`--wal-dir=${join(store.folder, 'wal')}`],
     ]) {
       await store.stop(0, 'SIGKILL');
-      for (const name of ['snap', 'wal']) await rm(join(dataDir, 'member', name), { recursive: true, force: true });
+      for (const name of ['snap', 'wal']) {
+        await rm(join(dataDir, 'member', name), { recursive: true, force: true });
+      }
       // The second start finds the files of the first, as in a pod that restarts.
       for (const more of [[], [], ['--initial-cluster-state=existing']]) {
         const { code, stderr } = await start(...flags, ...more);

@@ -43,7 +43,9 @@ const hashOf = (line: string | undefined): string => (line ?? '').split(', ')[1]
 async function operate<T>(order: object): Promise<T> {
   const program = await daemonFile('store');
   const result = JSON.parse(await succeed(process.execPath, [program, 'operate', JSON.stringify(order)]));
-  if (result.error !== undefined) throw new Error(result.error);
+  if (result.error !== undefined) {
+    throw new Error(result.error);
+  }
   return result;
 }
 
@@ -57,7 +59,9 @@ beforeAll(async () => {
   performance = ctl.run(['check', 'perf']);
 });
 afterAll(async () => {
-  for (const close of opened.splice(0).reverse()) await close();
+  for (const close of opened.splice(0).reverse()) {
+    await close();
+  }
   await rm(folder, { recursive: true });
 });
 
@@ -72,7 +76,9 @@ async function members(count: number, flags: readonly string[] = []): Promise<{ 
 
 /** A history with everything in it: several versions, deletions, a transaction, large values, a lease, a compaction. */
 async function fill(ctl: Etcdctl): Promise<void> {
-  for (let i = 0; i < 12; i++) await ctl.lines('put', `/h/${i % 7}`, `value ${i}`);
+  for (let i = 0; i < 12; i++) {
+    await ctl.lines('put', `/h/${i % 7}`, `value ${i}`);
+  }
   await ctl.lines('put', '/h/large', 'x'.repeat(50_000));
   await ctl.run(['txn'], 'mod("/h/1") > "0"\n\nput /h/1 t\nput /h/2 t\ndel /h/3\n\n\n');
   const [granted] = await ctl.lines('lease', 'grant', '3000');
@@ -155,7 +161,9 @@ describe('etcdctl with one member', () => {
     await eventually('both are told', async () => {
       await ctl.lines('put', '/i/a', '1');
       await ctl.lines('put', '/i/bb', '2');
-      for (const text of seen) expect(watch.output).toContain(text);
+      for (const text of seen) {
+        expect(watch.output).toContain(text);
+      }
       expect(program.output).toContain('"PUT" is "1"');
     });
     await watch.stop();
@@ -217,8 +225,9 @@ describe('etcdctl with one member', () => {
   });
 
   it('reports that there are no users', async () => {
-    for (const command of ['user list', 'user add root:x', 'role get r', 'role add r', 'auth enable'])
+    for (const command of ['user list', 'user add root:x', 'role get r', 'role add r', 'auth enable']) {
       expect(await ctl.failure(...command.split(' '))).toContain("Wherry's store has no users or roles");
+    }
     await ctl.lines('get', 'a', '--user=root:x');
     expect(await ctl.lines('auth', 'disable')).toEqual(['Authentication Disabled']);
   });
@@ -254,7 +263,9 @@ describe('a store that is full', () => {
     let refused = '';
     for (let i = 0; i < 40 && refused === ''; i++) {
       const { code, stderr } = await ctl.run(['put', `/full/${i}`, value]);
-      if (code !== 0) refused = stderr;
+      if (code !== 0) {
+        refused = stderr;
+      }
     }
     expect(refused).toContain('etcdserver: mvcc: database space exceeded');
     expect((await ctl.lines('alarm', 'list'))[0]).toMatch(/^memberID:\d+ alarm:NOSPACE$/);
@@ -326,7 +337,9 @@ describe('a store and a real etcd', () => {
     const etcd = await RealEtcd.start(join(folder, 'mirror-etcd'));
     opened.push(() => etcd.close());
     const real = await Etcdctl.plain(etcd.url);
-    for (let i = 0; i < 30; i++) await ctl.lines('put', `/m/${i}`, String(i));
+    for (let i = 0; i < 30; i++) {
+      await ctl.lines('put', `/m/${i}`, String(i));
+    }
     const there = ctl.start('make-mirror', '--dest-insecure-transport', etcd.url);
     await eventually('what was there is mirrored', async () => {
       expect((await real.json<Range>('get', '/m/', '--prefix')).count).toBe(30);
@@ -356,7 +369,9 @@ describe('a store and a real etcd', () => {
     const store = await StoreProcesses.make(1);
     opened.push(() => store.close());
     const [member] = store.members;
-    if (member === undefined) throw new Error('there is no member');
+    if (member === undefined) {
+      throw new Error('there is no member');
+    }
     await operate({
       kind: 'snapshotRestore',
       file,

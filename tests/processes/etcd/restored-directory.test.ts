@@ -32,7 +32,9 @@ it('three members serve the directories that etcdctl restored, also after a kill
     );
   }
   // As in kubeadm's first manifest, the flags name no other member.
-  for (const index of cluster.keys()) store.start(index, `--initial-cluster=${cluster[index]}`);
+  for (const index of cluster.keys()) {
+    store.start(index, `--initial-cluster=${cluster[index]}`);
+  }
   await eventually('a leader', () => ctl.lines('put', '/restored', '3'));
   await killAll();
 

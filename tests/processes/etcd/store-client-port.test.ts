@@ -37,7 +37,9 @@ async function page(path: string, method = 'GET'): Promise<{ readonly status: nu
   asking.end();
   const [response] = await once(asking, 'response');
   let body = '';
-  for await (const chunk of response) body += chunk;
+  for await (const chunk of response) {
+    body += chunk;
+  }
   return { status: response.statusCode, body };
 }
 
@@ -54,7 +56,9 @@ async function sent(socket: ReturnType<typeof connectPlain>, bytes: Uint8Array |
   });
   socket.on('error', () => undefined);
   socket.write(bytes);
-  if (!socket.closed) await once(socket, 'close');
+  if (!socket.closed) {
+    await once(socket, 'close');
+  }
   return heard;
 }
 
@@ -98,11 +102,17 @@ describe('the client port', () => {
       call.send({ create: { key: 'slow/', rangeEnd: 'slow0' } });
       return { client, call };
     });
-    for (const { call } of slow) await eventually('it watches', () => expect(call.messages).toHaveLength(1));
-    for (const { call } of slow) call.pause();
+    for (const { call } of slow) {
+      await eventually('it watches', () => expect(call.messages).toHaveLength(1));
+    }
+    for (const { call } of slow) {
+      call.pause();
+    }
     const before = await residentMiB();
     const value = 'x'.repeat(1 << 20);
-    for (let i = 0; i < VALUES; i++) expect((await etcd.call('KV/Put', { key: `slow/${i}`, value })).code).toBe(0);
+    for (let i = 0; i < VALUES; i++) {
+      expect((await etcd.call('KV/Put', { key: `slow/${i}`, value })).code).toBe(0);
+    }
     // Allows for the values themselves, but not for the 150 MiB that six stalled readers have not read.
     expect((await residentMiB()) - before).toBeLessThan(110);
     for (const { client, call } of slow) {

@@ -80,7 +80,9 @@ test.each([
   await cluster.wherryOk(['daemon', 'start', 'store-2']);
   await eventually('it has started', async () => expect(await find()).toMatchObject({ isLearner: flags.length > 0 }));
   expect((await find()).id).not.toBe(id);
-  if (flags.length > 0) await eventually('the promotion', () => store('member', 'promote', 'store-2'));
+  if (flags.length > 0) {
+    await eventually('the promotion', () => store('member', 'promote', 'store-2'));
+  }
 });
 
 /**
@@ -108,17 +110,24 @@ class Follower {
       try {
         if (version === '') {
           const { items, metadata } = await client.list(resources.configmaps, { namespace: 'default', signal });
-          for (const item of items) this.names.add(item.metadata?.name ?? '');
+          for (const item of items) {
+            this.names.add(item.metadata?.name ?? '');
+          }
           version = this.#saw(metadata?.resourceVersion);
         }
         const options = { namespace: 'default', resourceVersion: version, allowWatchBookmarks: true, signal };
         for await (const { object } of client.watch(resources.configmaps, options)) {
-          if (object.metadata?.name !== undefined) this.names.add(object.metadata.name);
+          if (object.metadata?.name !== undefined) {
+            this.names.add(object.metadata.name);
+          }
           version = this.#saw(object.metadata?.resourceVersion);
         }
       } catch (error) {
-        if (error instanceof StatusError && error.code === 410) version = '';
-        else await sleep(100);
+        if (error instanceof StatusError && error.code === 410) {
+          version = '';
+        } else {
+          await sleep(100);
+        }
       }
     }
   }
@@ -135,7 +144,9 @@ test('two of three members are lost: the last one recovers under a running API s
     client.create(resources.configmaps, { metadata: { name } }, { namespace: 'default' });
   const follower = new Follower(client);
   try {
-    for (let i = 0; i < 20; i++) await create(`kept-${i}`);
+    for (let i = 0; i < 20; i++) {
+      await create(`kept-${i}`);
+    }
     const early = await cluster.wherry(['store', 'recover', '--yes', ...named]);
     expect(early.stderr).toContain('so a majority lives and nothing is lost');
     for (const name of ['store-2', 'store-3']) {
@@ -167,7 +178,9 @@ test('two of three members are lost: the last one recovers under a running API s
 
     const { items } = await client.list(resources.configmaps, { namespace: 'default' });
     const names = items.map(({ metadata }) => metadata?.name);
-    for (let i = 0; i < 20; i++) expect(names).toContain(`kept-${i}`);
+    for (let i = 0; i < 20; i++) {
+      expect(names).toContain(`kept-${i}`);
+    }
     await eventually('the watch has seen it all', () => expect(follower.names).toContain('last'));
     expect(follower.versions).toEqual(follower.versions.toSorted((a, b) => a - b));
     expect(follower.versions.at(-1)).toBeGreaterThan(1e9);

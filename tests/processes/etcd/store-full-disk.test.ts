@@ -16,7 +16,9 @@ const patient = { timeoutMs: 60_000, everyMs: 100 };
 
 const opened: (() => Promise<void>)[] = [];
 afterEach(async () => {
-  for (const close of opened.splice(0).reverse()) await close();
+  for (const close of opened.splice(0).reverse()) {
+    await close();
+  }
 });
 
 /**
@@ -105,6 +107,8 @@ describe.runIf(isRoot)('a member with full-disk-alarm whose disk is full', () =>
       patient,
     );
     expect(await ctl.lines('alarm', 'list')).toEqual(['']);
-    for (let i = 0; i < 20; i++) await client.put({ key: `again/${i}`, value: VALUE });
+    for (let i = 0; i < 20; i++) {
+      await client.put({ key: `again/${i}`, value: VALUE });
+    }
   });
 });

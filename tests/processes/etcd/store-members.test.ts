@@ -55,7 +55,9 @@ async function cluster(
       .slice(0, n)
       .map(({ name, peerUrl }) => `${name}=${peerUrl}`)
       .join()}`;
-  for (const index of [0, 1, 2]) made.start(index, initial(3));
+  for (const index of [0, 1, 2]) {
+    made.start(index, initial(3));
+  }
   const ctl = await Etcdctl.of(made, 0, 1, 2);
   // A write alone would show only that a majority has started.
   await eventually('all members serve', () => ctl.lines('endpoint', 'health'));
@@ -67,7 +69,9 @@ async function idOf(ctl: Etcdctl, name: string): Promise<string> {
   return eventually(`${name} is listed`, async () => {
     const { members } = await ctl.json<Listed>('member', 'list');
     const member = members.find((one) => one.name === name);
-    if (member === undefined) throw new Error(`${name} is not among ${JSON.stringify(members)}`);
+    if (member === undefined) {
+      throw new Error(`${name} is not among ${JSON.stringify(members)}`);
+    }
     return BigInt(member.ID).toString(16);
   });
 }
@@ -111,9 +115,13 @@ describe('members', () => {
     );
     store.start(3, initial(4), '--initial-cluster-state=existing');
     await idOf(ctl, 'store-4');
-    for (const index of [0, 1, 2, 3]) await store.stop(index, 'SIGKILL');
+    for (const index of [0, 1, 2, 3]) {
+      await store.stop(index, 'SIGKILL');
+    }
     await store.move(0, 1, 2, 3);
-    for (const index of [0, 1, 2, 3]) store.start(index, initial(4));
+    for (const index of [0, 1, 2, 3]) {
+      store.start(index, initial(4));
+    }
     const client = await store.client();
     await client.put({ key: 'again', value: '' });
     const again = await Etcdctl.of(store);
@@ -162,7 +170,9 @@ describe('members', () => {
         );
         const listed = await ctl.json<Listed>('member', 'list');
         const found = listed.members.find(({ ID }) => ID === status?.Status.leader);
-        if (found === undefined) throw new Error(`its leader is ${status?.Status.leader}`);
+        if (found === undefined) {
+          throw new Error(`its leader is ${status?.Status.leader}`);
+        }
         return found;
       });
       await eventually('the leader may go', () => ctl.lines('member', 'remove', BigInt(leader.ID).toString(16)));

@@ -9,7 +9,9 @@ function listenedOn(pid: number): string[] {
     try {
       return readlinkSync(`/proc/${pid}/fd/${fd}`);
     } catch (error) {
-      if (error.code === 'ENOENT') return '';
+      if (error.code === 'ENOENT') {
+        return '';
+      }
       throw error;
     }
   });

@@ -89,7 +89,9 @@ test('the ingress controller is reachable over both families, and publishes both
     const { status } = await plane.get<Ingress>(['ingress', 'web']);
     expect(status?.loadBalancer?.ingress?.map(({ ip }) => ip)).toEqual(published);
   });
-  for (const host of ['127.0.0.1', '[::1]']) expect((await fetch(`http://${host}:${http}/`)).status).toBe(503);
+  for (const host of ['127.0.0.1', '[::1]']) {
+    expect((await fetch(`http://${host}:${http}/`)).status).toBe(503);
+  }
 });
 
 const ownIpv6 = Object.values(networkInterfaces())

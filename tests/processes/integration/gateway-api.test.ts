@@ -40,7 +40,9 @@ beforeAll(async () => {
   await eventually('the controller answers', () => ask('nobody.test', '/'));
 });
 afterAll(async () => {
-  for (const server of backends) server.close();
+  for (const server of backends) {
+    server.close();
+  }
   await plane?.close();
 });
 
@@ -79,7 +81,9 @@ const definitions = [
 /** A Service with one endpoint, which echoes the request. */
 async function backend(name: string, namespace = 'default'): Promise<readonly object[]> {
   const server = createServer((incoming, response) => {
-    if (incoming.url === '/never') return;
+    if (incoming.url === '/never') {
+      return;
+    }
     response.setHeader('x-from', name);
     response.end(JSON.stringify({ name, url: incoming.url, headers: incoming.headers }));
   }).listen(0, ownAddress);
@@ -125,7 +129,9 @@ async function ask(host: string, path: string, headers: object = {}, secure = fa
     : request({ ...options, port: http });
   const [response] = (await once(outgoing.end(), 'response')) as [IncomingMessage];
   let text = '';
-  for await (const chunk of response) text += String(chunk);
+  for await (const chunk of response) {
+    text += String(chunk);
+  }
   return { status: response.statusCode, headers: response.headers, text };
 }
 

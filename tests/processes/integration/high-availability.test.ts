@@ -20,7 +20,9 @@ const kill = (cluster: Cluster, ...names: readonly string[]): Promise<unknown> =
 
 /** One after another: each takes the cluster's lock. */
 async function start(cluster: Cluster, ...names: readonly string[]): Promise<void> {
-  for (const name of names) await cluster.wherryOk(['daemon', 'start', name]);
+  for (const name of names) {
+    await cluster.wherryOk(['daemon', 'start', name]);
+  }
 }
 
 const endpointsOf = async (cluster: Cluster): Promise<readonly string[]> =>
@@ -57,7 +59,9 @@ describe('three stores, two API servers, two schedulers, two controller-managers
 
   test('status shows the leaders, and an ambiguous daemon name is refused', async () => {
     await cluster.allHealthy();
-    for (const kind of [...(onEtcd ? [] : ['store']), 'scheduler', 'controller-manager']) await leader(cluster, kind);
+    for (const kind of [...(onEtcd ? [] : ['store']), 'scheduler', 'controller-manager']) {
+      await leader(cluster, kind);
+    }
     const servers = (await cluster.daemons()).filter(({ kind }) => kind === 'apiserver' || kind === 'balancer');
     expect(servers.map(({ name }) => name)).toEqual(['apiserver-1', 'apiserver-2', 'balancer']);
     expect(servers[2]?.addresses).toContain('127.0.0.1:17472');
@@ -84,7 +88,9 @@ describe('three stores, two API servers, two schedulers, two controller-managers
       });
       let watchEnded: unknown;
       const watching = (async () => {
-        for await (const { object } of watch) seen.add(object.metadata?.name ?? '');
+        for await (const { object } of watch) {
+          seen.add(object.metadata?.name ?? '');
+        }
         watchEnded = new Error('the stream ended');
       })().catch((error: unknown) => {
         watchEnded = error;

@@ -83,7 +83,9 @@ describe('fifty hollow nodes in one process', () => {
     const addresses = found.map(({ status }) => status?.addresses?.find(({ type }) => type === 'InternalIP')?.address);
     expect(new Set(addresses).size).toBe(count);
     expect(new Set(found.map(({ spec }) => spec?.podCIDR)).size).toBe(count);
-    for (const { metadata } of found) expect(metadata?.labels?.['kubernetes.io/hostname']).toBe(metadata?.name);
+    for (const { metadata } of found) {
+      expect(metadata?.labels?.['kubernetes.io/hostname']).toBe(metadata?.name);
+    }
     expect(await cluster.wherryOk(['status'])).toMatch(/hollow-nodes +hollow-nodes +\d+ +healthy/);
   });
 

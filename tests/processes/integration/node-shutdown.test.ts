@@ -36,7 +36,9 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   delete process.env.DBUS_SYSTEM_BUS_ADDRESS;
-  for (const child of children.reverse()) child.kill('SIGKILL');
+  for (const child of children.reverse()) {
+    child.kill('SIGKILL');
+  }
   await rm(folder, { recursive: true, force: true });
 });
 

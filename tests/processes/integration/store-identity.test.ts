@@ -23,7 +23,9 @@ async function three(): Promise<StoreProcesses> {
   // Two are enough for that: the third may not have received anything yet.
   await Promise.all(all.map((index) => hasApplied(made, index, 2)));
   // Each member has published its name and addresses once all members have them; a last write follows those entries.
-  for (const { clientUrl } of made.members) expect(clientUrl).toContain('https');
+  for (const { clientUrl } of made.members) {
+    expect(clientUrl).toContain('https');
+  }
   return made;
 }
 
@@ -45,7 +47,9 @@ async function afterStart<T>(ask: () => Promise<T>): Promise<T> {
   try {
     return await ask();
   } catch (error) {
-    if (isStoreError(error, 'timeout')) return ask();
+    if (isStoreError(error, 'timeout')) {
+      return ask();
+    }
     throw error;
   }
 }
@@ -64,7 +68,9 @@ describe('members with changed addresses', () => {
     expect(await value(processes, 'a')).toBe('1');
     const client = await processes.client();
     await afterStart(() => client.put({ key: 'b', value: '2' }));
-    for (const index of all) await processes.stop(index, 'SIGTERM');
+    for (const index of all) {
+      await processes.stop(index, 'SIGTERM');
+    }
     await processes.move(...all);
     processes.startAll();
     expect(await value(processes, 'b')).toBe('2');
@@ -76,7 +82,9 @@ describe('members with changed addresses', () => {
     await Promise.all([0, 1].map((index) => processes.stop(index, 'SIGKILL')));
     await processes.move(0, 1);
     processes.output = '';
-    for (const index of [0, 1]) processes.start(index);
+    for (const index of [0, 1]) {
+      processes.start(index);
+    }
     expect(await value(processes, 'a')).toBe('1');
     // With one of the two moved members down, the quorum needs the member that was not reconfigured.
     await processes.stop(0, 'SIGKILL');

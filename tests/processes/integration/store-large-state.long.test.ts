@@ -53,9 +53,13 @@ it('members whose values are in files agree after a failover, a received snapsho
   const revision = await agree();
   let events = 0;
   for await (const batch of client.watch({ key: '/k/', rangeEnd: '/k0', startRevision: 1 })) {
-    for (const { kv } of batch.events) expect(kv.value.equals(nthValue(written.get(kv.modRevision)))).toBe(true);
+    for (const { kv } of batch.events) {
+      expect(kv.value.equals(nthValue(written.get(kv.modRevision)))).toBe(true);
+    }
     events += batch.events.length;
-    if (batch.revision >= revision) break;
+    if (batch.revision >= revision) {
+      break;
+    }
   }
   expect(events).toBe(4 * KEYS);
 

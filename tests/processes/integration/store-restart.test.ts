@@ -37,7 +37,9 @@ function write(client: StoreClient, writers: number) {
   };
   /** Waits until `more` further writes are acknowledged: kills then come in the middle of work, on any machine. */
   const progress = async (more: number) => {
-    for (const wanted = acknowledged.size + more; acknowledged.size < wanted;) await sleep(5);
+    for (const wanted = acknowledged.size + more; acknowledged.size < wanted;) {
+      await sleep(5);
+    }
   };
   return { acknowledged, failures, stop, progress };
 }
@@ -53,7 +55,9 @@ describe('one member', () => {
     const watch = client.watch({ ...all, startRevision: 1 });
     const watching = (async () => {
       for await (const batch of watch) {
-        for (const { kv } of batch.events) seen.push([kv.key.toString(), kv.modRevision]);
+        for (const { kv } of batch.events) {
+          seen.push([kv.key.toString(), kv.modRevision]);
+        }
       }
     })();
     const writing = write(client, 8);
@@ -67,11 +71,15 @@ describe('one member', () => {
     const { acknowledged, failures } = writing;
     const { kvs, revision } = await client.range(all);
     const stored = new Map(kvs.map((kv) => [kv.key.toString(), kv.modRevision]));
-    for (const [key, at] of acknowledged) expect(stored.get(key), key).toBe(at);
+    for (const [key, at] of acknowledged) {
+      expect(stored.get(key), key).toBe(at);
+    }
     // Only what was in flight when a kill came is uncertain.
     expect(new Set(failures)).toEqual(new Set(['connectionLost']));
     expect(stored.size - acknowledged.size).toBeLessThanOrEqual(failures.length);
-    while ((seen.at(-1)?.[1] ?? 0) < revision) await sleep(10);
+    while ((seen.at(-1)?.[1] ?? 0) < revision) {
+      await sleep(10);
+    }
     watch.close();
     await watching;
     expect(seen.length).toBe(stored.size);
@@ -93,7 +101,9 @@ describe('one member', () => {
     store = await StoreProcesses.make(1);
     store.start(0);
     const client = await store.client();
-    for (const value of ['first', 'second', 'third']) await client.put({ key: '/w/a', value });
+    for (const value of ['first', 'second', 'third']) {
+      await client.put({ key: '/w/a', value });
+    }
     await store.stop(0, 'SIGKILL');
     const folder = join(store.folder, 'store-1', 'member');
     const [segment = ''] = (await readdir(folder)).filter((name) => name.endsWith('.wal'));
@@ -126,7 +136,9 @@ describe('one member', () => {
     await (await store.client()).status();
     const stranger = await store.client('clients/admin', 500);
     await expect(stranger.range(all)).rejects.toMatchObject({ kind: 'unavailable' });
-    while (!store.output.includes('rejected connection on client endpoint')) await sleep(20);
+    while (!store.output.includes('rejected connection on client endpoint')) {
+      await sleep(20);
+    }
   });
 });
 
@@ -147,7 +159,9 @@ describe('three members', () => {
     await writing.stop();
     const { kvs } = await client.range(all);
     const stored = new Map(kvs.map((kv) => [kv.key.toString(), kv.modRevision]));
-    for (const [key, at] of writing.acknowledged) expect(stored.get(key), key).toBe(at);
+    for (const [key, at] of writing.acknowledged) {
+      expect(stored.get(key), key).toBe(at);
+    }
   });
 
   it('bring back a member that missed more than the log still holds', async () => {
@@ -166,7 +180,9 @@ describe('three members', () => {
     });
     store.output = '';
     store.start(away);
-    while (!store.output.includes('snapshot installed')) await sleep(20);
+    while (!store.output.includes('snapshot installed')) {
+      await sleep(20);
+    }
     const [before] = (await client.range({ key: '/w/1' })).kvs;
     await store.stop(others[0] ?? 0, 'SIGKILL');
     expect((await client.range({ key: '/w/1' })).kvs[0]).toEqual(before);

@@ -15,7 +15,9 @@ import { eventually } from '../../harness/eventually.ts';
 function ownAddress(): string {
   const addresses = Object.values(networkInterfaces()).flat();
   const found = addresses.find((one) => one?.family === 'IPv4' && !one.internal);
-  if (found === undefined) throw new Error('This host has no address but loopback ones');
+  if (found === undefined) {
+    throw new Error('This host has no address but loopback ones');
+  }
   return found.address;
 }
 

@@ -21,8 +21,9 @@ const lines = [...tourLines(), ...linesOf('docs/use/on-this-computer.md', 'Break
 const commands = lines.filter((line) => !line.startsWith('curl '));
 
 async function removeClusters() {
-  for (const name of ['default', 'ha'])
+  for (const name of ['default', 'ha']) {
     expect(await type(`wherry down --delete --name ${name}`)).toMatchObject({ code: 0 });
+  }
 }
 
 /** The running daemons whose restarter has ended. The records have the start times of `ps`, so only PIDs are compared. */
@@ -36,7 +37,9 @@ function withoutRestarter() {
 
 beforeAll(async () => {
   // Later, esbuild would look for its program for macOS.
-  for (const name of programNames) await programFile(repository, name);
+  for (const name of programNames) {
+    await programFile(repository, name);
+  }
   mkdirSync(home, { recursive: true });
   await removeClusters();
 });

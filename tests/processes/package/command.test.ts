@@ -33,8 +33,9 @@ test('the package is the release of the checkout, with licences and without sour
   expect(filesBelow(copy).filter((path) => /\/src\/|deploy\/compose|node_modules/.test(path))).toEqual([]);
   expect(JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).dependencies).toBeUndefined();
   const notices = readFileSync(join(root, 'lib/THIRD-PARTY-NOTICES.txt'), 'utf8');
-  for (const library of ['fastify', 'commander', 'undici'])
+  for (const library of ['fastify', 'commander', 'undici']) {
     expect(notices).toContain(readFileSync(join(repository, 'node_modules', library, 'LICENSE'), 'utf8').trim());
+  }
 });
 
 test('only the checkout has what a git URL needs, so npm finds no script in the tarball to warn about', () => {

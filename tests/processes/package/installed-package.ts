@@ -61,7 +61,9 @@ export function offline(folder: string): readonly string[] {
 /** Kills the processes that run from the folder, and removes it. Take clusters with containers down first. */
 export async function removePackage({ folder }: Pick<InstalledPackage, 'folder'>): Promise<void> {
   killProcessesOf(folder);
-  if (!existsSync(folder)) return;
+  if (!existsSync(folder)) {
+    return;
+  }
   await succeed('chmod', ['-R', 'u+w', folder]);
   await rm(folder, { recursive: true, maxRetries: 5 });
 }
@@ -74,6 +76,8 @@ export function processesOf(folder: string): readonly ListedProcess[] {
 export function killProcessesOf(folder: string): void {
   for (const { pid } of processesOf(folder)) {
     const identity = identify(pid);
-    if (identity !== undefined) signalProcess(identity, 'SIGKILL');
+    if (identity !== undefined) {
+      signalProcess(identity, 'SIGKILL');
+    }
   }
 }

@@ -23,8 +23,9 @@ export function newUser() {
   link('wherry', root);
   onTestFinished(() => {
     // The clusters that a failed test has left.
-    for (const logs of globSync('*/logs', { cwd: clusters }))
+    for (const logs of globSync('*/logs', { cwd: clusters })) {
       reportDaemonLogs(dirname(logs), logsIn(join(clusters, logs)));
+    }
     killProcessesOf(folder);
   });
   const inherited = Object.keys(process.env).filter((name) =>

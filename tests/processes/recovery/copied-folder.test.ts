@@ -32,8 +32,14 @@ afterAll(async () => {
 test('commands in a copy are refused, and deleting it leaves the original running', async () => {
   const before = await pids();
   await copyFolder(original.path(), twin);
-  for (const args of [['status'], ['daemon', 'kill', 'store-1'], ['create', 'configmap', 'x'], ['up', '--port=17841']])
+  for (const args of [
+    ['status'],
+    ['daemon', 'kill', 'store-1'],
+    ['create', 'configmap', 'x'],
+    ['up', '--port=17841'],
+  ]) {
     expect(await inOtherHome(...args)).toMatchObject({ code: 1, stderr: expect.stringContaining('a copy of') });
+  }
   expect((await inOtherHome('down', '--delete')).code).toBe(0);
   expect(existsSync(twin)).toBe(false);
   expect(await pids()).toEqual(before);
@@ -89,7 +95,9 @@ test('a copy that replaces the running original starts with its own data', async
 
 test('a folder that is renamed while it runs keeps its data and its port', async () => {
   renameSync(original.path(), copy.path());
-  if (process.platform === 'linux') expect((await original.wherry(['down', '--delete'])).stderr).toContain('was moved');
+  if (process.platform === 'linux') {
+    expect((await original.wherry(['down', '--delete'])).stderr).toContain('was moved');
+  }
   await copy.wherryOk(['up']);
   expect(copy.credentials().server).toContain(':17841');
   expect(await secretNames(copy)).toEqual(['before', 'in-original']);

@@ -31,7 +31,9 @@ const secretsCheck = async () =>
   JSON.parse((await cluster.wherry(['doctor', '-o', 'json'])).stdout).checks.find(({ name }) => name === 'secrets');
 
 beforeAll(async () => {
-  if (isRoot) unmount = await mountSmallDisk(cluster.home, 600);
+  if (isRoot) {
+    unmount = await mountSmallDisk(cluster.home, 600);
+  }
   await cluster.wherryOk(['down', '--delete']);
 });
 afterAll(async () => {
@@ -84,7 +86,9 @@ test('up repairs every file that can be made anew', async () => {
     'lock',
   ];
   const pki = ['ca.crt', 'sa.pub', 'apiserver.key', 'etcd/peer.crt', 'encryption-config.json'];
-  for (const file of [...files, ...pki.map((name) => `pki/${name}`)]) writeFileSync(cluster.path(file), '');
+  for (const file of [...files, ...pki.map((name) => `pki/${name}`)]) {
+    writeFileSync(cluster.path(file), '');
+  }
   expect(await cluster.wherry(['status'])).toMatchObject({
     code: 2,
     stderr: expect.stringContaining('record of store-1'),
@@ -154,7 +158,9 @@ test.skipIf(!isRoot)('on a full disk the daemons go on, and down and down --dele
   const before = await cluster.daemons();
   const filler = join(cluster.home, 'filler');
   expect(() => {
-    for (;;) appendFileSync(filler, Buffer.alloc(8 << 20));
+    for (;;) {
+      appendFileSync(filler, Buffer.alloc(8 << 20));
+    }
   }).toThrow('ENOSPC');
   // Enough lines to outgrow the last block of each log.
   await cluster.wherryOk(['scale', 'deployment/web', '--replicas=30']);
@@ -164,7 +170,9 @@ test.skipIf(!isRoot)('on a full disk the daemons go on, and down and down --dele
   // More than the first segment of the store's log holds.
   const large = (index) => ({ metadata: { name: `large-${index}` }, data: { value: 'x'.repeat(900_000) } });
   const fill = async (client) => {
-    for (let index = 0; ; index++) await client.create(resources.configmaps, large(index), { namespace: 'default' });
+    for (let index = 0; ; index++) {
+      await client.create(resources.configmaps, large(index), { namespace: 'default' });
+    }
   };
   await expect(cluster.withClient(fill)).rejects.toThrow('database space exceeded');
   expect((await cluster.daemons()).map(({ pid }) => pid)).toEqual(before.map(({ pid }) => pid));

@@ -27,14 +27,21 @@ describe.each(someOf(['SIGKILL', 'ENOSPC'], 1))('with %s at each write', (kind) 
       const { code, stderr } = await cluster.wherry(args, { environment, timeoutMs: 600_000 });
       const writes = readFileSync(log, 'utf8').split('\n').slice(0, -1);
       const context = `after ${writes.at(-1)}: ${stderr}`;
-      if (code === 0) return writes.join('\n');
+      if (code === 0) {
+        return writes.join('\n');
+      }
       // The command failed because of a new fault, and not because of the last one.
       expect(writes.length, context).toBeGreaterThanOrEqual(runs);
       expect(runs, `a name that differs in each run counts as a new write; ${context}`).toBeLessThan(RUNS_MAX);
-      if (kind === 'ENOSPC') expect(stderr, context).toContain('no space left');
-      else expect(code, context).toBeNull();
+      if (kind === 'ENOSPC') {
+        expect(stderr, context).toContain('no space left');
+      } else {
+        expect(code, context).toBeNull();
+      }
       await check();
-      if (isDone()) return writes.join('\n');
+      if (isDone()) {
+        return writes.join('\n');
+      }
     }
   }
 
@@ -104,7 +111,9 @@ describe.each(someOf(['SIGKILL', 'ENOSPC'], 1))('with %s at each write', (kind) 
     await atEachWrite(['down']);
     const restore = ['store', 'snapshot', 'restore', backup];
     const check = async () => {
-      if (!existsSync(cluster.path('data/switch.json'))) return;
+      if (!existsSync(cluster.path('data/switch.json'))) {
+        return;
+      }
       await cluster.wherryOk(['up']);
       expect(await secretNames(cluster)).toEqual(['first']);
       await cluster.wherryOk(['down']);
@@ -116,7 +125,9 @@ describe.each(someOf(['SIGKILL', 'ENOSPC'], 1))('with %s at each write', (kind) 
 
   test('store recover', async () => {
     await cluster.wherryOk(['down']);
-    for (const name of ['store-2', 'store-3']) rmSync(cluster.path('data', name), { recursive: true });
+    for (const name of ['store-2', 'store-3']) {
+      rmSync(cluster.path('data', name), { recursive: true });
+    }
     const isDone = () => existsSync(cluster.path('data/switch.json'));
     expect(await atEachWrite(['store', 'recover', '--yes'], { isDone })).toContain('store-1.before-recover-');
     await atEachWrite(['up']);

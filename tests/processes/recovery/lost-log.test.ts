@@ -38,7 +38,9 @@ test('a zeroed log stops the member, and recover goes on only if the loss is acc
 test('without a log, up fails, and the snapshot or a backup brings the cluster back', async () => {
   const loseLog = async () => {
     await cluster.wherryOk(['down']);
-    for (const segment of segments()) rmSync(segment);
+    for (const segment of segments()) {
+      rmSync(segment);
+    }
     expect((await cluster.wherry(['up'])).stderr).toContain('the log is missing');
   };
   await loseLog();

@@ -17,17 +17,24 @@ const counts = new Map();
 let hasStruck = false;
 
 function before(action, path) {
-  if (hasStruck || !String(path).startsWith(`${folder}/`)) return;
+  if (hasStruck || !String(path).startsWith(`${folder}/`)) {
+    return;
+  }
   // Without what differs from run to run: times, PIDs, the hashes of keys and the names of a store's locks.
   const name = `${action} ${relative(folder, String(path)).replace(/[.-]\d+(-\d+\.tmp|\.stale)$|(?<=\/lock)-\d+-[0-9a-f]+$|\d{10,}(-[0-9a-f]{8})?/g, '#')}`;
   counts.set(name, (counts.get(name) ?? 0) + 1);
   const line = isSampled(name) ? name.replace(IN_LOOP, '*') : `${name} ${counts.get(name)}`;
-  if (fs.readFileSync(log, 'utf8').split('\n').includes(line)) return;
+  if (fs.readFileSync(log, 'utf8').split('\n').includes(line)) {
+    return;
+  }
   hasStruck = true;
   fs.appendFileSync(log, `${line}\n`);
-  if (kind === 'ENOSPC')
+  if (kind === 'ENOSPC') {
     throw Object.assign(new Error(`ENOSPC: no space left on device, ${action} '${path}'`), { code: 'ENOSPC' });
-  if (isOperation) process.kill(process.ppid, 'SIGKILL');
+  }
+  if (isOperation) {
+    process.kill(process.ppid, 'SIGKILL');
+  }
   process.kill(process.pid, 'SIGKILL');
 }
 

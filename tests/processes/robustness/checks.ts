@@ -26,8 +26,12 @@ export function checkWatch({ name, from, batches }: Watched, history: readonly E
   for (const { revision, events } of batches) {
     for (const event of events) {
       const told = `${name} was told ${text(event)}`;
-      if (event.revision <= complete) return [`${told} after everything up to ${complete}`];
-      if (text(event) !== text(due[next])) return [`${told} where ${text(due[next])} was due`];
+      if (event.revision <= complete) {
+        return [`${told} after everything up to ${complete}`];
+      }
+      if (text(event) !== text(due[next])) {
+        return [`${told} where ${text(due[next])} was due`];
+      }
       next += 1;
     }
     const missing = due[next];
@@ -47,9 +51,14 @@ const text = (event: Event | undefined) =>
 export function stateAt(history: readonly Event[], revision: number): readonly SeenKey[] {
   const keys = new Map<string, SeenKey>();
   for (const event of history) {
-    if (event.revision > revision) break;
-    if (event.kind === 'delete') keys.delete(event.key);
-    else keys.set(event.key, { key: event.key, value: event.value, modRevision: event.revision });
+    if (event.revision > revision) {
+      break;
+    }
+    if (event.kind === 'delete') {
+      keys.delete(event.key);
+    } else {
+      keys.set(event.key, { key: event.key, value: event.value, modRevision: event.revision });
+    }
   }
   return [...keys.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
 }

@@ -30,12 +30,16 @@ beforeAll(async () => {
 }, 120_000);
 
 afterEach(async () => {
-  for (const one of open.splice(0)) one.close();
+  for (const one of open.splice(0)) {
+    one.close();
+  }
   cluster.network.heal();
 });
 
 afterAll(async () => {
-  for (const connection of connections ?? []) connection.close();
+  for (const connection of connections ?? []) {
+    connection.close();
+  }
   await witness?.stop();
   await cluster?.close();
 });
@@ -64,13 +68,19 @@ async function putMany(count: number, value = 'x', atOnce = 100): Promise<number
 
 /** Waits for the reference watch first: compaction would remove events that it has not received. */
 async function compact(revision: number): Promise<void> {
-  while (witness.revision < revision) await sleep(10);
+  while (witness.revision < revision) {
+    await sleep(10);
+  }
   await client.compact(revision);
 }
 
 /** Waits until the watches reach a revision, and returns their violations. */
 async function problems(revision: number, watches: readonly GrpcWatch[]): Promise<string[]> {
-  for (const watch of [witness, ...watches]) while (watch.revision < revision) await sleep(10);
+  for (const watch of [witness, ...watches]) {
+    while (watch.revision < revision) {
+      await sleep(10);
+    }
+  }
   return watches.flatMap((watch) => checkWatch(watch, witness.events));
 }
 
@@ -93,9 +103,13 @@ describe('watches', () => {
     const from = (await revisionNow()) + 1;
     const watches = await Promise.all(Array.from({ length: 12 }, (_, i) => watchAt(i % 3, from)));
     const slow = watches.slice(0, 3);
-    for (const watch of slow) watch.pause();
+    for (const watch of slow) {
+      watch.pause();
+    }
     const revision = await putMany(300, 'x'.repeat(10_000));
-    for (const watch of slow) watch.read();
+    for (const watch of slow) {
+      watch.read();
+    }
     expect(await problems(revision, watches)).toEqual([]);
   });
 
@@ -107,7 +121,9 @@ describe('watches', () => {
       isWritten = true;
     });
     while (!isWritten) {
-      for (const watch of watches) watch.askProgress();
+      for (const watch of watches) {
+        watch.askProgress();
+      }
       await sleep(2);
     }
     expect(await problems(await writing, watches)).toEqual([]);
@@ -120,7 +136,9 @@ describe('watches', () => {
   it('from a future revision get no older event and no earlier progress notification (#20221)', async () => {
     const from = (await revisionNow()) + 50;
     const watches = await Promise.all([0, 1, 2].map((member) => watchAt(member, from)));
-    for (const watch of watches) watch.askProgress();
+    for (const watch of watches) {
+      watch.askProgress();
+    }
     const revision = await putMany(100, 'x', 10);
     expect(await problems(revision, watches)).toEqual([]);
     for (const { batches } of watches) {
@@ -136,7 +154,9 @@ describe('watches', () => {
     const watches = await Promise.all([0, 1, 2].map((member) => watchAt(member, revision)));
     const problem = await problems(revision, watches);
     expect(problem).toEqual([]);
-    for (const { batches } of watches) expect(batches[0]?.events[0]).toMatchObject({ kind: 'delete', key: 'gone' });
+    for (const { batches } of watches) {
+      expect(batches[0]?.events[0]).toMatchObject({ kind: 'delete', key: 'gone' });
+    }
   });
 });
 
@@ -154,7 +174,9 @@ describe('a leader that was paused while another was elected', () => {
       const reads = old.map((connection) => connection.range({ key: 'fresh' }).catch(() => undefined));
       cluster.resume(former);
       for (const answer of await Promise.all(reads)) {
-        if (answer !== undefined) expect(answer.kvs[0]?.value.toString()).toBe(`${round} after`);
+        if (answer !== undefined) {
+          expect(answer.kvs[0]?.value.toString()).toBe(`${round} after`);
+        }
       }
     }
   });
@@ -207,7 +229,9 @@ describe('compaction', () => {
       await Promise.all([0, 1, 2].map((index) => cluster.store.stop(index, 'SIGKILL')));
       await compacting;
       // In another order each time.
-      for (const index of [0, 1, 2]) cluster.startMember((index * 2 + round) % 3);
+      for (const index of [0, 1, 2]) {
+        cluster.startMember((index * 2 + round) % 3);
+      }
       await eventually('the cluster is back', async () => expect(await revisionNow()).toBeGreaterThanOrEqual(revision));
       expect((await client.put({ key: 'first', value: '' })).revision).toBeGreaterThan(revision);
     }

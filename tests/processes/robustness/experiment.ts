@@ -48,10 +48,16 @@ export class Experiment {
     await this.#leases.stop();
     await eventually('leases end', async () => {
       const { count } = await this.#client.range({ key: 'lease/', rangeEnd: 'lease0', countOnly: true });
-      if (count > 0) throw new Error(`${count} keys are left`);
+      if (count > 0) {
+        throw new Error(`${count} keys are left`);
+      }
     });
     const { revision, kvs } = await this.#client.range(everything);
-    for (const watching of this.#watchings) while (watching.revision < revision) await sleep(10);
+    for (const watching of this.#watchings) {
+      while (watching.revision < revision) {
+        await sleep(10);
+      }
+    }
     await Promise.all(this.#watchings.map((watching) => watching.stop()));
     const batches = this.#watchings[0]?.batches ?? [];
     const history = batches.flatMap(({ events }) => events);

@@ -45,7 +45,9 @@ export const faults: readonly Fault[] = [
     name: 'the leader hears nobody, and is heard',
     async run(cluster, _, meanwhile) {
       const leader = await cluster.leader();
-      for (let other = 0; other < cluster.size; other++) cluster.network.cut(other, leader);
+      for (let other = 0; other < cluster.size; other++) {
+        cluster.network.cut(other, leader);
+      }
       await sleep(NOTICED_MS);
       await meanwhile();
       cluster.network.heal();
@@ -74,7 +76,9 @@ export const faults: readonly Fault[] = [
     async run(cluster, _, meanwhile) {
       const all = Array.from({ length: cluster.size }, (_, index) => index);
       await Promise.all(all.map((index) => cluster.store.stop(index, 'SIGKILL')));
-      for (const index of all.reverse()) cluster.startMember(index);
+      for (const index of all.reverse()) {
+        cluster.startMember(index);
+      }
       await meanwhile();
     },
   },

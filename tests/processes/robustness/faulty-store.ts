@@ -14,7 +14,9 @@ export class FaultyStore {
     for (const [index, { peerUrl }] of store.members.entries()) {
       await cluster.network.serve(index, Number(new URL(peerUrl).port), cluster.#innerPorts[index] ?? 0, count);
     }
-    for (const index of store.members.keys()) cluster.startMember(index);
+    for (const index of store.members.keys()) {
+      cluster.startMember(index);
+    }
     return cluster;
   }
 

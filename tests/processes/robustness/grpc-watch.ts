@@ -52,7 +52,9 @@ export class GrpcWatch {
 
   #hear(message: Buffer): void {
     const answer = watchResponse.read(new ByteReader(message));
-    if (answer.created || answer.canceled) return;
+    if (answer.created || answer.canceled) {
+      return;
+    }
     // With events, the header has the store's current revision. Only a response without events reports progress.
     const last = answer.events.at(-1)?.kv.modRevision;
     this.batches.push(noted({ events: answer.events, revision: last ?? answer.revision }));

@@ -38,7 +38,9 @@ export class LeaseHolders {
     );
     return this.#held.flatMap(({ key, renewedMs, ttlMs }) => {
       const endedMs = ended.get(key);
-      if (endedMs === undefined) return [`${key} outlived its lease`];
+      if (endedMs === undefined) {
+        return [`${key} outlived its lease`];
+      }
       const earlyMs = renewedMs + ttlMs - endedMs;
       return earlyMs > 0 ? [`The lease of ${key} ended ${earlyMs.toFixed(1)} ms early`] : [];
     });
@@ -50,7 +52,9 @@ export class LeaseHolders {
         await this.#holdOnce(`lease/${holder}-${count}`);
       } catch (error) {
         // No leader for long, or the lease ran out because of that.
-        if (!isStoreError(error)) throw error;
+        if (!isStoreError(error)) {
+          throw error;
+        }
       }
     }
   }

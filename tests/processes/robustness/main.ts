@@ -33,7 +33,9 @@ const endMs = performance.now() + Number(minutes) * 60_000;
 for (let seed = Number(first); performance.now() < endMs; seed++) {
   process.stdout.write(`seed ${seed}\n`);
   const problems = await run(seed, seededRandom(seed));
-  if (problems.length === 0) continue;
+  if (problems.length === 0) {
+    continue;
+  }
   process.stdout.write(`${problems.join('\n')}\n`);
   process.exitCode = 1;
   break;

@@ -76,7 +76,9 @@ class GrpcConnection implements MemberConnection {
   }
 
   isRefusal(error: unknown): boolean {
-    if (!(error instanceof CallFailed)) return false;
+    if (!(error instanceof CallFailed)) {
+      return false;
+    }
     const outcome = Object.values(storeErrors).find(({ message }) => message === error.message)?.outcome;
     return !error.sent || outcome === 'none';
   }
@@ -86,7 +88,9 @@ class GrpcConnection implements MemberConnection {
   }
 
   async #call<T>(ask: (channel: GrpcChannel, signal: AbortSignal) => Promise<T>): Promise<T> {
-    if (this.#channel.closed) this.#channel = this.#open();
+    if (this.#channel.closed) {
+      this.#channel = this.#open();
+    }
     return ask(this.#channel, AbortSignal.timeout(TIMEOUT_MS));
   }
 }

@@ -28,7 +28,9 @@ export class PeerNetwork {
       // Members raise their priority, and the proxy must keep up with them.
       setPriority(-10);
     } catch (error) {
-      if (!hasCode(error, 'EACCES') && !hasCode(error, 'ERR_SYSTEM_ERROR')) throw error;
+      if (!hasCode(error, 'EACCES') && !hasCode(error, 'ERR_SYSTEM_ERROR')) {
+        throw error;
+      }
     }
   }
 
@@ -65,12 +67,16 @@ export class PeerNetwork {
   heal(): void {
     this.#cut.clear();
     this.#delayMs = 0;
-    for (const lane of this.#lanes) lane.deliver();
+    for (const lane of this.#lanes) {
+      lane.deliver();
+    }
   }
 
   /** Breaks all connections and drops the data in flight. */
   breakConnections(): void {
-    for (const lane of this.#lanes) lane.close();
+    for (const lane of this.#lanes) {
+      lane.close();
+    }
   }
 
   async close(): Promise<void> {
@@ -101,7 +107,9 @@ export class PeerNetwork {
         return readdirSync(folder).some((name) => linkOf(`${folder}/${name}`) === socket);
       } catch (error) {
         // It ended meanwhile.
-        if (hasCode(error, 'ENOENT') || hasCode(error, 'ESRCH')) return false;
+        if (hasCode(error, 'ENOENT') || hasCode(error, 'ESRCH')) {
+          return false;
+        }
         throw error;
       }
     });
@@ -113,7 +121,9 @@ function linkOf(path: string): string {
     return readlinkSync(path);
   } catch (error) {
     // Closed since the folder was read.
-    if (hasCode(error, 'ENOENT')) return '';
+    if (hasCode(error, 'ENOENT')) {
+      return '';
+    }
     throw error;
   }
 }
@@ -157,8 +167,11 @@ class Lane {
         return;
       }
       this.#parcels.shift();
-      if (parcel.bytes === undefined) this.close();
-      else this.#to.write(parcel.bytes);
+      if (parcel.bytes === undefined) {
+        this.close();
+      } else {
+        this.#to.write(parcel.bytes);
+      }
     }
     // Backpressure: the sender's buffers fill, as in a real partition.
     this.#from.pause();
@@ -173,6 +186,8 @@ class Lane {
 
   #take(bytes: Buffer | undefined): void {
     this.#parcels.push({ bytes, dueMs: performance.now() + this.#rules.delayMs() });
-    if (this.#timer === undefined) this.deliver();
+    if (this.#timer === undefined) {
+      this.deliver();
+    }
   }
 }

@@ -39,19 +39,26 @@ export class Traffic {
 
   /** Waits for `more` further responses, so that faults hit active clients on a machine of any speed. */
   async progress(more: number): Promise<void> {
-    for (const wanted = this.#answered + more; this.#answered < wanted;) await sleep(5);
+    for (const wanted = this.#answered + more; this.#answered < wanted;) {
+      await sleep(5);
+    }
   }
 
   async stop(): Promise<void> {
     this.#stopped = true;
     await this.#done;
-    for (const connection of this.#connections) connection.close();
+    for (const connection of this.#connections) {
+      connection.close();
+    }
   }
 
   async #use(connection: MemberConnection, random: Random): Promise<void> {
     for (let count = 0; !this.#stopped; count++) {
-      if (random.next() < SERIALIZABLE) await this.#readOwnState(connection);
-      else await this.#ask(connection, randomInput(random, SHAPE, `${connection.name}-${count}`, this.#revisions));
+      if (random.next() < SERIALIZABLE) {
+        await this.#readOwnState(connection);
+      } else {
+        await this.#ask(connection, randomInput(random, SHAPE, `${connection.name}-${count}`, this.#revisions));
+      }
       await sleep(PAUSE_MS);
     }
   }
@@ -68,8 +75,11 @@ export class Traffic {
         this.#revisions.set(seen.key, seen.modRevision);
       }
     } catch (error) {
-      if (connection.isRefusal(error)) this.refused.push(input);
-      else note(undefined);
+      if (connection.isRefusal(error)) {
+        this.refused.push(input);
+      } else {
+        note(undefined);
+      }
     }
   }
 

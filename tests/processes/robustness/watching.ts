@@ -44,7 +44,9 @@ export class Watching {
   }
 
   async #read(): Promise<void> {
-    for await (const batch of this.#watch) this.batches.push(noted(batch));
+    for await (const batch of this.#watch) {
+      this.batches.push(noted(batch));
+    }
   }
 }
 

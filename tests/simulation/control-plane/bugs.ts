@@ -32,10 +32,14 @@ export const REVERTED_FILE = 'packages/controller-manager/src/controllers/node-l
 function reverted(edits: Readonly<Record<string, string>>): Pick<Bug, 'plant' | 'replaces'> {
   const load = (url, context, nextLoad) => {
     const loaded = nextLoad(url, context);
-    if (!url.endsWith(REVERTED_FILE)) return loaded;
+    if (!url.endsWith(REVERTED_FILE)) {
+      return loaded;
+    }
     let source = String(loaded.source);
     for (const [fixed, before] of Object.entries(edits)) {
-      if (!source.includes(fixed)) throw new Error(`Cannot plant the bug: ${url} no longer has "${fixed}"`);
+      if (!source.includes(fixed)) {
+        throw new Error(`Cannot plant the bug: ${url} no longer has "${fixed}"`);
+      }
       source = source.replace(fixed, before);
     }
     return { ...loaded, source };
@@ -95,7 +99,9 @@ export const bugs: readonly Bug[] = [
       (right) =>
         function (this: WorkQueue, key) {
           const isBeingProcessed = this.addedMs(key) !== undefined;
-          if (!isBeingProcessed) right.call(this, key);
+          if (!isBeingProcessed) {
+            right.call(this, key);
+          }
         },
     ),
   },
@@ -106,7 +112,9 @@ export const bugs: readonly Bug[] = [
       'patch',
       (right) =>
         async function (this: PodControl, sync, pod, verb, patch, subresource) {
-          if (verb !== 'release-finalizer') await right.call(this, sync, pod, verb, patch, subresource);
+          if (verb !== 'release-finalizer') {
+            await right.call(this, sync, pod, verb, patch, subresource);
+          }
         },
     ),
     profile: { load: ['job'] },
@@ -121,7 +129,7 @@ export const bugs: readonly Bug[] = [
     ...reverted({
       "({ metadata }) => !unready.has(metadata?.name ?? '')":
         "({ status }) => isConditionTrue(status?.conditions, 'Ready')",
-      'if (!this.#unready.has(node.metadata.name)) return taints;': '',
+      'if (!this.#unready.has(node.metadata.name))': 'if (false)',
     }),
     profile: { faults: { cutOffAllNodes: 1, touch: 3 } },
   },

@@ -50,9 +50,13 @@ export class Faults {
     this.#parts = parts;
     parts.requests.onWrite = (machine) => {
       const left = this.#writesLeft.get(machine);
-      if (left === undefined) return;
+      if (left === undefined) {
+        return;
+      }
       this.#writesLeft.set(machine, left - 1);
-      if (left === 1) this.#kill(parts.cluster.process(machine));
+      if (left === 1) {
+        this.#kill(parts.cluster.process(machine));
+      }
     };
   }
 
@@ -82,7 +86,9 @@ export class Faults {
     let dice = random.next() * weights.reduce((sum, [, weight]) => sum + weight, 0);
     for (const [kind, weight] of weights) {
       dice -= weight;
-      if (dice >= 0) continue;
+      if (dice >= 0) {
+        continue;
+      }
       this.count++;
       trace.line(`fault: ${kind}`);
       this.kinds[kind]();
@@ -93,11 +99,15 @@ export class Faults {
   /** Ends the active faults. */
   end(): void {
     this.#writesLeft.clear();
-    for (const end of [...this.#active.values()]) end();
+    for (const end of [...this.#active.values()]) {
+      end();
+    }
   }
 
   #during(target: string, ms: number, begin: () => void, undo: () => void): void {
-    if (this.#active.has(target)) return;
+    if (this.#active.has(target)) {
+      return;
+    }
     const end = (): void => {
       timer.cancel();
       this.#active.delete(target);
@@ -148,7 +158,9 @@ export class Faults {
 
   /** Kills an instance after one of its next writes has taken effect, before it gets the response. */
   #killInWrite(kind: string): void {
-    for (const { name } of this.#all(kind)) this.#writesLeft.set(name, Math.ceil(this.#between(0, 6)));
+    for (const { name } of this.#all(kind)) {
+      this.#writesLeft.set(name, Math.ceil(this.#between(0, 6)));
+    }
   }
 
   /** All API servers or all store members die, or stop responding. */
@@ -157,8 +169,11 @@ export class Faults {
     const ms = this.#between(OUTAGE_MS_MIN, OUTAGE_MS_MAX);
     const isKill = random.next() < 0.5;
     for (const process of this.#all(random.next() < 0.5 ? 'apiserver' : 'store')) {
-      if (isKill) this.#kill(process, ms);
-      else this.#pause(process, ms);
+      if (isKill) {
+        this.#kill(process, ms);
+      } else {
+        this.#pause(process, ms);
+      }
     }
   }
 
@@ -168,7 +183,9 @@ export class Faults {
 
   #cutOffAllNodes(): void {
     const ms = this.#between(OUTAGE_MS_MIN, OUTAGE_MS_MAX);
-    for (const { machine } of this.#all('kubelet')) this.#refuse(machine, ms);
+    for (const { machine } of this.#all('kubelet')) {
+      this.#refuse(machine, ms);
+    }
   }
 
   #touch(): void {
@@ -177,7 +194,9 @@ export class Faults {
     for (const [kind, resource] of Object.entries(TOUCHED)) {
       const objects = stored.list<ApiObject>(kind);
       const { name = '', namespace = '' } = objects[random.integer(objects.length)]?.metadata ?? {};
-      if (name === '') continue;
+      if (name === '') {
+        continue;
+      }
       const patch = { metadata: { annotations: { touched: String(this.count) } } };
       void user.tryTo(`touch ${kind} ${name}`, (client) => client.patch(resource, name, patch, { namespace }));
     }
@@ -188,7 +207,9 @@ export class Faults {
     void stored.pods().then((pods) => {
       const pod = pods[user.random.integer(pods.length)];
       const victim = pod?.containers.find(({ phase }) => phase === 'running');
-      if (victim !== undefined) pod?.runtime.exit(victim.id, 1);
+      if (victim !== undefined) {
+        pod?.runtime.exit(victim.id, 1);
+      }
     });
   }
 
@@ -197,8 +218,9 @@ export class Faults {
     const { random } = user;
     const pods = stored.list<Pod>('Pod');
     const { name = '', namespace = '' } = pods[random.integer(pods.length)]?.metadata ?? {};
-    if (name !== '')
+    if (name !== '') {
       void user.tryTo(`delete pod ${name}`, (client) => client.delete(resources.pods, name, { namespace }));
+    }
   }
 
   #all(...kinds: readonly string[]): readonly SimulatedProcess[] {

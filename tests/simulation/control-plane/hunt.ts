@@ -9,5 +9,7 @@ const { plant, profile } = bugs.find(({ name }) => name === workerData);
 plant();
 const { runSeed } = await import('./run-seed.ts');
 let outcome = await runSeed(1, { profile });
-while (outcome.failure === undefined && outcome.seed < RUNS_MAX) outcome = await runSeed(outcome.seed + 1, { profile });
+while (outcome.failure === undefined && outcome.seed < RUNS_MAX) {
+  outcome = await runSeed(outcome.seed + 1, { profile });
+}
 parentPort.postMessage(outcome);

@@ -52,7 +52,9 @@ export class Requests {
   /** The conditions apply to the watches that are open, too. */
   worsen(conditions: RequestConditions): void {
     this.conditions = conditions;
-    for (const endLater of this.#watches) endLater();
+    for (const endLater of this.#watches) {
+      endLater();
+    }
   }
 
   async #request(transport: Transport, host: NetworkHost, request: ApiRequest): Promise<ApiResponse> {
@@ -62,24 +64,39 @@ export class Requests {
     const happens = (share = 0) => share > 0 && random.next() < share;
     const delay = () => conditions && host.life.sleep(this.#skewed(conditions.delayMsMax), request.signal);
     const what = `${host.machine}  ${method} ${path}`;
-    if (++this.count === REQUESTS_MAX) timeline.fail(new Error(`Too many requests, probably a loop: ${what}`));
+    if (++this.count === REQUESTS_MAX) {
+      timeline.fail(new Error(`Too many requests, probably a loop: ${what}`));
+    }
     await delay();
-    if (this.refused.has(host.machine)) throw connectionError('ECONNREFUSED', 'the request is refused');
-    if (happens(conditions?.lostBefore)) throw connectionError('ECONNRESET', 'the request is lost');
-    if (path.includes('watch=true'))
+    if (this.refused.has(host.machine)) {
+      throw connectionError('ECONNREFUSED', 'the request is refused');
+    }
+    if (happens(conditions?.lostBefore)) {
+      throw connectionError('ECONNRESET', 'the request is lost');
+    }
+    if (path.includes('watch=true')) {
       return happens(conditions?.expired) ? gone() : this.#watch(transport, host, request);
+    }
 
     const write = { request, host, hasFailed: false };
     const isWrite = method !== 'GET' && !path.includes('/events');
-    if (isWrite) this.open.add(write);
+    if (isWrite) {
+      this.open.add(write);
+    }
     try {
       const response = await transport.request(request);
-      if (isWrite) this.onWrite(host.machine);
+      if (isWrite) {
+        this.onWrite(host.machine);
+      }
       const isLost = happens(conditions?.lostAfter);
       trace.note([response.status], () => `${what} → ${response.status}${isLost ? ' (lost)' : ''}`);
       await delay();
-      if (isLost || host.life.isDead) throw connectionError('ECONNRESET', 'the response is lost');
-      if (response.status < 500) this.open.delete(write);
+      if (isLost || host.life.isDead) {
+        throw connectionError('ECONNRESET', 'the response is lost');
+      }
+      if (response.status < 500) {
+        this.open.delete(write);
+      }
       return response;
     } finally {
       write.hasFailed = true;
@@ -91,7 +108,9 @@ export class Requests {
     const ended = new AbortController();
     const signal = AbortSignal.any([ended.signal, request.signal ?? ended.signal]);
     const response = await transport.request({ ...request, signal });
-    if (response.status !== 200) return response;
+    if (response.status !== 200) {
+      return response;
+    }
     const body = new ChunkQueue(() => {
       this.#watches.delete(endLater);
       ended.abort(readerGone);
@@ -102,11 +121,15 @@ export class Requests {
       sent = sent.then(() => due).then(() => void deliver());
     };
     const forward = async (): Promise<void> => {
-      for await (const chunk of response.body) send(() => body.write(chunk));
+      for await (const chunk of response.body) {
+        send(() => body.write(chunk));
+      }
       send(() => body.end());
     };
     const endLater = (): void => {
-      if (this.conditions === undefined) return;
+      if (this.conditions === undefined) {
+        return;
+      }
       const afterMs = this.#world.random.next() * this.conditions.watchMsMax;
       life.setTimer(afterMs, () => this.conditions && send(() => body.end()));
     };

@@ -11,7 +11,9 @@ export function testSeeds(count: number): void {
     const sums = { faults: 0, requests: 0 };
     for (const seed of seedsOf(count)) {
       const { failure, faults, requests } = await runSeed(seed);
-      if (failure !== undefined) throw new Error(`Seed ${seed}: ${failure}\nReplay: ${replayCommand(seed)}`);
+      if (failure !== undefined) {
+        throw new Error(`Seed ${seed}: ${failure}\nReplay: ${replayCommand(seed)}`);
+      }
       sums.faults += faults;
       sums.requests += requests;
     }

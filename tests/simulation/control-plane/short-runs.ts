@@ -19,4 +19,6 @@ export async function shortRunsInChild(seeds: readonly number[], timeoutMs?: num
   return JSON.parse(await succeed(process.execPath, args, { timeoutMs })).reverse();
 }
 
-if (import.meta.main) process.stdout.write(JSON.stringify(await shortRuns(process.argv.slice(2).map(Number))));
+if (import.meta.main) {
+  process.stdout.write(JSON.stringify(await shortRuns(process.argv.slice(2).map(Number))));
+}

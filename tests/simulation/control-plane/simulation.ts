@@ -71,7 +71,9 @@ export class ControlPlaneSimulation {
     network.latencyMs = latencyMs;
     requests.conditions = undefined;
     trace.line('no more faults');
-    if (profile.settles) await this.#settle(load);
+    if (profile.settles) {
+      await this.#settle(load);
+    }
     checkPlans(cluster, this.#stored);
   }
 
@@ -90,7 +92,9 @@ export class ControlPlaneSimulation {
       await start();
       for (;;) {
         await user.wait(user.around(profile.changeEveryMs));
-        if (!this.#isLoaded) break;
+        if (!this.#isLoaded) {
+          break;
+        }
         await change();
       }
       await end?.();
@@ -116,8 +120,12 @@ export class ControlPlaneSimulation {
     for (let waitedMs = 0; ; waitedMs += LOOK_MS) {
       await cluster.advance(LOOK_MS);
       const left = await problems();
-      if (left.length === 0) return;
-      if (waitedMs >= SETTLE_MS_MAX) throw new Error(`Not settled: ${left.slice(0, 5).join('; ')}`);
+      if (left.length === 0) {
+        return;
+      }
+      if (waitedMs >= SETTLE_MS_MAX) {
+        throw new Error(`Not settled: ${left.slice(0, 5).join('; ')}`);
+      }
     }
   }
 }

@@ -28,11 +28,15 @@ export class StoredObjects {
       const now = value && objectIn(value, revision);
       const before = this.#byStoreKey.get(key);
       const known = now ?? before;
-      if (known?.kind === undefined) return;
+      if (known?.kind === undefined) {
+        return;
+      }
       this.#keep(key, known.kind, now, before);
       this.#byRevision.set(revision, known);
       const written = { kind: known.kind, key: objectKey(known), revision, now, before };
-      for (const listener of this.#listeners) listener(written);
+      for (const listener of this.#listeners) {
+        listener(written);
+      }
     });
   }
 
@@ -83,8 +87,12 @@ export class StoredObjects {
 
 /** The store also holds values that are not API objects. */
 function objectIn(value: Buffer, revision: number): ApiObject | undefined {
-  if (value[0] !== 0x7b) return undefined;
+  if (value[0] !== 0x7b) {
+    return undefined;
+  }
   const object = JSON.parse(value.toString()) as ApiObject;
-  if (object.kind === undefined || object.metadata === undefined) return undefined;
+  if (object.kind === undefined || object.metadata === undefined) {
+    return undefined;
+  }
   return { ...object, metadata: { ...object.metadata, resourceVersion: String(revision) } };
 }

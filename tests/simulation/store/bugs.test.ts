@@ -20,7 +20,9 @@ async function firstFailure({ profile = {}, scenario, firstSeed = 1 }: Bug): Pro
       scenario === undefined
         ? (await runSeed(seed, { profile: { seconds: SECONDS, ...profile } })).failure
         : await failureOf(scenario, seed);
-    if (failure !== undefined) return `seed ${seed}: ${failure}`;
+    if (failure !== undefined) {
+      return `seed ${seed}: ${failure}`;
+    }
   }
   return undefined;
 }

@@ -122,7 +122,9 @@ export const bugs: readonly Bug[] = [
         function (this: WatchHub, other) {
           const before = this.watchers;
           right.call(this, other);
-          for (const watcher of before) watcher.nextRevision++;
+          for (const watcher of before) {
+            watcher.nextRevision++;
+          }
         },
     ),
   },
@@ -238,7 +240,9 @@ export const bugs: readonly Bug[] = [
         function (this: Raft, input) {
           right.call(this, input);
           const { role, log, progress, configuration, config } = this.inspect;
-          if (role !== 'leader') return;
+          if (role !== 'leader') {
+            return;
+          }
           const matchOf = (id: NodeId) => (id === config.id ? log.persisted : (progress.get(id)?.match ?? NONE));
           log.commitTo(quorumIndex(configuration, matchOf));
         },
@@ -269,12 +273,16 @@ export const bugs: readonly Bug[] = [
             function (this: SimulatedFile, bytes, position) {
               // A torn write is repaired by zeroing the rest of the file.
               const isRepair = position > 0 && bytes.length > 4096 && bytes.equals(ZEROS.subarray(0, bytes.length));
-              if (!isRepair) right.call(this, bytes, position);
+              if (!isRepair) {
+                right.call(this, bytes, position);
+              }
             },
         )(),
       ];
       return () => {
-        for (const each of undo) each();
+        for (const each of undo) {
+          each();
+        }
       };
     },
   },
@@ -352,13 +360,18 @@ export const bugs: readonly Bug[] = [
           'read',
           (right) =>
             function (this: Replica, answer) {
-              if (isRenewal) answer(undefined);
-              else right.call(this, answer);
+              if (isRenewal) {
+                answer(undefined);
+              } else {
+                right.call(this, answer);
+              }
             },
         )(),
       ];
       return () => {
-        for (const each of undo) each();
+        for (const each of undo) {
+          each();
+        }
       };
     },
   },

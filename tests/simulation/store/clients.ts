@@ -69,7 +69,9 @@ export class Clients {
     let dice = this.#parts.random.next() * this.#sum;
     for (const [kind, weight] of Object.entries(this.#parts.mix) as [Kind, number][]) {
       dice -= weight;
-      if (dice >= 0) continue;
+      if (dice >= 0) {
+        continue;
+      }
       this.kinds[kind](member);
       return;
     }
@@ -125,14 +127,19 @@ export class Clients {
     const command = { kind: 'txn', request: { compare, success, failure } } as const;
     this.#command(member, `swap ${key}@${seen}`, value, command, 0, (response) => {
       const { revision } = response;
-      if (!('succeeded' in response)) throw new Error('A transaction was answered with something else');
+      if (!('succeeded' in response)) {
+        throw new Error('A transaction was answered with something else');
+      }
       const wrote = response.succeeded;
       const [first] = response.responses;
       const check = (after: History) => {
         const before = after.valueAt(key, wrote ? revision - 1 : revision);
-        if (wrote !== ((before?.revision ?? 0) === seen))
+        if (wrote !== ((before?.revision ?? 0) === seen)) {
           return `${wrote}, but the key was ${textOf(before ? [before] : [])}`;
-        if (first?.kind === 'range') return differs(before, first.response.kvs[0]);
+        }
+        if (first?.kind === 'range') {
+          return differs(before, first.response.kvs[0]);
+        }
         return after.changesAt(revision)[0]?.value === value ? undefined : 'it is lost';
       };
       return { revision, wrote, check };
@@ -171,7 +178,9 @@ export class Clients {
   #readPast(member: Running): void {
     const { history, random } = this.#parts;
     const revision = Math.max(2, history.revision - random.integer(30));
-    if (revision > history.revision) return;
+    if (revision > history.revision) {
+      return;
+    }
     this.#range(member, `read all at ${revision}`, { ...EVERYTHING, revision }, ({ kvs }) => {
       return (after) => differ(after.stateAt(revision), kvs);
     });
@@ -180,7 +189,9 @@ export class Clients {
   #compact(member: Running): void {
     const { history, random } = this.#parts;
     const revision = history.revision - random.integer(20);
-    if (revision <= this.compacted) return;
+    if (revision <= this.compacted) {
+      return;
+    }
     this.compacted = revision;
     const command = { kind: 'compact', request: { revision } } as const;
     this.#command(member, `compact ${revision}`, undefined, command, 0, (response) => {
@@ -204,7 +215,9 @@ export class Clients {
 
   #keepAlive(member: Running): void {
     const id = this.#anyLease();
-    if (id === undefined) return;
+    if (id === undefined) {
+      return;
+    }
     const startedMs = this.#parts.timeline.nowMs;
     const operation = this.#begin(`keep lease ${id}`, undefined);
     member.requests.leaseKeepAlive(
@@ -218,7 +231,9 @@ export class Clients {
 
   #revoke(member: Running): void {
     const id = this.#anyLease();
-    if (id === undefined) return;
+    if (id === undefined) {
+      return;
+    }
     this.#parts.leases.givenUp(id);
     const command = { kind: 'leaseRevoke', request: { id } } as const;
     this.#command(member, `revoke lease ${id}`, undefined, command, id, ({ revision }) => ({ revision, wrote: false }));
@@ -272,14 +287,22 @@ export class Clients {
     trace.note([3, operation.startedMs], () => `${name}  < ${operation.what}`);
     const record = (outcome: T | Refusal): void => {
       // A dead process sends no response.
-      if (life.isDead) return;
-      if (!operation.isOpen) throw new Error(`${operation.what} was answered twice`);
+      if (life.isDead) {
+        return;
+      }
+      if (!operation.isOpen) {
+        throw new Error(`${operation.what} was answered twice`);
+      }
       operation.isOpen = false;
       if (isRefusal(outcome)) {
         const { refused } = outcome;
         trace.note([4, refused.length], () => `${name}  > ${operation.what}: ${refused}`);
-        if (isStoreErrorKind(refused) && storeErrors[refused].outcome === 'none') operation.refused = refused;
-        if (refused === 'leaseNotFound') leases.missed(lease);
+        if (isStoreErrorKind(refused) && storeErrors[refused].outcome === 'none') {
+          operation.refused = refused;
+        }
+        if (refused === 'leaseNotFound') {
+          leases.missed(lease);
+        }
         return;
       }
       Object.assign(operation, answered(outcome), { endedMs: timeline.nowMs, answer: outcome });
@@ -312,15 +335,21 @@ export class Clients {
 /** Describes how a key in a response differs from the history. */
 function differs(expected: Change | undefined, seen: KeyValue | undefined): string | undefined {
   const value = seen?.value.toString('latin1');
-  if (expected?.value === value && (expected?.revision ?? 0) === (seen?.modRevision ?? 0)) return undefined;
+  if (expected?.value === value && (expected?.revision ?? 0) === (seen?.modRevision ?? 0)) {
+    return undefined;
+  }
   return `it saw ${value}@${seen?.modRevision}, the key was ${textOf(expected === undefined ? [] : [expected])}`;
 }
 
 function differ(expected: readonly Change[], seen: readonly KeyValue[]): string | undefined {
-  if (expected.length !== seen.length) return `it saw ${seen.length} keys, there were ${textOf(expected)}`;
+  if (expected.length !== seen.length) {
+    return `it saw ${seen.length} keys, there were ${textOf(expected)}`;
+  }
   for (const [i, change] of expected.entries()) {
     const problem = differs(change, seen[i]);
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      return problem;
+    }
   }
   return undefined;
 }

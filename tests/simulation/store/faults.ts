@@ -44,7 +44,9 @@ export class Faults {
     kill: () => this.#kill(this.#pick(), false),
     powerLoss: () => this.#kill(this.#pick(), true),
     powerLossOfAll: () => {
-      for (const member of this.#parts.cluster.members) this.#kill(member, true);
+      for (const member of this.#parts.cluster.members) {
+        this.#kill(member, true);
+      }
     },
     killInWrite: () => this.#killInWrite(this.#pick()),
     pause: () => this.#pause(this.#pick()),
@@ -75,7 +77,9 @@ export class Faults {
     damagedFile: () => this.#damage(this.#pick()),
     clockJump: () => {
       const { life } = this.#pick();
-      if (life !== undefined) life.skewMs += (this.#parts.random.next() - 0.5) * 10_000;
+      if (life !== undefined) {
+        life.skewMs += (this.#parts.random.next() - 0.5) * 10_000;
+      }
     },
   };
 
@@ -84,7 +88,9 @@ export class Faults {
     let dice = random.next() * this.#sum;
     for (const [kind, weight] of Object.entries(weights) as [FaultKind, number][]) {
       dice -= weight;
-      if (dice >= 0) continue;
+      if (dice >= 0) {
+        continue;
+      }
       this.count++;
       trace.note([20, kind.length], () => `      ${kind}`);
       this.kinds[kind]();
@@ -109,7 +115,9 @@ export class Faults {
   /** Restarts a dead member after a random delay. */
   revive(member: Member): void {
     const { timeline, random } = this.#parts;
-    if (!this.revives) return;
+    if (!this.revives) {
+      return;
+    }
     const isQuick = random.next() < 0.4;
     timeline.after(this.#isOver ? 50 : random.next() * (isQuick ? 20 : DOWN_MS_MAX), () => member.start());
   }
@@ -133,9 +141,13 @@ export class Faults {
   #cut(bothWays: boolean): void {
     const one = this.#pick();
     const other = this.#pick();
-    if (one === other) return;
+    if (one === other) {
+      return;
+    }
     this.#parts.network.cut(one.id, other.id);
-    if (bothWays) this.#parts.network.cut(other.id, one.id);
+    if (bothWays) {
+      this.#parts.network.cut(other.id, one.id);
+    }
   }
 
   #badNetwork(): void {
@@ -147,7 +159,9 @@ export class Faults {
   /** Kills and at once restarts members during elections, to test that their votes are durable. */
   #storm(rounds: number): void {
     const { cluster, random, timeline, clients } = this.#parts;
-    if (rounds === 0 || this.#isOver) return;
+    if (rounds === 0 || this.#isOver) {
+      return;
+    }
     cluster.leader?.replica.transfer(this.#pick().id);
     timeline.after(random.next() * 25, () => {
       this.#burst(random.integer(15));
@@ -156,7 +170,9 @@ export class Faults {
         member.kill(random.next() < 0.8);
         member.start();
         const [running] = cluster.running;
-        if (running !== undefined) clients.operate(running);
+        if (running !== undefined) {
+          clients.operate(running);
+        }
         this.#storm(rounds - 1);
       });
     });
@@ -166,29 +182,39 @@ export class Faults {
   #burst(count: number): void {
     const { cluster, clients } = this.#parts;
     const running = cluster.leader ?? this.#pick().running;
-    if (running === undefined) return;
-    for (let i = 0; i < count; i++) clients.operate(running);
+    if (running === undefined) {
+      return;
+    }
+    for (let i = 0; i < count; i++) {
+      clients.operate(running);
+    }
   }
 
   #add(isLearner: boolean): void {
     const { cluster } = this.#parts;
     const { running } = this.#pick();
     const { length } = cluster.members.filter(({ isGone }) => !isGone);
-    if (running !== undefined && length < MEMBERS_MAX) void cluster.add(running, isLearner);
+    if (running !== undefined && length < MEMBERS_MAX) {
+      void cluster.add(running, isLearner);
+    }
   }
 
   #promote(): void {
     const { cluster } = this.#parts;
     const { running } = this.#pick();
     const learner = running?.replica.raft.inspect.configuration.learners[0];
-    if (running !== undefined && learner !== undefined) void cluster.promote(running, learner);
+    if (running !== undefined && learner !== undefined) {
+      void cluster.promote(running, learner);
+    }
   }
 
   #remove(): void {
     const { cluster } = this.#parts;
     const { running } = this.#pick();
     const target = this.#pick().id;
-    if (running === undefined || cluster.isDamaged) return;
+    if (running === undefined || cluster.isDamaged) {
+      return;
+    }
     void cluster.remove(running, target);
   }
 
@@ -196,7 +222,9 @@ export class Faults {
   #changeVoters(): void {
     const { cluster, random } = this.#parts;
     const { leader } = cluster;
-    if (leader === undefined || cluster.isDamaged || cluster.hasTwoVoters) return;
+    if (leader === undefined || cluster.isDamaged || cluster.hasTwoVoters) {
+      return;
+    }
     const { configuration } = leader.replica.raft.inspect;
     const kinds = ['addVoter', 'addVoter', 'addLearner'] as const;
     const transitions = ['auto', 'jointImplicit', 'jointExplicit'] as const;
@@ -233,10 +261,14 @@ export class Faults {
 
   /** Corrupts a member's disk, which it must detect. One member at a time, and only if the others have all the data. */
   #damage(member: Member): void {
-    if (!this.#parts.cluster.canSpare) return;
+    if (!this.#parts.cluster.canSpare) {
+      return;
+    }
     const damaged = this.#parts.random.next() < 0.5 ? member.corrupt() : member.loseEndOfLog();
     void damaged.then((isCorrupted) => {
-      if (isCorrupted) member.kill();
+      if (isCorrupted) {
+        member.kill();
+      }
     });
   }
 

@@ -23,7 +23,9 @@ describe('the history that clients observed', () => {
         return { kind, key, value: value ?? '', revision, atMs: Number.POSITIVE_INFINITY };
       });
       const verdict = checkStore(clientHistory(simulation.clients.operations), limits, events);
-      if (verdict.kind === 'violation') throw new Error(`Seed ${seed}: ${verdict.why}`);
+      if (verdict.kind === 'violation') {
+        throw new Error(`Seed ${seed}: ${verdict.why}`);
+      }
       orders += Number(verdict.kind === 'linearizable');
     }
     // A search that gives up proves nothing.

@@ -32,7 +32,9 @@ export const losesEndOfLog: Scenario = async (seed) => {
   ]);
   for (const damage of [...damages, () => disk.lose(name)]) {
     damage();
-    if (await starts(stage, victim)) break;
+    if (await starts(stage, victim)) {
+      break;
+    }
     const file = await disk.open(name);
     await file.write(whole, 0);
   }

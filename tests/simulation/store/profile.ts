@@ -84,7 +84,11 @@ export function drawProfile(random: Random): Profile {
   const one = <T>(choices: readonly T[]): T => choices[random.integer(choices.length)] as T;
   const some = <K extends string>(all: Readonly<Record<K, number>>, chance: number): Record<K, number> => {
     const chosen: Record<K, number> = { ...all };
-    for (const kind of Object.keys(all) as K[]) if (random.next() > chance) chosen[kind] = 0;
+    for (const kind of Object.keys(all) as K[]) {
+      if (random.next() > chance) {
+        chosen[kind] = 0;
+      }
+    }
     return chosen;
   };
   const isBad = random.next() < 0.3;

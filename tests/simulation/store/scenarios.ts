@@ -53,7 +53,9 @@ export const asksTwice: Scenario = async (seed) => {
   const term = voter.replica.raft.term + 1;
   let mayAsk = false;
   stage.filter = ({ kind, from, to }) => {
-    if (from === first.id) return to === leader.id && kind === 'requestVote';
+    if (from === first.id) {
+      return to === leader.id && kind === 'requestVote';
+    }
     return from !== second.id || (mayAsk && to === leader.id);
   };
   voter.replica.transfer(first.id);
@@ -75,7 +77,9 @@ export const cutFromLeaderOnly: Scenario = async (seed) => {
   const { term } = (leader.running as Running).replica.raft;
   stage.network.cut(leader.id, lonely.id);
   stage.network.cut(lonely.id, leader.id);
-  if (seed % 3 === 0) stage.write(leader, 5);
+  if (seed % 3 === 0) {
+    stage.write(leader, 5);
+  }
   await stage.advance(8000);
   stage.network.heal();
   await stage.advance(3000);
@@ -92,7 +96,9 @@ export const removedWhileAway: Scenario = async (seed) => {
   await stage.advance(500);
   const by = leader.running as Running;
   await stage.until('the removal', () => {
-    if (by.replica.cluster.isRemoved(away.id)) return true;
+    if (by.replica.cluster.isRemoved(away.id)) {
+      return true;
+    }
     void stage.cluster.remove(by, away.id);
     return undefined;
   });
@@ -124,7 +130,9 @@ export const lastOfTwo: Scenario = async (seed) => {
 
 function expectUndisturbed(stage: Stage, leader: Member, term: number): void {
   const now = stage.cluster.leader?.replica;
-  if (now?.options.memberId === leader.id && now.raft.term === term) return;
+  if (now?.options.memberId === leader.id && now.raft.term === term) {
+    return;
+  }
   throw new Error(`${leader.name} led term ${term} in good health, and was deposed: now it is term ${now?.raft.term}`);
 }
 
@@ -171,10 +179,14 @@ export const tornTwice: Scenario = async (seed) => {
     await stage.leaderAmong([member]);
     await stage.advance(3);
     // The write is done, its sync is not.
-    if (isLast) member.trap(2, () => member.kill(true));
+    if (isLast) {
+      member.trap(2, () => member.kill(true));
+    }
     for (let i = 0; i < requests; i++) {
       stage.write(member, 1);
-      if (!isLast) await stage.advance(3);
+      if (!isLast) {
+        await stage.advance(3);
+      }
     }
     await stage.advance(3);
     member.kill(true);
@@ -190,13 +202,17 @@ export const tornTwice: Scenario = async (seed) => {
 export const firstRequests: Scenario = async (seed) => {
   const stage = new Stage(seed);
   // Staggered starts: an early member fails to connect, and retries only after the others have connected to it.
-  for (const member of stage.cluster.members) stage.timeline.after(stage.random.next() * 400, () => member.start());
+  for (const member of stage.cluster.members) {
+    stage.timeline.after(stage.random.next() * 400, () => member.start());
+  }
   const asked = new Set<NodeId>();
   for (let waited = 0; waited < 10_000 && asked.size < 3; waited++) {
     await stage.advance(0.2);
     for (const { replica, ...rest } of stage.cluster.running) {
       const { memberId } = replica.options;
-      if (replica.raft.leader === 0 || asked.has(memberId)) continue;
+      if (replica.raft.leader === 0 || asked.has(memberId)) {
+        continue;
+      }
       asked.add(memberId);
       const running = { replica, ...rest };
       stage.clients.put(running);
@@ -205,7 +221,9 @@ export const firstRequests: Scenario = async (seed) => {
   }
   await stage.advance(1500);
   const open = stage.clients.operations.find(({ isOpen }) => isOpen);
-  if (open !== undefined) throw new Error(`${open.what} at ${open.startedMs} ms has no answer after a second`);
+  if (open !== undefined) {
+    throw new Error(`${open.what} at ${open.startedMs} ms has no answer after a second`);
+  }
   await stage.finish();
 };
 

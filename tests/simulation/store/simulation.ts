@@ -109,7 +109,9 @@ export class StoreSimulation {
   }
 
   start(): void {
-    for (const member of this.cluster.members) member.start();
+    for (const member of this.cluster.members) {
+      member.start();
+    }
   }
 
   async advance(ms: number): Promise<void> {
@@ -117,8 +119,12 @@ export class StoreSimulation {
       await this.timeline.advance(Math.min(left, LOOK_MS));
       this.raft.check();
       const { leader } = this.cluster;
-      if (leader?.replica.cluster.hasAlarm('CORRUPT')) throw new Error(`${leader.name} has the CORRUPT alarm`);
-      if (leader !== undefined) this.#leases.leads(leader.replica.options.memberId, leader.replica.raft.term);
+      if (leader?.replica.cluster.hasAlarm('CORRUPT')) {
+        throw new Error(`${leader.name} has the CORRUPT alarm`);
+      }
+      if (leader !== undefined) {
+        this.#leases.leads(leader.replica.options.memberId, leader.replica.raft.term);
+      }
     }
   }
 
@@ -133,12 +139,16 @@ export class StoreSimulation {
   #operate(): void {
     const { running } = this.cluster;
     const member = running[this.random.integer(running.length)];
-    if (member?.life.isRunning === true) this.clients.operate(member);
+    if (member?.life.isRunning === true) {
+      this.clients.operate(member);
+    }
   }
 
   #oversee(member: Member): void {
     member.onStart = (running) => {
-      if (member.isCorrupted) throw new Error(`${member.name} started from a disk that has lost what was durable`);
+      if (member.isCorrupted) {
+        throw new Error(`${member.name} started from a disk that has lost what was durable`);
+      }
       this.raft.started(member.id, running.replica);
       this.#watch(member, running);
     };
@@ -167,22 +177,36 @@ export class StoreSimulation {
       [7, from, to, term, kind.length],
       () => `      ${nameOf(from)} → ${nameOf(to)}  ${kind} of term ${term}`,
     );
-    if (kind === 'appendEntries' || kind === 'heartbeat') this.#leases.leads(from, term);
-    if (kind === 'appendEntries') for (const entry of message.entries) if (entry.term === term) this.#made(from, entry);
+    if (kind === 'appendEntries' || kind === 'heartbeat') {
+      this.#leases.leads(from, term);
+    }
+    if (kind === 'appendEntries') {
+      for (const entry of message.entries) {
+        if (entry.term === term) {
+          this.#made(from, entry);
+        }
+      }
+    }
     return this.filter(message);
   }
 
   #made(leader: NodeId, entry: Entry): void {
     const life = this.cluster.member(leader)?.life;
-    if (life !== undefined && leaseEndedBy(entry) !== undefined) this.#leases.decided(entry, leader, life);
+    if (life !== undefined && leaseEndedBy(entry) !== undefined) {
+      this.#leases.decided(entry, leader, life);
+    }
   }
 
   #committed(entry: Entry): void {
     const lease = leaseEndedBy(entry);
-    if (lease === undefined) return;
+    if (lease === undefined) {
+      return;
+    }
     const { leader } = this.cluster;
     // The leader of a single-member cluster never sends the entry.
-    if (leader?.replica.raft.term === entry.term) this.#made(leader.replica.options.memberId, entry);
+    if (leader?.replica.raft.term === entry.term) {
+      this.#made(leader.replica.options.memberId, entry);
+    }
     this.#leases.ended(lease, entry);
   }
 
@@ -192,9 +216,12 @@ export class StoreSimulation {
     for (;;) {
       await this.advance(200);
       const problem = this.#unsettled() ?? (isWritten ? undefined : 'no write is answered');
-      if (problem === undefined) return;
-      if (this.timeline.nowMs > endMs)
+      if (problem === undefined) {
+        return;
+      }
+      if (this.timeline.nowMs > endMs) {
         throw new Error(`Not well ${CONVERGE_MS_MAX} ms after the last fault: ${problem}`);
+      }
       this.cluster.liftAlarms();
       const { running } = this.cluster;
       const member = running[this.random.integer(running.length)];
@@ -209,13 +236,21 @@ export class StoreSimulation {
   /** The reason why the cluster has not converged yet, if any. */
   #unsettled(): string | undefined {
     const { leader, members } = this.cluster;
-    if (leader === undefined) return 'nobody leads';
-    if (this.cluster.isDamaged) return 'a lost member is not replaced';
+    if (leader === undefined) {
+      return 'nobody leads';
+    }
+    if (this.cluster.isDamaged) {
+      return 'a lost member is not replaced';
+    }
     for (const { id } of leader.replica.cluster.members) {
       const member = members.find((one) => one.id === id);
-      if (member?.running === undefined) return `member ${id} does not run`;
+      if (member?.running === undefined) {
+        return `member ${id} does not run`;
+      }
       const { applied } = member.running.replica;
-      if (applied !== leader.replica.raft.lastIndex) return `member ${id} is at ${applied}`;
+      if (applied !== leader.replica.raft.lastIndex) {
+        return `member ${id} is at ${applied}`;
+      }
     }
     const { size } = leader.replica.mvcc.leases;
     return size > 0 ? `${size} leases do not end` : undefined;
@@ -228,10 +263,14 @@ export class StoreSimulation {
     const hashes = new Set<string>();
     const configurations = new Set<string>();
     for (const { id, name, running } of members) {
-      if (running === undefined || !ids.includes(id)) continue;
+      if (running === undefined || !ids.includes(id)) {
+        continue;
+      }
       const { mvcc } = running.replica;
       const response = range(mvcc, EVERYTHING);
-      if (isRefusal(response)) throw new Error(`${name} cannot be read: ${response.refused}`);
+      if (isRefusal(response)) {
+        throw new Error(`${name} cannot be read: ${response.refused}`);
+      }
       const held = response.kvs.map((kv) => `${kv.key}=${kv.value} v${kv.version}@${kv.modRevision}`).join(', ');
       const told = textOf(this.history.stateAt(response.revision));
       if (response.revision !== this.history.revision || (held === '' ? 'nothing' : held) !== told) {
@@ -244,8 +283,12 @@ export class StoreSimulation {
       }
       hashes.add(JSON.stringify(await hashKv(mvcc, 0, async () => undefined)));
     }
-    if (configurations.size !== 1) throw new Error(`Members disagree on who votes: ${[...configurations].join(' ')}`);
-    if (hashes.size !== 1) throw new Error(`Members have different hashes: ${[...hashes].join(' ')}`);
+    if (configurations.size !== 1) {
+      throw new Error(`Members disagree on who votes: ${[...configurations].join(' ')}`);
+    }
+    if (hashes.size !== 1) {
+      throw new Error(`Members have different hashes: ${[...hashes].join(' ')}`);
+    }
   }
 
   #diskMs(): number {
@@ -257,7 +300,9 @@ export class StoreSimulation {
 
 /** The lease that an entry ends, if it is such a command. */
 function leaseEndedBy({ data, kind }: Entry): number | undefined {
-  if (kind === 'configuration' || data[0] !== LEASE_REVOKE) return undefined;
+  if (kind === 'configuration' || data[0] !== LEASE_REVOKE) {
+    return undefined;
+  }
   const command = decodeCommand(data);
   return command.kind === 'leaseRevoke' ? Number(command.request.id) : undefined;
 }

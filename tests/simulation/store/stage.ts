@@ -29,7 +29,9 @@ export class Stage extends StoreSimulation {
   async until<T>(what: string, found: () => T | undefined): Promise<T> {
     for (let waited = 0; waited < 20_000; waited++) {
       const value = found();
-      if (value !== undefined) return value;
+      if (value !== undefined) {
+        return value;
+      }
       await this.advance(1);
     }
     throw new Error(`Waited in vain for ${what}`);
@@ -48,7 +50,9 @@ export class Stage extends StoreSimulation {
   }
 
   write(member: Member, count: number): void {
-    for (let i = 0; i < count; i++) this.clients.put(member.running as Running);
+    for (let i = 0; i < count; i++) {
+      this.clients.put(member.running as Running);
+    }
   }
 
   /** Ends the scenario's faults and runs the final checks. */

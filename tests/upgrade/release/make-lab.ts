@@ -6,9 +6,13 @@ import { join, resolve } from 'node:path';
 import { succeed } from '../../harness/run.ts';
 
 const [path, fixture] = process.argv.slice(2);
-if (fixture === undefined) throw new Error('Give the checkout of the release, and a name for the fixture');
+if (fixture === undefined) {
+  throw new Error('Give the checkout of the release, and a name for the fixture');
+}
 const home = '/tmp/wherry-release';
-if (existsSync(home)) throw new Error(`${home} exists: remove it`);
+if (existsSync(home)) {
+  throw new Error(`${home} exists: remove it`);
+}
 
 const experiment = `title: How long may the store be away?
 parameters: { outage: 20s }

@@ -9,12 +9,18 @@ import { succeed } from '../../harness/run.ts';
 import { storedObjects } from '../stored-objects.ts';
 
 const [path, fixture, ...upFlags] = process.argv.slice(2);
-if (fixture === undefined) throw new Error('Give the checkout of the release, and a name for the fixture');
+if (fixture === undefined) {
+  throw new Error('Give the checkout of the release, and a name for the fixture');
+}
 const checkout = resolve(path);
 const home = '/tmp/wherry-release';
 const folder = join(home, 'default');
-if (Object.keys(networkInterfaces()).length > 0) throw new Error('Run this under "unshare --net --uts"');
-if (existsSync(home)) throw new Error(`${home} exists: remove it`);
+if (Object.keys(networkInterfaces()).length > 0) {
+  throw new Error('Run this under "unshare --net --uts"');
+}
+if (existsSync(home)) {
+  throw new Error(`${home} exists: remove it`);
+}
 await succeed('ip', ['link', 'set', 'lo', 'up']);
 await succeed('hostname', ['release']);
 
@@ -45,8 +51,9 @@ async function fill() {
   await widget('deleted', {});
   await wherry('delete -n shop widget/terminating widget/deleted --wait=false');
   await wherry('set image -n shop deployment/web web=web:2');
-  for (const name of ['deployment/web', 'daemonset/agent', 'statefulset/db'])
+  for (const name of ['deployment/web', 'daemonset/agent', 'statefulset/db']) {
     await wherry(`rollout status -n shop ${name}`);
+  }
   await wherry('token create --ttl 0');
 }
 
@@ -58,8 +65,11 @@ try {
   await fill();
   // Nothing may write between the listing and the backup.
   const { daemons } = JSON.parse(await wherry('status -o json'));
-  for (const { name, kind } of daemons)
-    if (kind !== 'store' && kind !== 'apiserver') await wherry(`daemon kill ${name}`);
+  for (const { name, kind } of daemons) {
+    if (kind !== 'store' && kind !== 'apiserver') {
+      await wherry(`daemon kill ${name}`);
+    }
+  }
   await wherry('patch -n shop configmap/settings -p {"data":{"mode":"only-in-the-wal"}}');
   const client = clientOf(join(folder, 'kubeconfig'));
   writeFileSync(join(home, 'objects.json'), JSON.stringify(await storedObjects(client)));

@@ -20,7 +20,9 @@ export function defaultMutatingWebhooks(configuration: Draft<MutatingWebhookConf
 }
 
 export function defaultValidatingWebhooks(configuration: Draft<ValidatingWebhookConfiguration>): void {
-  for (const webhook of configuration.webhooks ?? []) defaultWebhook(webhook);
+  for (const webhook of configuration.webhooks ?? []) {
+    defaultWebhook(webhook);
+  }
 }
 
 function defaultWebhook(webhook: Draft<MutatingWebhook> | Draft<ValidatingWebhook>): void {
@@ -29,18 +31,28 @@ function defaultWebhook(webhook: Draft<MutatingWebhook> | Draft<ValidatingWebhoo
   webhook.namespaceSelector ??= {};
   webhook.objectSelector ??= {};
   webhook.timeoutSeconds ??= 10;
-  if (webhook.clientConfig?.service !== undefined) webhook.clientConfig.service.port ??= 443;
-  for (const rule of webhook.rules ?? []) rule.scope ??= '*';
+  if (webhook.clientConfig?.service !== undefined) {
+    webhook.clientConfig.service.port ??= 443;
+  }
+  for (const rule of webhook.rules ?? []) {
+    rule.scope ??= '*';
+  }
 }
 
 export function defaultAdmissionPolicy({ spec }: Draft<ValidatingAdmissionPolicy>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.failurePolicy ??= 'Fail';
-  if (spec.matchConstraints !== undefined) defaultMatchResources(spec.matchConstraints);
+  if (spec.matchConstraints !== undefined) {
+    defaultMatchResources(spec.matchConstraints);
+  }
 }
 
 export function defaultAdmissionPolicyBinding({ spec }: Draft<ValidatingAdmissionPolicyBinding>): void {
-  if (spec?.matchResources !== undefined) defaultMatchResources(spec.matchResources);
+  if (spec?.matchResources !== undefined) {
+    defaultMatchResources(spec.matchResources);
+  }
 }
 
 function defaultMatchResources(match: Draft<MatchResources>): void {
@@ -52,5 +64,7 @@ function defaultMatchResources(match: Draft<MatchResources>): void {
 }
 
 function defaultRules(rules: readonly Draft<NamedRuleWithOperations>[] | undefined): void {
-  for (const rule of rules ?? []) rule.scope ??= '*';
+  for (const rule of rules ?? []) {
+    rule.scope ??= '*';
+  }
 }

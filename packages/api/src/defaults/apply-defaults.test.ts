@@ -7,7 +7,9 @@ import { defaultPullPolicy } from './image.ts';
 function defaulted(groupVersion: string, kind: string, value: object): unknown {
   const [version = '', group = ''] = groupVersion.split('/').reverse();
   const node = facts.ofKind(group, version, kind);
-  if (node === undefined) throw new Error(`no facts for ${groupVersion} ${kind}`);
+  if (node === undefined) {
+    throw new Error(`no facts for ${groupVersion} ${kind}`);
+  }
   const { object, error } = decodeObject(node, structuredClone(value), { fieldValidation: 'Strict' });
   expect(error).toBeUndefined();
   return applyDefaults(group, version, kind, object);

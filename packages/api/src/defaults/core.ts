@@ -25,7 +25,9 @@ export function defaultService(service: Draft<Service>): void {
   service.spec ??= {};
   const spec = service.spec;
   spec.sessionAffinity ||= 'None';
-  if (spec.sessionAffinity === 'None') delete spec.sessionAffinityConfig;
+  if (spec.sessionAffinity === 'None') {
+    delete spec.sessionAffinityConfig;
+  }
   if (spec.sessionAffinity === 'ClientIP' && spec.sessionAffinityConfig?.clientIP?.timeoutSeconds === undefined) {
     spec.sessionAffinityConfig = { clientIP: { timeoutSeconds: 10_800 } };
   }
@@ -34,18 +36,26 @@ export function defaultService(service: Draft<Service>): void {
     port.protocol ||= 'TCP';
     port.targetPort ||= port.port;
   }
-  if (isExternallyAccessible(spec)) spec.externalTrafficPolicy ||= 'Cluster';
-  if (spec.type !== 'ExternalName') spec.internalTrafficPolicy ??= 'Cluster';
+  if (isExternallyAccessible(spec)) {
+    spec.externalTrafficPolicy ||= 'Cluster';
+  }
+  if (spec.type !== 'ExternalName') {
+    spec.internalTrafficPolicy ??= 'Cluster';
+  }
   if (spec.type === 'LoadBalancer') {
     spec.allocateLoadBalancerNodePorts ??= true;
     for (const ingress of service.status?.loadBalancer?.ingress ?? []) {
-      if (ingress.ip !== undefined && ingress.ip !== '') ingress.ipMode ??= 'VIP';
+      if (ingress.ip !== undefined && ingress.ip !== '') {
+        ingress.ipMode ??= 'VIP';
+      }
     }
   }
 }
 
 function isExternallyAccessible(spec: Draft<ServiceSpec>): boolean {
-  if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') return true;
+  if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') {
+    return true;
+  }
   return spec.type === 'ClusterIP' && (spec.externalIPs?.length ?? 0) > 0;
 }
 
@@ -55,9 +65,13 @@ export function defaultReplicationController(controller: Draft<ReplicationContro
   spec.replicas ??= 1;
   const labels = spec.template?.metadata?.labels;
   if (labels !== undefined) {
-    if (Object.keys(spec.selector ?? {}).length === 0) spec.selector = { ...labels };
+    if (Object.keys(spec.selector ?? {}).length === 0) {
+      spec.selector = { ...labels };
+    }
     controller.metadata ??= {};
-    if (Object.keys(controller.metadata.labels ?? {}).length === 0) controller.metadata.labels = { ...labels };
+    if (Object.keys(controller.metadata.labels ?? {}).length === 0) {
+      controller.metadata.labels = { ...labels };
+    }
   }
   defaultTemplate(spec.template);
 }
@@ -69,16 +83,22 @@ export function defaultPodTemplate(template: Draft<PodTemplate>): void {
 export function defaultSecret(secret: Draft<Secret>): void {
   secret.type ||= 'Opaque';
   const { stringData } = secret;
-  if (stringData === undefined) return;
+  if (stringData === undefined) {
+    return;
+  }
   // stringData is write-only: it is merged into data.
   secret.data ??= {};
-  for (const key in stringData) setOwn(secret.data, key, encodeBase64(stringData[key] ?? ''));
+  for (const key in stringData) {
+    setOwn(secret.data, key, encodeBase64(stringData[key] ?? ''));
+  }
   delete secret.stringData;
 }
 
 function encodeBase64(text: string): string {
   let binary = '';
-  for (const byte of new TextEncoder().encode(text)) binary += String.fromCharCode(byte);
+  for (const byte of new TextEncoder().encode(text)) {
+    binary += String.fromCharCode(byte);
+  }
   return btoa(binary);
 }
 
@@ -100,7 +120,9 @@ export function defaultPersistentVolumeClaim(claim: Draft<PersistentVolumeClaim>
 
 export function defaultEndpoints(endpoints: Draft<Endpoints>): void {
   for (const subset of endpoints.subsets ?? []) {
-    for (const port of subset.ports ?? []) port.protocol ||= 'TCP';
+    for (const port of subset.ports ?? []) {
+      port.protocol ||= 'TCP';
+    }
   }
 }
 
@@ -119,15 +141,23 @@ export function defaultNode(node: Draft<Node>): void {
   defaultPodCidrs(node);
   roundResources(node.status?.capacity);
   roundResources(node.status?.allocatable);
-  if (node.status?.capacity !== undefined) node.status.allocatable ??= { ...node.status.capacity };
+  if (node.status?.capacity !== undefined) {
+    node.status.allocatable ??= { ...node.status.capacity };
+  }
 }
 
 /** Keeps podCIDR and podCIDRs[0] equal. If they differ, the older podCIDR wins. */
 function defaultPodCidrs({ spec }: Draft<Node>): void {
-  if (spec === undefined) return;
-  if (spec.podCIDR && spec.podCIDRs?.[0] !== spec.podCIDR) spec.podCIDRs = [spec.podCIDR];
+  if (spec === undefined) {
+    return;
+  }
+  if (spec.podCIDR && spec.podCIDRs?.[0] !== spec.podCIDR) {
+    spec.podCIDRs = [spec.podCIDR];
+  }
   const first = spec.podCIDRs?.[0];
-  if (first) spec.podCIDR = first;
+  if (first) {
+    spec.podCIDR = first;
+  }
 }
 
 export function defaultLimitRange(range: Draft<LimitRange>): void {
@@ -135,14 +165,20 @@ export function defaultLimitRange(range: Draft<LimitRange>): void {
     for (const list of [item.default, item.defaultRequest, item.max, item.maxLimitRequestRatio, item.min]) {
       roundResources(list);
     }
-    if (item.type !== 'Container') continue;
+    if (item.type !== 'Container') {
+      continue;
+    }
     item.default ??= {};
     item.defaultRequest ??= {};
     fillResources(item.default, item.max);
     fillResources(item.defaultRequest, item.default);
     fillResources(item.defaultRequest, item.min);
-    if (Object.keys(item.default).length === 0) delete item.default;
-    if (Object.keys(item.defaultRequest).length === 0) delete item.defaultRequest;
+    if (Object.keys(item.default).length === 0) {
+      delete item.default;
+    }
+    if (Object.keys(item.defaultRequest).length === 0) {
+      delete item.defaultRequest;
+    }
   }
 }
 

@@ -22,14 +22,24 @@ export function defaultResourceClaimTemplate(template: Draft<ResourceClaimTempla
 
 function defaultDevices(devices: Draft<DeviceClaim> | undefined): void {
   for (const request of (devices?.requests ?? []) as Request[]) {
-    if (request.exactly !== undefined) defaultAllocation(request.exactly);
-    if (request.deviceClassName) defaultAllocation(request);
-    for (const sub of request.firstAvailable ?? []) defaultAllocation(sub);
+    if (request.exactly !== undefined) {
+      defaultAllocation(request.exactly);
+    }
+    if (request.deviceClassName) {
+      defaultAllocation(request);
+    }
+    for (const sub of request.firstAvailable ?? []) {
+      defaultAllocation(sub);
+    }
   }
 }
 
 function defaultAllocation(allocation: Allocation): void {
   allocation.allocationMode ||= 'ExactCount';
-  if (allocation.allocationMode === 'ExactCount') allocation.count ||= 1;
-  for (const toleration of allocation.tolerations ?? []) toleration.operator ||= 'Equal';
+  if (allocation.allocationMode === 'ExactCount') {
+    allocation.count ||= 1;
+  }
+  for (const toleration of allocation.tolerations ?? []) {
+    toleration.operator ||= 'Equal';
+  }
 }

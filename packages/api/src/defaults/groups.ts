@@ -21,9 +21,13 @@ import type { Draft } from './draft.ts';
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 export function defaultRoleBinding(binding: Draft<RoleBinding> | Draft<ClusterRoleBinding>): void {
-  if (binding.roleRef !== undefined) binding.roleRef.apiGroup ||= RBAC_GROUP;
+  if (binding.roleRef !== undefined) {
+    binding.roleRef.apiGroup ||= RBAC_GROUP;
+  }
   for (const subject of binding.subjects ?? []) {
-    if (subject.kind === 'User' || subject.kind === 'Group') subject.apiGroup ||= RBAC_GROUP;
+    if (subject.kind === 'User' || subject.kind === 'Group') {
+      subject.apiGroup ||= RBAC_GROUP;
+    }
   }
 }
 
@@ -33,21 +37,29 @@ export function defaultStorageClass(storage: Draft<StorageClass>): void {
 }
 
 export function defaultCsiDriver({ spec }: Draft<CSIDriver>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.attachRequired ??= true;
   spec.podInfoOnMount ??= false;
   spec.storageCapacity ??= false;
   spec.fsGroupPolicy ??= 'ReadWriteOnceWithFSType';
-  if ((spec.volumeLifecycleModes?.length ?? 0) === 0) spec.volumeLifecycleModes = ['Persistent'];
+  if ((spec.volumeLifecycleModes?.length ?? 0) === 0) {
+    spec.volumeLifecycleModes = ['Persistent'];
+  }
   spec.requiresRepublish ??= false;
   spec.seLinuxMount ??= false;
   spec.preventPodSchedulingIfMissing ??= false;
 }
 
 export function defaultNetworkPolicy({ spec }: Draft<NetworkPolicy>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   for (const rule of [...(spec.ingress ?? []), ...(spec.egress ?? [])]) {
-    for (const port of rule.ports ?? []) port.protocol ??= 'TCP';
+    for (const port of rule.ports ?? []) {
+      port.protocol ??= 'TCP';
+    }
   }
   if ((spec.policyTypes?.length ?? 0) === 0) {
     spec.policyTypes = (spec.egress?.length ?? 0) > 0 ? ['Ingress', 'Egress'] : ['Ingress'];
@@ -55,7 +67,9 @@ export function defaultNetworkPolicy({ spec }: Draft<NetworkPolicy>): void {
 }
 
 export function defaultIngressClass({ spec }: Draft<IngressClass>): void {
-  if (spec?.parameters !== undefined) spec.parameters.scope ??= 'Cluster';
+  if (spec?.parameters !== undefined) {
+    spec.parameters.scope ??= 'Cluster';
+  }
 }
 
 export function defaultEndpointSlice(slice: Draft<EndpointSlice>): void {
@@ -70,7 +84,9 @@ export function defaultPriorityClass(priority: Draft<PriorityClass>): void {
 }
 
 export function defaultFlowSchema({ spec }: Draft<FlowSchema>): void {
-  if (spec !== undefined) spec.matchingPrecedence ||= 1000;
+  if (spec !== undefined) {
+    spec.matchingPrecedence ||= 1000;
+  }
 }
 
 export function defaultPriorityLevel({ spec }: Draft<PriorityLevelConfiguration>): void {
@@ -91,18 +107,26 @@ export function defaultPriorityLevel({ spec }: Draft<PriorityLevelConfiguration>
 }
 
 export function defaultCustomResourceDefinition({ spec }: Draft<CustomResourceDefinition>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   if (spec.names !== undefined) {
     spec.names.singular ||= spec.names.kind?.toLowerCase() ?? '';
-    if (spec.names.kind) spec.names.listKind ||= `${spec.names.kind}List`;
+    if (spec.names.kind) {
+      spec.names.listKind ||= `${spec.names.kind}List`;
+    }
   }
   spec.conversion ??= { strategy: 'None' };
   const service = spec.conversion.webhook?.clientConfig?.service;
-  if (service !== undefined) service.port ??= 443;
+  if (service !== undefined) {
+    service.port ??= 443;
+  }
 }
 
 export function defaultApiService({ spec }: Draft<APIService>): void {
-  if (spec?.service !== undefined) spec.service.port ??= 443;
+  if (spec?.service !== undefined) {
+    spec.service.port ??= 443;
+  }
 }
 
 export function defaultTokenRequest({ spec }: Draft<TokenRequest>): void {

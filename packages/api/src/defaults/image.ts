@@ -14,7 +14,9 @@ const reference = new RegExp(`^(?:${HOST}/)?${PART}(?:/${PART})*(?::(\\w[\\w.-]{
  */
 export function defaultPullPolicy(image: string | undefined): 'Always' | 'IfNotPresent' {
   const found = (image ?? '').length > NAME_LENGTH_MAX ? null : reference.exec(image ?? '');
-  if (found === null) return 'IfNotPresent';
+  if (found === null) {
+    return 'IfNotPresent';
+  }
   const [, tag, pinnedDigest] = found;
   return tag === 'latest' || (tag === undefined && pinnedDigest === undefined) ? 'Always' : 'IfNotPresent';
 }

@@ -21,7 +21,9 @@ import { defaultVolume } from './volumes.ts';
 export function defaultPod(pod: Draft<Pod>): void {
   defaultPodIps(pod);
   const spec = pod.spec;
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   defaultPodSpec(spec);
   for (const container of [...(spec.containers ?? []), ...(spec.initContainers ?? [])]) {
     if (container.resources?.limits !== undefined) {
@@ -29,7 +31,9 @@ export function defaultPod(pod: Draft<Pod>): void {
       fillResources(container.resources.requests, container.resources.limits);
     }
     if (spec.hostNetwork === true) {
-      for (const port of container.ports ?? []) port.hostPort ||= port.containerPort;
+      for (const port of container.ports ?? []) {
+        port.hostPort ||= port.containerPort;
+      }
     }
   }
   spec.enableServiceLinks ??= true;
@@ -37,14 +41,22 @@ export function defaultPod(pod: Draft<Pod>): void {
 
 /** Keeps podIP and podIPs[0] equal. If they differ, the older podIP wins. */
 function defaultPodIps({ status }: Draft<Pod>): void {
-  if (status === undefined) return;
-  if (status.podIP && status.podIPs?.[0]?.ip !== status.podIP) status.podIPs = [{ ip: status.podIP }];
+  if (status === undefined) {
+    return;
+  }
+  if (status.podIP && status.podIPs?.[0]?.ip !== status.podIP) {
+    status.podIPs = [{ ip: status.podIP }];
+  }
   const first = status.podIPs?.[0]?.ip;
-  if (first) status.podIP = first;
+  if (first) {
+    status.podIP = first;
+  }
 }
 
 export function defaultTemplate(template: Draft<PodTemplateSpec> | undefined): void {
-  if (template?.spec !== undefined) defaultPodSpec(template.spec);
+  if (template?.spec !== undefined) {
+    defaultPodSpec(template.spec);
+  }
 }
 
 export function defaultPodSpec(spec: Draft<PodSpec>): void {
@@ -54,10 +66,18 @@ export function defaultPodSpec(spec: Draft<PodSpec>): void {
   spec.terminationGracePeriodSeconds ??= 30;
   spec.schedulerName ||= 'default-scheduler';
   defaultServiceAccount(spec);
-  for (const volume of spec.volumes ?? []) defaultVolume(volume);
-  for (const container of spec.initContainers ?? []) defaultContainer(container);
-  for (const container of spec.containers ?? []) defaultContainer(container);
-  for (const container of spec.ephemeralContainers ?? []) defaultContainer(container);
+  for (const volume of spec.volumes ?? []) {
+    defaultVolume(volume);
+  }
+  for (const container of spec.initContainers ?? []) {
+    defaultContainer(container);
+  }
+  for (const container of spec.containers ?? []) {
+    defaultContainer(container);
+  }
+  for (const container of spec.ephemeralContainers ?? []) {
+    defaultContainer(container);
+  }
   roundResources(spec.overhead);
   roundResources(spec.resources?.limits);
   roundResources(spec.resources?.requests);
@@ -66,7 +86,9 @@ export function defaultPodSpec(spec: Draft<PodSpec>): void {
 /** Keeps serviceAccountName and its deprecated alias serviceAccount equal. */
 function defaultServiceAccount(spec: Draft<PodSpec>): void {
   const name = spec.serviceAccountName || spec.serviceAccount;
-  if (!name) return;
+  if (!name) {
+    return;
+  }
   spec.serviceAccountName = name;
   spec.serviceAccount = name;
 }
@@ -75,10 +97,16 @@ export function defaultContainer(container: Draft<Container> | Draft<EphemeralCo
   container.imagePullPolicy ||= defaultPullPolicy(container.image);
   container.terminationMessagePath ||= '/dev/termination-log';
   container.terminationMessagePolicy ||= 'File';
-  for (const port of container.ports ?? []) port.protocol ||= 'TCP';
+  for (const port of container.ports ?? []) {
+    port.protocol ||= 'TCP';
+  }
   for (const { valueFrom } of container.env ?? []) {
-    if (valueFrom?.fieldRef !== undefined) valueFrom.fieldRef.apiVersion ||= 'v1';
-    if (valueFrom?.fileKeyRef !== undefined) valueFrom.fileKeyRef.optional ??= false;
+    if (valueFrom?.fieldRef !== undefined) {
+      valueFrom.fieldRef.apiVersion ||= 'v1';
+    }
+    if (valueFrom?.fileKeyRef !== undefined) {
+      valueFrom.fileKeyRef.optional ??= false;
+    }
   }
   roundResources(container.resources?.limits);
   roundResources(container.resources?.requests);
@@ -90,17 +118,23 @@ export function defaultContainer(container: Draft<Container> | Draft<EphemeralCo
 }
 
 function defaultProbe(probe: Draft<Probe> | undefined): void {
-  if (probe === undefined) return;
+  if (probe === undefined) {
+    return;
+  }
   probe.timeoutSeconds ||= 1;
   probe.periodSeconds ||= 10;
   probe.successThreshold ||= 1;
   probe.failureThreshold ||= 3;
   defaultHandler(probe);
-  if (probe.grpc !== undefined) probe.grpc.service ??= '';
+  if (probe.grpc !== undefined) {
+    probe.grpc.service ??= '';
+  }
 }
 
 function defaultHandler(handler: Draft<LifecycleHandler> | undefined): void {
-  if (handler?.httpGet === undefined) return;
+  if (handler?.httpGet === undefined) {
+    return;
+  }
   handler.httpGet.path ||= '/';
   handler.httpGet.scheme ||= 'HTTP';
 }

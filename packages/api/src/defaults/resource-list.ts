@@ -11,11 +11,15 @@ const mayBeFiner = /[nu.]|[eE]-/;
 export function roundResources(list: ResourceList | undefined): void {
   for (const name in list) {
     const quantity = list[name];
-    if (quantity === undefined || !mayBeFiner.test(quantity)) continue;
+    if (quantity === undefined || !mayBeFiner.test(quantity)) {
+      continue;
+    }
     const { nano, format } = parseQuantity(quantity);
     const rest = nano % NANOS_PER_MILLI;
     // A quantity that needs no rounding keeps its spelling.
-    if (rest === 0n) continue;
+    if (rest === 0n) {
+      continue;
+    }
     const step = nano < 0n ? -NANOS_PER_MILLI : NANOS_PER_MILLI;
     list[name] = formatQuantity({ nano: nano - rest + step, format });
   }
@@ -23,5 +27,7 @@ export function roundResources(list: ResourceList | undefined): void {
 
 /** Adds the entries of `defaults` that `list` lacks. */
 export function fillResources(list: ResourceList, defaults: Readonly<ResourceList> | undefined): void {
-  for (const name in defaults) setOwn(list, name, ownValue(list, name) ?? defaults[name] ?? '0');
+  for (const name in defaults) {
+    setOwn(list, name, ownValue(list, name) ?? defaults[name] ?? '0');
+  }
 }

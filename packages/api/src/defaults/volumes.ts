@@ -8,15 +8,25 @@ import { roundResources } from './resource-list.ts';
 const FILE_MODE = 0o644;
 
 export function defaultVolume(volume: Draft<Volume>): void {
-  if (Object.keys(volume).every((key) => key === 'name')) volume.emptyDir = {};
+  if (Object.keys(volume).every((key) => key === 'name')) {
+    volume.emptyDir = {};
+  }
   for (const source of [volume.secret, volume.configMap, volume.downwardAPI, volume.projected]) {
-    if (source !== undefined) source.defaultMode ??= FILE_MODE;
+    if (source !== undefined) {
+      source.defaultMode ??= FILE_MODE;
+    }
   }
-  if (volume.image !== undefined) volume.image.pullPolicy ||= defaultPullPolicy(volume.image.reference);
+  if (volume.image !== undefined) {
+    volume.image.pullPolicy ||= defaultPullPolicy(volume.image.reference);
+  }
   for (const item of volume.downwardAPI?.items ?? []) {
-    if (item.fieldRef !== undefined) item.fieldRef.apiVersion ||= 'v1';
+    if (item.fieldRef !== undefined) {
+      item.fieldRef.apiVersion ||= 'v1';
+    }
   }
-  for (const source of volume.projected?.sources ?? []) defaultProjection(source);
+  for (const source of volume.projected?.sources ?? []) {
+    defaultProjection(source);
+  }
   if (volume.ephemeral?.volumeClaimTemplate !== undefined) {
     defaultClaimSpec(volume.ephemeral.volumeClaimTemplate.spec);
   }
@@ -24,9 +34,13 @@ export function defaultVolume(volume: Draft<Volume>): void {
 }
 
 function defaultProjection(source: Draft<VolumeProjection>): void {
-  if (source.serviceAccountToken !== undefined) source.serviceAccountToken.expirationSeconds ??= 3600;
+  if (source.serviceAccountToken !== undefined) {
+    source.serviceAccountToken.expirationSeconds ??= 3600;
+  }
   for (const item of source.downwardAPI?.items ?? []) {
-    if (item.fieldRef !== undefined) item.fieldRef.apiVersion ||= 'v1';
+    if (item.fieldRef !== undefined) {
+      item.fieldRef.apiVersion ||= 'v1';
+    }
   }
 }
 
@@ -46,8 +60,12 @@ export function defaultClaimSpec(spec: Draft<PersistentVolumeClaimSpec>): void {
 /** Sources that pods and PersistentVolumes share. */
 function defaultSource(source: Draft<Volume> | Draft<PersistentVolumeSpec>): void {
   const { hostPath, iscsi, rbd, azureDisk, scaleIO } = source;
-  if (hostPath !== undefined) hostPath.type ??= '';
-  if (iscsi !== undefined) iscsi.iscsiInterface ||= 'default';
+  if (hostPath !== undefined) {
+    hostPath.type ??= '';
+  }
+  if (iscsi !== undefined) {
+    iscsi.iscsiInterface ||= 'default';
+  }
   if (rbd !== undefined) {
     rbd.pool ||= 'rbd';
     rbd.user ||= 'admin';

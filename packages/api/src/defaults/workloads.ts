@@ -21,7 +21,9 @@ import { defaultClaimSpec } from './volumes.ts';
 const INT32_MAX = 2 ** 31 - 1;
 
 export function defaultDeployment({ spec }: Draft<Deployment>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.replicas ??= 1;
   spec.strategy ??= {};
   spec.strategy.type ||= 'RollingUpdate';
@@ -36,7 +38,9 @@ export function defaultDeployment({ spec }: Draft<Deployment>): void {
 }
 
 export function defaultReplicaSet({ spec }: Draft<ReplicaSet>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.replicas ??= 1;
   defaultTemplate(spec.template);
 }
@@ -47,7 +51,9 @@ export function defaultDaemonSet({ metadata, spec }: Draft<DaemonSet>): void {
     metadata.annotations ??= {};
     metadata.annotations['deprecated.daemonset.template.generation'] ??= '0';
   }
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.updateStrategy ??= {};
   spec.updateStrategy.type ||= 'RollingUpdate';
   if (spec.updateStrategy.type === 'RollingUpdate') {
@@ -60,7 +66,9 @@ export function defaultDaemonSet({ metadata, spec }: Draft<DaemonSet>): void {
 }
 
 export function defaultStatefulSet({ spec }: Draft<StatefulSet>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.podManagementPolicy ||= 'OrderedReady';
   spec.updateStrategy ??= {};
   if (!spec.updateStrategy.type) {
@@ -89,8 +97,12 @@ export function defaultStatefulSet({ spec }: Draft<StatefulSet>): void {
 
 export function defaultJob(job: Draft<Job>): void {
   const { spec } = job;
-  if (spec === undefined) return;
-  if (spec.completions === undefined && spec.parallelism === undefined) spec.completions = 1;
+  if (spec === undefined) {
+    return;
+  }
+  if (spec.completions === undefined && spec.parallelism === undefined) {
+    spec.completions = 1;
+  }
   spec.parallelism ??= 1;
   spec.backoffLimit ??= spec.backoffLimitPerIndex === undefined ? 6 : INT32_MAX;
   const labels = spec.template?.metadata?.labels;
@@ -104,14 +116,18 @@ export function defaultJob(job: Draft<Job>): void {
   spec.manualSelector ??= false;
   spec.podReplacementPolicy ??= spec.podFailurePolicy === undefined ? 'TerminatingOrFailed' : 'Failed';
   for (const rule of spec.podFailurePolicy?.rules ?? []) {
-    for (const condition of rule.onPodConditions ?? []) condition.status ||= 'True';
+    for (const condition of rule.onPodConditions ?? []) {
+      condition.status ||= 'True';
+    }
   }
   defaultTemplate(spec.template);
 }
 
 /** The job template gets no Job defaults; each Job gets them when it is created. */
 export function defaultCronJob({ spec }: Draft<CronJob>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.concurrencyPolicy ||= 'Allow';
   spec.suspend ??= false;
   spec.successfulJobsHistoryLimit ??= 3;
@@ -120,7 +136,9 @@ export function defaultCronJob({ spec }: Draft<CronJob>): void {
 }
 
 export function defaultAutoscaler({ spec }: Draft<HorizontalPodAutoscaler>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.minReplicas ??= 1;
   if ((spec.metrics?.length ?? 0) === 0) {
     const target = { type: 'Utilization', averageUtilization: 80 };
@@ -149,14 +167,20 @@ function scalingRules(
 ): Draft<HPAScalingRules> {
   const rules = existing ?? {};
   rules.selectPolicy ??= 'Max';
-  if (!wasSent(rules, 'policies')) rules.policies = policies;
+  if (!wasSent(rules, 'policies')) {
+    rules.policies = policies;
+  }
   return rules;
 }
 
 export function defaultAutoscalerV1({ metadata, spec }: Draft<HorizontalPodAutoscalerV1>): void {
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   spec.minReplicas ??= 1;
   // v1 keeps other metrics in this annotation. The CPU target is defaulted only when there is no metric at all.
   const others = metadata?.annotations?.['autoscaling.alpha.kubernetes.io/metrics'];
-  if (others === undefined) spec.targetCPUUtilizationPercentage ??= 80;
+  if (others === undefined) {
+    spec.targetCPUUtilizationPercentage ??= 80;
+  }
 }

@@ -26,7 +26,9 @@ export function valuesAtPath(path: JsonPath, value: unknown, visitsMax = 10_000_
   let visits = 0;
   return walk(path, [value], (count) => {
     visits += count;
-    if (visits > visitsMax) throw new JsonPathLimitError(`the path visits more than ${visitsMax} values`);
+    if (visits > visitsMax) {
+      throw new JsonPathLimitError(`the path visits more than ${visitsMax} values`);
+    }
   });
 }
 
@@ -78,46 +80,74 @@ function fieldOf(value: unknown, name: string): readonly [unknown] | undefined {
 }
 
 function childrenOf(value: unknown): readonly unknown[] {
-  if (Array.isArray(value)) return value;
+  if (Array.isArray(value)) {
+    return value;
+  }
   return isObject(value) ? Object.values(value) : [];
 }
 
 /** The value and all below it, as far as they are objects, lists or strings, and not empty. */
 function withDescendants(value: unknown, found: unknown[]): readonly unknown[] {
   const children = childrenOf(value);
-  if (children.length > 0 || (typeof value === 'string' && value !== '')) found.push(value);
-  for (const child of children) withDescendants(child, found);
+  if (children.length > 0 || (typeof value === 'string' && value !== '')) {
+    found.push(value);
+  }
+  for (const child of children) {
+    withDescendants(child, found);
+  }
   return found;
 }
 
 /** Scripts rely on the failure of `{.items[0]}` for an empty list. */
 function itemsOf(list: unknown, selection: StepOf<'index' | 'slice'>): readonly unknown[] {
-  if (list === null) return [];
-  if (!Array.isArray(list)) throw new JsonPathError(`${goTypeOf(list)} is not array or slice`);
+  if (list === null) {
+    return [];
+  }
+  if (!Array.isArray(list)) {
+    throw new JsonPathError(`${goTypeOf(list)} is not array or slice`);
+  }
   const { length } = list;
   const fromStart = (index: number): number => (index < 0 ? index + length : index);
   const start = fromStart(selection.kind === 'index' ? selection.index : selection.start);
   const end = selection.kind === 'index' ? start + 1 : fromStart(selection.end ?? length);
   const step = selection.kind === 'index' ? 1 : selection.step;
-  if (start === end) return [];
+  if (start === end) {
+    return [];
+  }
   const outOfBounds = (index: number) =>
     new JsonPathError(`array index out of bounds: index ${index}, length ${length}`);
-  if (start < 0 || start >= length) throw outOfBounds(start);
-  if (end < 0 || end > length) throw outOfBounds(end - 1);
-  if (start > end) throw new JsonPathError(`starting index ${start} is greater than ending index ${end}`);
-  if (step <= 0) throw new JsonPathError('step must be > 0');
+  if (start < 0 || start >= length) {
+    throw outOfBounds(start);
+  }
+  if (end < 0 || end > length) {
+    throw outOfBounds(end - 1);
+  }
+  if (start > end) {
+    throw new JsonPathError(`starting index ${start} is greater than ending index ${end}`);
+  }
+  if (step <= 0) {
+    throw new JsonPathError('step must be > 0');
+  }
   return list.slice(start, end).filter((_, index) => index % step === 0);
 }
 
 function goTypeOf(value: unknown): string {
-  if (isObject(value)) return 'map[string]interface {}';
-  if (typeof value === 'string') return 'string';
-  if (typeof value === 'boolean') return 'bool';
+  if (isObject(value)) {
+    return 'map[string]interface {}';
+  }
+  if (typeof value === 'string') {
+    return 'string';
+  }
+  if (typeof value === 'boolean') {
+    return 'bool';
+  }
   return typeof value === 'bigint' || Number.isInteger(value) ? 'int64' : 'float64';
 }
 
 function filterable(value: unknown): readonly unknown[] {
-  if (!Array.isArray(value)) throw new JsonPathError(`${goText(value)} is not array or slice and cannot be filtered`);
+  if (!Array.isArray(value)) {
+    throw new JsonPathError(`${goText(value)} is not array or slice and cannot be filtered`);
+  }
   return value;
 }
 
@@ -127,7 +157,9 @@ function exists(path: JsonPath, item: unknown, meter: Meter): boolean {
   try {
     return walk(path, [item], meter).length > 0;
   } catch (error) {
-    if (error instanceof JsonPathError && !(error instanceof JsonPathLimitError)) return false;
+    if (error instanceof JsonPathError && !(error instanceof JsonPathLimitError)) {
+      return false;
+    }
     throw error;
   }
 }
@@ -137,8 +169,12 @@ function matches({ left, operator, right }: StepOf<'comparison'>, item: unknown,
   const operands: unknown[] = [];
   for (const path of [left, right]) {
     const values = walk(path, [item], meter);
-    if (values.length === 0) return false;
-    if (values.length > 1) throw new JsonPathError('can only compare one element at a time');
+    if (values.length === 0) {
+      return false;
+    }
+    if (values.length > 1) {
+      throw new JsonPathError('can only compare one element at a time');
+    }
     operands.push(values[0]);
   }
   const order = (isEquality: boolean): number => compare(operands[0], operands[1], isEquality);
@@ -162,10 +198,16 @@ function matches({ left, operator, right }: StepOf<'comparison'>, item: unknown,
 
 /** Unlike upstream, this compares an integer with a fraction: parsed JSON does not tell 1 from 1.0. */
 function compare(left: unknown, right: unknown, isEquality: boolean): number {
-  if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
-  if (typeof left === 'string' && typeof right === 'string') return byBytes(left, right);
+  if (isJsonNumber(left) && isJsonNumber(right)) {
+    return byNumericValue(left, right);
+  }
+  if (typeof left === 'string' && typeof right === 'string') {
+    return byBytes(left, right);
+  }
   const areBooleans = typeof left === 'boolean' && typeof right === 'boolean';
-  if (areBooleans && isEquality) return Number(left) - Number(right);
+  if (areBooleans && isEquality) {
+    return Number(left) - Number(right);
+  }
   const isInvalid = areBooleans || typeof left === 'object' || typeof right === 'object';
   throw new JsonPathError(`${isInvalid ? 'invalid type' : 'incompatible types'} for comparison`);
 }

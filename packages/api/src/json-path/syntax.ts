@@ -36,7 +36,9 @@ const LENGTH_MAX = 4_096;
  * @throws JsonPathSyntaxError
  */
 export function parseJsonPath(text: string): JsonPath {
-  if (text.length > LENGTH_MAX) throw new JsonPathSyntaxError(`a path has at most ${LENGTH_MAX} characters`);
+  if (text.length > LENGTH_MAX) {
+    throw new JsonPathSyntaxError(`a path has at most ${LENGTH_MAX} characters`);
+  }
   return parseJsonPathActions(`{${text}}`)[0] ?? [];
 }
 
@@ -49,8 +51,12 @@ export function parseJsonPathActions(template: string): readonly JsonPath[] {
   const actions: JsonPath[] = [];
   while (scanner.peek() !== '') {
     const text = scanner.take(/[^{]+/y);
-    if (text !== undefined) actions.push([{ kind: 'text', text }]);
-    if (scanner.take(/\{/y) !== undefined) actions.push(parseAction(scanner));
+    if (text !== undefined) {
+      actions.push([{ kind: 'text', text }]);
+    }
+    if (scanner.take(/\{/y) !== undefined) {
+      actions.push(parseAction(scanner));
+    }
   }
   return actions;
 }
@@ -80,7 +86,9 @@ class Scanner {
   /** @throws JsonPathSyntaxError with the message, if the pattern does not match here */
   expect(pattern: RegExp, message: string): string {
     const text = this.take(pattern);
-    if (text === undefined) throw new JsonPathSyntaxError(message);
+    if (text === undefined) {
+      throw new JsonPathSyntaxError(message);
+    }
     return text;
   }
 }
@@ -96,22 +104,34 @@ function parseAction(scanner: Scanner): JsonPath {
   const steps: JsonPathStep[] = [];
   for (;;) {
     scanner.take(/[ $@]*/y);
-    if (scanner.take(/\}/y) !== undefined) return steps;
+    if (scanner.take(/\}/y) !== undefined) {
+      return steps;
+    }
     if (scanner.take(/\.\./y) === undefined) {
       steps.push(parseStep(scanner));
       continue;
     }
-    if (steps.at(-1)?.kind === 'descend') throw new JsonPathSyntaxError('invalid multiple recursive descent');
+    if (steps.at(-1)?.kind === 'descend') {
+      throw new JsonPathSyntaxError('invalid multiple recursive descent');
+    }
     steps.push({ kind: 'descend' });
-    if (/[\p{L}\p{Nd}_]/u.test(scanner.peek())) steps.push(parseField(scanner));
+    if (/[\p{L}\p{Nd}_]/u.test(scanner.peek())) {
+      steps.push(parseField(scanner));
+    }
   }
 }
 
 function parseStep(scanner: Scanner): JsonPathStep {
   const next = scanner.peek();
-  if (['', '\r', '\n'].includes(next)) throw new JsonPathSyntaxError('unclosed action');
-  if (scanner.take(/\./y) !== undefined) return parseField(scanner);
-  if (scanner.take(/\[\?\(/y) !== undefined) return parseFilter(scanner);
+  if (['', '\r', '\n'].includes(next)) {
+    throw new JsonPathSyntaxError('unclosed action');
+  }
+  if (scanner.take(/\./y) !== undefined) {
+    return parseField(scanner);
+  }
+  if (scanner.take(/\[\?\(/y) !== undefined) {
+    return parseFilter(scanner);
+  }
   if (next === '[') {
     const bracketed = scanner.expect(/\[[^\]\n]*\]/y, 'unterminated array');
     return parseBrackets(bracketed.slice(1, -1));
@@ -121,10 +141,14 @@ function parseStep(scanner: Scanner): JsonPathStep {
     return { kind: 'text', text: unquoted(quoted) };
   }
   const number = scanner.take(/[-+\d][\d.]*/y);
-  if (number !== undefined) return { kind: 'constant', value: parseNumber(number) };
+  if (number !== undefined) {
+    return { kind: 'constant', value: parseNumber(number) };
+  }
   const codePoint = (next.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
   const name = scanner.expect(IDENTIFIER, `unrecognized character in action: U+${codePoint} '${next}'`);
-  if (name === 'true' || name === 'false') return { kind: 'constant', value: name === 'true' };
+  if (name === 'true' || name === 'false') {
+    return { kind: 'constant', value: name === 'true' };
+  }
   return { kind: 'identifier', name };
 }
 
@@ -135,7 +159,9 @@ function parseField(scanner: Scanner): JsonPathStep {
 
 function parseNumber(text: string): number | bigint {
   const value = /^-?\d{1,19}$/.test(text) ? jsonInteger(text) : Number(text);
-  if (Number.isNaN(value)) throw new JsonPathSyntaxError(`cannot parse number ${text}`);
+  if (Number.isNaN(value)) {
+    throw new JsonPathSyntaxError(`cannot parse number ${text}`);
+  }
   return value;
 }
 
@@ -149,9 +175,13 @@ function parseBrackets(text: string): JsonPathStep {
     const key = text.slice(1, -1);
     return { kind: 'key', name: key.replaceAll('\\', ''), path: parseJsonPath(`.${key}`) };
   }
-  if (!/^(\*|-?\d*(:-?\d*){0,2})$/.test(text)) throw new JsonPathSyntaxError(`invalid array index ${text}`);
+  if (!/^(\*|-?\d*(:-?\d*){0,2})$/.test(text)) {
+    throw new JsonPathSyntaxError(`invalid array index ${text}`);
+  }
   const parts = (text === '*' ? ':' : text).split(':');
-  if (parts.includes('-')) throw new JsonPathSyntaxError('array index - is not a number');
+  if (parts.includes('-')) {
+    throw new JsonPathSyntaxError('array index - is not a number');
+  }
   const [start = 0, end, step = 1] = parts.map((part) => (part === '' ? undefined : Number(part)));
   return parts.length === 1 ? { kind: 'index', index: start } : { kind: 'slice', start, end, step };
 }
@@ -160,7 +190,9 @@ function parseFilter(scanner: Scanner): JsonPathStep {
   const text = scanner.expect(FILTER, 'unterminated filter').slice(0, -1);
   scanner.expect(/\]/y, 'unclosed array expect ]');
   const match = /^([^!<>=]+)([!<>=]+)(.+)$/.exec(text);
-  if (match === null) return { kind: 'exists', path: parseJsonPath(text) };
+  if (match === null) {
+    return { kind: 'exists', path: parseJsonPath(text) };
+  }
   const [, left = '', operator = '', right = ''] = match;
   return { kind: 'comparison', left: parseJsonPath(left), operator, right: parseJsonPath(right) };
 }
@@ -173,8 +205,12 @@ const ESCAPE =
 /** The value of a quoted string with Go's escapes. An unknown escape stands for its character. */
 export function unquoted(text: string): string {
   return text.slice(1, -1).replace(ESCAPE, (_, bytes?: string, codePoint?: string, character = '') => {
-    if (codePoint !== undefined) return String.fromCodePoint(Number.parseInt(codePoint, 16));
-    if (bytes === undefined) return CONTROLS[character] ?? character;
+    if (codePoint !== undefined) {
+      return String.fromCodePoint(Number.parseInt(codePoint, 16));
+    }
+    if (bytes === undefined) {
+      return CONTROLS[character] ?? character;
+    }
     const escapes = bytes.split('\\').slice(1);
     return new TextDecoder().decode(Uint8Array.from(escapes, byteOfEscape));
   });

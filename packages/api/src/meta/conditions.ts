@@ -28,9 +28,13 @@ export function setCondition<C extends AnyCondition>(conditions: readonly C[] | 
   const list = conditions ?? [];
   const index = list.findIndex((condition) => condition.type === next.type);
   const previous = list[index];
-  if (previous === undefined) return [...list, next];
+  if (previous === undefined) {
+    return [...list, next];
+  }
   const sameStatus = previous.status === next.status;
-  if (sameStatus && equalIgnoringTimestamps(previous, next)) return list;
+  if (sameStatus && equalIgnoringTimestamps(previous, next)) {
+    return list;
+  }
   const updated =
     sameStatus && previous.lastTransitionTime !== undefined
       ? { ...next, lastTransitionTime: previous.lastTransitionTime }

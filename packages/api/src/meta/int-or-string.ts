@@ -9,14 +9,20 @@ export type IntOrString = number | string;
  * @returns undefined for a string that is not a percentage
  */
 export function scaledValue(value: IntOrString, total: number, rounding: 'up' | 'down'): number | undefined {
-  if (typeof value === 'number') return value;
-  if (percentProblems(value).length > 0) return undefined;
+  if (typeof value === 'number') {
+    return value;
+  }
+  if (percentProblems(value).length > 0) {
+    return undefined;
+  }
   const share = (Number(value.slice(0, -1)) * total) / 100;
   return rounding === 'up' ? Math.ceil(share) : Math.floor(share);
 }
 
 /** 25 for `25%`; undefined for numbers and other strings. */
 export function percentOf(value: IntOrString): number | undefined {
-  if (typeof value === 'number' || percentProblems(value).length > 0) return undefined;
+  if (typeof value === 'number' || percentProblems(value).length > 0) {
+    return undefined;
+  }
   return Number(value.slice(0, -1));
 }

@@ -57,9 +57,13 @@ export function groupVersion({ group, version }: { readonly group: string; reado
 /** Splits an `apiVersion`; undefined if it has more than one slash or no version. `/v1` is the core group's. */
 export function parseGroupVersion(apiVersion: string): { group: string; version: string } | undefined {
   const slash = apiVersion.indexOf('/');
-  if (slash === -1) return apiVersion === '' ? undefined : { group: '', version: apiVersion };
+  if (slash === -1) {
+    return apiVersion === '' ? undefined : { group: '', version: apiVersion };
+  }
   const group = apiVersion.slice(0, slash);
   const version = apiVersion.slice(slash + 1);
-  if (version === '' || version.includes('/')) return undefined;
+  if (version === '' || version.includes('/')) {
+    return undefined;
+  }
   return { group, version };
 }

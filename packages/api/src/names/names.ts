@@ -25,8 +25,12 @@ const qualifiedNameExamples = ['MyName', 'my.name', '123-abc'];
 
 export function dns1123LabelProblems(value: string): string[] {
   const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
-  if (dns1123Label.test(value)) return problems;
-  if (dns1123Subdomain.test(value)) return [...problems, 'must not contain dots'];
+  if (dns1123Label.test(value)) {
+    return problems;
+  }
+  if (dns1123Subdomain.test(value)) {
+    return [...problems, 'must not contain dots'];
+  }
   const text =
     "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character";
   return [...problems, patternText(text, DNS1123_LABEL_PATTERN, ['my-name', '123-abc'])];
@@ -38,7 +42,9 @@ export function dns1123SubdomainProblems(value: string): string[] {
 
 function subdomainProblems(value: string, unit: LengthUnit): string[] {
   const problems = utf8Length(value) > 253 ? [lengthText(253, unit)] : [];
-  if (dns1123Subdomain.test(value)) return problems;
+  if (dns1123Subdomain.test(value)) {
+    return problems;
+  }
   const text =
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character";
   return [...problems, patternText(text, dns1123SubdomainPattern, ['example.com'])];
@@ -46,7 +52,9 @@ function subdomainProblems(value: string, unit: LengthUnit): string[] {
 
 export function dns1035LabelProblems(value: string): string[] {
   const problems = utf8Length(value) > 63 ? [lengthText(63)] : [];
-  if (dns1035Label.test(value)) return problems;
+  if (dns1035Label.test(value)) {
+    return problems;
+  }
   const text =
     "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character";
   return [...problems, patternText(text, DNS1035_LABEL_PATTERN, ['my-name', 'abc-123'])];
@@ -63,11 +71,17 @@ export function qualifiedNameProblems(value: string): string[] {
   }
   if (parts.length === 2) {
     const prefix = parts[0] ?? '';
-    if (prefix === '') problems.push('prefix part must be non-empty');
-    else problems.push(...subdomainProblems(prefix, 'bytes').map((text) => `prefix part ${text}`));
+    if (prefix === '') {
+      problems.push('prefix part must be non-empty');
+    } else {
+      problems.push(...subdomainProblems(prefix, 'bytes').map((text) => `prefix part ${text}`));
+    }
   }
-  if (name === '') problems.push('name part must be non-empty');
-  else if (utf8Length(name) > 63) problems.push(`name part ${lengthText(63, 'bytes')}`);
+  if (name === '') {
+    problems.push('name part must be non-empty');
+  } else if (utf8Length(name) > 63) {
+    problems.push(`name part ${lengthText(63, 'bytes')}`);
+  }
   if (!qualifiedName.test(name)) {
     problems.push(`name part ${patternText(QUALIFIED_NAME_TEXT, QUALIFIED_NAME_PATTERN, qualifiedNameExamples)}`);
   }
@@ -76,13 +90,17 @@ export function qualifiedNameProblems(value: string): string[] {
 
 /** An extended resource has a domain outside kubernetes.io, and a name that a quota can prefix with `requests.`. */
 export function isExtendedResourceName(name: string): boolean {
-  if (!name.includes('/') || name.includes('kubernetes.io/') || name.startsWith('requests.')) return false;
+  if (!name.includes('/') || name.includes('kubernetes.io/') || name.startsWith('requests.')) {
+    return false;
+  }
   return qualifiedNameProblems(`requests.${name}`).length === 0;
 }
 
 export function labelValueProblems(value: string): string[] {
   const problems = utf8Length(value) > 63 ? [lengthText(63, 'bytes')] : [];
-  if (labelValue.test(value)) return problems;
+  if (labelValue.test(value)) {
+    return problems;
+  }
   const text =
     "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character";
   return [...problems, patternText(text, labelValuePattern, ['MyValue', 'my_value', '12345'])];
@@ -90,7 +108,9 @@ export function labelValueProblems(value: string): string[] {
 
 /** The minimal rule for a name that becomes a URL path segment. RBAC names need to meet only this one. */
 export function pathSegmentProblems(value: string): string[] {
-  if (value === '.' || value === '..') return [`may not be '${value}'`];
+  if (value === '.' || value === '..') {
+    return [`may not be '${value}'`];
+  }
   return ['/', '%'].filter((text) => value.includes(text)).map((text) => `may not contain '${text}'`);
 }
 
@@ -100,9 +120,15 @@ export function portNameProblems(value: string): string[] {
   if (!/^[-a-z0-9]+$/.test(value)) {
     problems.push('must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)');
   }
-  if (!/[a-z]/.test(value)) problems.push('must contain at least one letter (a-z)');
-  if (value.includes('--')) problems.push('must not contain consecutive hyphens');
-  if (value.startsWith('-') || value.endsWith('-')) problems.push('must not begin or end with a hyphen');
+  if (!/[a-z]/.test(value)) {
+    problems.push('must contain at least one letter (a-z)');
+  }
+  if (value.includes('--')) {
+    problems.push('must not contain consecutive hyphens');
+  }
+  if (value.startsWith('-') || value.endsWith('-')) {
+    problems.push('must not begin or end with a hyphen');
+  }
   return problems;
 }
 
@@ -112,8 +138,12 @@ export function portNumberProblems(value: number): string[] {
 
 /** Environment variable names may be any printable ASCII without `=` (KEP-4369). */
 export function envVarNameProblems(value: string): string[] {
-  if (value === '') return ['environment variable name must be non-empty'];
-  if (/^[\x20-\x3c\x3e-\x7e]+$/.test(value)) return [];
+  if (value === '') {
+    return ['environment variable name must be non-empty'];
+  }
+  if (/^[\x20-\x3c\x3e-\x7e]+$/.test(value)) {
+    return [];
+  }
   return ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
 }
 
@@ -128,7 +158,9 @@ export function configMapKeyProblems(value: string): string[] {
 }
 
 export function percentProblems(value: string): string[] {
-  if (percent.test(value)) return [];
+  if (percent.test(value)) {
+    return [];
+  }
   return [
     patternText("a valid percent string must be a numeric string followed by an ending '%'", PERCENT_PATTERN, [
       '1%',
@@ -138,7 +170,9 @@ export function percentProblems(value: string): string[] {
 }
 
 function dotProblems(value: string): string[] {
-  if (value === '.' || value === '..') return [`must not be '${value}'`];
+  if (value === '.' || value === '..') {
+    return [`must not be '${value}'`];
+  }
   return value.startsWith('..') ? ["must not start with '..'"] : [];
 }
 

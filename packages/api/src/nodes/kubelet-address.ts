@@ -14,7 +14,9 @@ const KUBELET_PORT = 10_250;
  */
 export function kubeletAddressOf({ status }: Node, types: readonly string[]): KubeletAddress | undefined {
   const host = types.map((type) => status?.addresses?.find((address) => address.type === type)?.address).find(Boolean);
-  if (host === undefined) return undefined;
+  if (host === undefined) {
+    return undefined;
+  }
   // Go clients send 0 for an unset port.
   return { host, port: status?.daemonEndpoints?.kubeletEndpoint?.Port || KUBELET_PORT };
 }

@@ -22,7 +22,9 @@ export function nodeSelectorMatches(selector: NodeSelector, node: Node): boolean
 export function nodeSelectorTermMatches(term: NodeSelectorTerm, node: Node): boolean {
   const expressions = term.matchExpressions ?? [];
   const fields = term.matchFields ?? [];
-  if (expressions.length === 0 && fields.length === 0) return false;
+  if (expressions.length === 0 && fields.length === 0) {
+    return false;
+  }
   const fieldValues: Labels = { 'metadata.name': node.metadata?.name ?? '' };
   return (
     expressions.every((requirement) => matches(requirement, node.metadata?.labels)) &&
@@ -36,7 +38,9 @@ export function nodeSelectorTermProblems({ matchExpressions = [], matchFields = 
   for (const [index, { key, operator, values = [] }] of matchExpressions.entries()) {
     const labelOperator = ownValue(operators, operator);
     try {
-      if (labelOperator === undefined) throw new Error(`operator: Unsupported value: "${operator}"`);
+      if (labelOperator === undefined) {
+        throw new Error(`operator: Unsupported value: "${operator}"`);
+      }
       checkRequirement({ key, operator: labelOperator, values });
     } catch (error) {
       problems.push(`matchExpressions[${index}].${messageOf(error)}`);
@@ -44,8 +48,11 @@ export function nodeSelectorTermProblems({ matchExpressions = [], matchFields = 
   }
   for (const [index, { operator, values = [] }] of matchFields.entries()) {
     const path = `matchFields[${index}]`;
-    if (operator !== 'In' && operator !== 'NotIn') problems.push(`${path}.operator: Unsupported value: "${operator}"`);
-    else if (values.length !== 1) problems.push(`${path}.values: must have one element`);
+    if (operator !== 'In' && operator !== 'NotIn') {
+      problems.push(`${path}.operator: Unsupported value: "${operator}"`);
+    } else if (values.length !== 1) {
+      problems.push(`${path}.values: must have one element`);
+    }
   }
   return problems;
 }
@@ -54,7 +61,9 @@ export function nodeSelectorTermProblems({ matchExpressions = [], matchFields = 
 export function nodeSuitsPod(pod: Pod, node: Node): boolean {
   const labels = node.metadata?.labels ?? {};
   for (const [key, value] of Object.entries(pod.spec?.nodeSelector ?? {})) {
-    if (labels[key] !== value) return false;
+    if (labels[key] !== value) {
+      return false;
+    }
   }
   const required = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   return required === undefined || nodeSelectorMatches(required, node);

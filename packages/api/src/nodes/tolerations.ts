@@ -5,8 +5,12 @@ export type TaintEffect = 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
 
 /** A toleration's empty effect or key matches any. An empty key requires the operator Exists. */
 export function tolerates(toleration: Toleration, taint: Taint): boolean {
-  if (toleration.effect !== undefined && toleration.effect !== '' && toleration.effect !== taint.effect) return false;
-  if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key) return false;
+  if (toleration.effect !== undefined && toleration.effect !== '' && toleration.effect !== taint.effect) {
+    return false;
+  }
+  if (toleration.key !== undefined && toleration.key !== '' && toleration.key !== taint.key) {
+    return false;
+  }
   switch (toleration.operator ?? '') {
     case '':
     case 'Equal':
@@ -26,7 +30,9 @@ function comparesNumerically(toleration: Toleration, taint: Taint): boolean {
   const integer = /^(?:0|-?[1-9]\d*)$/;
   const limit = toleration.value ?? '';
   const value = taint.value ?? '';
-  if (!integer.test(limit) || !integer.test(value)) return false;
+  if (!integer.test(limit) || !integer.test(value)) {
+    return false;
+  }
   return toleration.operator === 'Gt' ? BigInt(value) > BigInt(limit) : BigInt(value) < BigInt(limit);
 }
 

@@ -52,7 +52,9 @@ function typeExtension({ group, version, kind }: GroupVersionKind): Json {
 
 function kindSchema(schema: JSONSchemaProps | undefined, style: Style): Json {
   // kubectl treats a v2 schema with properties as closed, so one that preserves unknown fields must list none.
-  if (schema === undefined || (style === 'v2' && schema[PRESERVE] === true)) return { type: 'object' };
+  if (schema === undefined || (style === 'v2' && schema[PRESERVE] === true)) {
+    return { type: 'object' };
+  }
   const printed = convertSchema(schema, style);
   const { description, properties, ...rest } = printed;
   return {

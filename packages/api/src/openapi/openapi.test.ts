@@ -7,7 +7,9 @@ import { openApiV3Document, openApiV3Index } from './v3.ts';
 
 /** Every `$ref` in a document, at any depth. */
 function references(value: unknown): string[] {
-  if (typeof value !== 'object' || value === null) return [];
+  if (typeof value !== 'object' || value === null) {
+    return [];
+  }
   return Object.entries(value).flatMap(([key, item]) =>
     key === '$ref' && typeof item === 'string' ? [item] : references(item),
   );

@@ -123,7 +123,9 @@ function collectionOperations(entry: ServedResource): Operation[] {
   const prefix = idPrefix(entry.group, entry.version);
   const scoped = `${entry.namespaced ? 'Namespaced' : ''}${kind}`;
   const operations: Operation[] = [];
-  if (verbs.includes('list')) operations.push(listOperation(entry, `list${prefix}${scoped}`));
+  if (verbs.includes('list')) {
+    operations.push(listOperation(entry, `list${prefix}${scoped}`));
+  }
   if (verbs.includes('create')) {
     operations.push({
       ...common(entry, 'post', 'post', `create${prefix}${scoped}`),
@@ -178,7 +180,9 @@ function subresourceOperations(entry: ServedResource, sub: ServedSubresource): O
   const query = connectQueries[sub.name];
   if (query === undefined) {
     const operations = objectOperations(entry, sub.verbs, sub, scoped, subject);
-    if (!sub.verbs.includes('create')) return operations;
+    if (!sub.verbs.includes('create')) {
+      return operations;
+    }
     const definition = definitionName(sub);
     const create: Operation = {
       ...common({ ...entry, ...gvkOf(sub) }, 'post', 'post', `create${prefix}${scoped}`),
@@ -198,7 +202,9 @@ function subresourceOperations(entry: ServedResource, sub: ServedSubresource): O
   }
   return sub.verbs.flatMap((verb) => {
     const method = connectMethods[verb];
-    if (method === undefined) return [];
+    if (method === undefined) {
+      return [];
+    }
     const id = `connect${prefix}${capitalized(method)}${scoped}`;
     const description = `connect ${method.toUpperCase()} requests to ${sub.name} of ${entry.kind}`;
     return [
@@ -287,7 +293,9 @@ function groupWords(group: string): string[] {
 
 /** `a Pod`, `an Event`, `Endpoints`. */
 function withArticle(kind: string): string {
-  if (/[^s]s$/.test(kind)) return kind;
+  if (/[^s]s$/.test(kind)) {
+    return kind;
+  }
   return `${/^[aeiou]/i.test(kind) ? 'an' : 'a'} ${kind}`;
 }
 

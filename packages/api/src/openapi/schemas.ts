@@ -24,9 +24,13 @@ export function schemasOf(names: Iterable<string>, style: Style): Json {
   const schemas: Json = {};
   const pending = [...new Set(names)];
   for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
-    if (schemas[name] !== undefined) continue;
+    if (schemas[name] !== undefined) {
+      continue;
+    }
     const definition = facts.definition(name);
-    if (definition === undefined) throw new Error(`No definition ${name}`);
+    if (definition === undefined) {
+      throw new Error(`No definition ${name}`);
+    }
     schemas[name] = definitionSchema(definition, style, (referred) => pending.push(referred));
   }
   return Object.fromEntries(Object.entries(schemas).sort(([a], [b]) => (a < b ? -1 : 1)));
@@ -36,7 +40,9 @@ type OnReference = (name: string) => void;
 
 function definitionSchema(definition: DefinitionFacts, style: Style, onReference: OnReference): Json {
   const { node } = definition;
-  if (node.type !== 'object') return scalarSchema(node, style);
+  if (node.type !== 'object') {
+    return scalarSchema(node, style);
+  }
   const properties: Json = {};
   for (const field of node.fields.values()) {
     properties[field.name] = fieldSchema(field, definition, style, onReference);
@@ -54,7 +60,9 @@ function definitionSchema(definition: DefinitionFacts, style: Style, onReference
 }
 
 function kindExtension(definition: DefinitionFacts): Json {
-  if (definition.kind === undefined) return {};
+  if (definition.kind === undefined) {
+    return {};
+  }
   const { kind } = definition.kind;
   const kinds = definition.everywhere
     ? facts.everyGroupVersion().map(({ group, version }) => ({ group, kind, version }))
@@ -80,19 +88,25 @@ function fieldSchema(field: Field, { kind, name }: DefinitionFacts, style: Style
 }
 
 function withExtensions(schema: Json, extensions: Json, style: Style): Json {
-  if (Object.keys(extensions).length === 0) return schema;
+  if (Object.keys(extensions).length === 0) {
+    return schema;
+  }
   return style === 'v3' && schema['$ref'] !== undefined
     ? { allOf: [schema], ...extensions }
     : { ...schema, ...extensions };
 }
 
 function nodeSchema(node: SchemaNode, style: Style, onReference: OnReference): Json {
-  if (node.type === 'array') return { type: 'array', items: elementSchema(node.items, style, onReference) };
+  if (node.type === 'array') {
+    return { type: 'array', items: elementSchema(node.items, style, onReference) };
+  }
   if (node.type === 'map') {
     return { type: 'object', additionalProperties: elementSchema(node.values, style, onReference) };
   }
   const name = referenceOf(node);
-  if (name === undefined) return scalarSchema(node, style);
+  if (name === undefined) {
+    return scalarSchema(node, style);
+  }
   onReference(name);
   return { $ref: referencePath(name, style) };
 }
@@ -108,8 +122,12 @@ export function referencePath(name: string, style: Style): string {
 }
 
 function referenceOf(node: SchemaNode): string | undefined {
-  if (node.type === 'object') return node.definition;
-  if (node.type === 'any') return node.definition;
+  if (node.type === 'object') {
+    return node.definition;
+  }
+  if (node.type === 'any') {
+    return node.definition;
+  }
   return scalarDefinitions[node.type];
 }
 

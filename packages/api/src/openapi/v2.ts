@@ -76,6 +76,8 @@ function operationDocument(operation: Operation, mediaTypes: MediaTypes): Json {
 }
 
 function produced({ definition, stream }: Operation['response'], { objects, streams }: MediaTypes): readonly string[] {
-  if (definition === undefined) return ['*/*'];
+  if (definition === undefined) {
+    return ['*/*'];
+  }
   return stream === true ? [...objects, ...streams] : objects;
 }

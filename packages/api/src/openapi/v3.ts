@@ -34,7 +34,9 @@ export function openApiV3Index(): { readonly paths: Readonly<Record<string, { re
  * @returns undefined for a path that is not in the index
  */
 export function openApiV3Document(path: string): Json | undefined {
-  if (!documentPaths().includes(path)) return undefined;
+  if (!documentPaths().includes(path)) {
+    return undefined;
+  }
   const [, group = '', version = ''] = path === 'api/v1' ? ['api', '', 'v1'] : path.split('/');
   const items = resourcePaths(group, version);
   const definitions = items.flatMap(({ operations }) => operations.flatMap(definitionsOf));
@@ -118,7 +120,9 @@ function requestBody({ definition, required, patch }: NonNullable<Operation['bod
 }
 
 function responseContent({ response }: Operation, { objects, streams }: MediaTypes): Json {
-  if (response.definition === undefined) return { '*/*': { schema: { type: 'string' } } };
+  if (response.definition === undefined) {
+    return { '*/*': { schema: { type: 'string' } } };
+  }
   const types = response.stream === true ? [...objects, ...streams] : objects;
   return contentOf(types, response.definition);
 }

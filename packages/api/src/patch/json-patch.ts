@@ -196,7 +196,9 @@ class Draft {
           `${op} operation does not apply: doc is missing path: ${pathText}: missing value`,
         );
       }
-      if (this.#copies.has(node)) return node as Container;
+      if (this.#copies.has(node)) {
+        return node as Container;
+      }
       const copy = isList(node) ? [...node] : { ...node };
       this.#copies.add(copy);
       return copy;
@@ -214,7 +216,9 @@ class Draft {
 }
 
 function childOf(node: Json | undefined, name: string): Json | undefined {
-  if (isList(node)) return node[indexOf(name, node.length)];
+  if (isList(node)) {
+    return node[indexOf(name, node.length)];
+  }
   return isObject(node) && Object.hasOwn(node, name) ? node[name] : undefined;
 }
 

@@ -8,12 +8,20 @@ const WRAPPING_MAX = 10;
 
 /** Recurses no deeper than `limit`, however deep the value is. */
 export function isNestedTooDeeply(value: Json, limit = NESTING_MAX + WRAPPING_MAX): boolean {
-  if (typeof value !== 'object' || value === null) return false;
-  if (limit === 0) return true;
-  if (isList(value)) return value.some((item) => isNestedTooDeeply(item, limit - 1));
+  if (typeof value !== 'object' || value === null) {
+    return false;
+  }
+  if (limit === 0) {
+    return true;
+  }
+  if (isList(value)) {
+    return value.some((item) => isNestedTooDeeply(item, limit - 1));
+  }
   for (const name in value) {
     const child = value[name];
-    if (typeof child === 'object' && isNestedTooDeeply(child, limit - 1)) return true;
+    if (typeof child === 'object' && isNestedTooDeeply(child, limit - 1)) {
+      return true;
+    }
   }
   return false;
 }

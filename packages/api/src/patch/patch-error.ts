@@ -31,10 +31,20 @@ export function wrongType(expected: Json, actual: Json): PatchError {
 
 /** The type that Go decodes a JSON value into. */
 export function goTypeOf(value: Json): string {
-  if (value === null) return '%!s(<nil>)';
-  if (isList(value)) return '[]interface {}';
-  if (isObject(value)) return 'map[string]interface {}';
-  if (typeof value === 'string') return 'string';
-  if (typeof value === 'boolean') return 'bool';
+  if (value === null) {
+    return '%!s(<nil>)';
+  }
+  if (isList(value)) {
+    return '[]interface {}';
+  }
+  if (isObject(value)) {
+    return 'map[string]interface {}';
+  }
+  if (typeof value === 'string') {
+    return 'string';
+  }
+  if (typeof value === 'boolean') {
+    return 'bool';
+  }
   return typeof value === 'bigint' || Number.isInteger(value) ? 'int64' : 'float64';
 }

@@ -14,7 +14,9 @@ function cacheMeta(node: ObjectNode): PatchMeta {
   const meta: PatchMeta = {
     field(name) {
       const field = node.fields.get(name);
-      if (field !== undefined && !fields.has(name)) fields.set(name, mergeField(field));
+      if (field !== undefined && !fields.has(name)) {
+        fields.set(name, mergeField(field));
+      }
       return fields.get(name);
     },
   };

@@ -13,9 +13,15 @@ export function orderList(
   mergeKey: string | undefined,
 ): readonly Json[] {
   if (mergeKey !== undefined) {
-    for (const list of [merged, patchOrder]) for (const item of list) keyOf(item, mergeKey);
+    for (const list of [merged, patchOrder]) {
+      for (const item of list) {
+        keyOf(item, mergeKey);
+      }
+    }
   }
-  if (merged.length < 2) return merged;
+  if (merged.length < 2) {
+    return merged;
+  }
   const inPatch = new Positions(patchOrder, mergeKey);
   const onServer = new Positions(serverOrder, mergeKey);
   const { patch = [], server = [] } = Object.groupBy(merged, (item) => (inPatch.of(item) < 0 ? 'server' : 'patch'));
@@ -57,12 +63,16 @@ export class Positions {
 
   constructor(list: readonly Json[], mergeKey: string | undefined) {
     this.#mergeKey = mergeKey;
-    for (let index = 0; index < list.length; index++) this.add(list[index] as Json, index);
+    for (let index = 0; index < list.length; index++) {
+      this.add(list[index] as Json, index);
+    }
   }
 
   add(item: Json, index: number): void {
     const identity = this.#identityOf(item);
-    if (!this.#first.has(identity)) this.#first.set(identity, index);
+    if (!this.#first.has(identity)) {
+      this.#first.set(identity, index);
+    }
   }
 
   /** -1 if absent. */
@@ -72,7 +82,9 @@ export class Positions {
 
   /** A scalar key stands for itself. Anything else is JSON after a character that no name or port begins with. */
   #identityOf(item: Json): unknown {
-    if (this.#mergeKey === undefined || !isObject(item)) return `\0${JSON.stringify(item)}`;
+    if (this.#mergeKey === undefined || !isObject(item)) {
+      return `\0${JSON.stringify(item)}`;
+    }
     const key = item[this.#mergeKey];
     return typeof key === 'object' ? `\0key ${JSON.stringify(key)}` : key;
   }
@@ -126,8 +138,12 @@ export function serverOrderAfter(original: readonly Json[], patch: readonly Json
   const order = [...special.original];
   const positions = new Positions(order, mergeKey);
   for (const item of special.replaced ? [] : special.patch) {
-    if (order.length === original.length) break;
-    if (positions.of(item) >= 0) continue;
+    if (order.length === original.length) {
+      break;
+    }
+    if (positions.of(item) >= 0) {
+      continue;
+    }
     positions.add(item, order.length);
     order.push(item);
   }
@@ -136,7 +152,9 @@ export function serverOrderAfter(original: readonly Json[], patch: readonly Json
 
 /** @throws PatchError unless the item is an object that has the key. A null counts as a value. */
 export function keyOf(item: Json, mergeKey: string): Json {
-  if (!isObject(item)) throw wrongType({}, item);
+  if (!isObject(item)) {
+    throw wrongType({}, item);
+  }
   const value = item[mergeKey];
   if (value === undefined) {
     throw new PatchError('unmergeable', `map: ${goText(item)} does not contain declared merge key: ${mergeKey}`);
@@ -147,8 +165,12 @@ export function keyOf(item: Json, mergeKey: string): Json {
 /** @throws PatchError unless the lists have items, all of one type, which is neither a list nor null */
 export function itemKind(left: readonly Json[], right: readonly Json[]): 'object' | 'scalar' {
   const first = left.length > 0 ? left[0] : right[0];
-  if (first === undefined) throw new PatchError('unmergeable', 'no elements in any of the given slices');
-  if (isList(first)) throw new PatchError('unprocessable', 'lists of lists are not supported');
+  if (first === undefined) {
+    throw new PatchError('unmergeable', 'no elements in any of the given slices');
+  }
+  if (isList(first)) {
+    throw new PatchError('unprocessable', 'lists of lists are not supported');
+  }
   const type = goTypeOf(first);
   const isAlike = (item: Json): boolean => item !== null && goTypeOf(item) === type;
   if (!left.every(isAlike) || !right.every(isAlike)) {
@@ -159,14 +181,22 @@ export function itemKind(left: readonly Json[], right: readonly Json[]): 'object
 
 /** The order list must name the items of the patch in their order, and a repeated merge key as often as they have it. */
 export function checkOrder(items: readonly Json[], order: readonly Json[], mergeKey: string | undefined): void {
-  if (order.length === 0) return;
+  if (order.length === 0) {
+    return;
+  }
   const positions = new Positions(order, mergeKey);
   const named = items.filter((item) => !isObject(item) || item['$patch'] === undefined);
-  if (mergeKey !== undefined) for (const item of named) keyOf(item, mergeKey);
+  if (mergeKey !== undefined) {
+    for (const item of named) {
+      keyOf(item, mergeKey);
+    }
+  }
   const wanted = named.map((item) => positions.of(item));
   let foundCount = 0;
   for (const entry of order) {
-    if (positions.of(entry) === wanted[foundCount]) foundCount += 1;
+    if (positions.of(entry) === wanted[foundCount]) {
+      foundCount += 1;
+    }
   }
   if (foundCount < wanted.length) {
     const message = `The order in patch list:\n${goText(items)}\n doesn't match $setElementOrder list:\n${goText(order)}\n`;

@@ -76,17 +76,25 @@ function mergeMap(original: JsonObject, patch: JsonObject, meta: PatchMeta | und
     const { [PATCH]: _directive, ...rest } = patch;
     return rest;
   }
-  if (directive === 'delete') return {};
-  if (directive !== undefined) throw unknownDirective(directive, patch);
+  if (directive === 'delete') {
+    return {};
+  }
+  if (directive !== undefined) {
+    throw unknownDirective(directive, patch);
+  }
 
   const result: Draft = { ...(target === 'object' ? retained(original, patch) : original) };
   const keys = Object.keys(patch);
   const ordered = keys.filter((key) => key.startsWith(ORDER)).map((key) => key.slice(ORDER.length));
-  for (const name of ordered) mergeOrdered(result, name, patch, meta, target);
+  for (const name of ordered) {
+    mergeOrdered(result, name, patch, meta, target);
+  }
   for (const key of keys) {
     const value = patch[key] ?? null;
     if (!isDirective(key)) {
-      if (ordered.length === 0 || !Object.hasOwn(patch, ORDER + key)) mergeField(result, key, value, meta, target);
+      if (ordered.length === 0 || !Object.hasOwn(patch, ORDER + key)) {
+        mergeField(result, key, value, meta, target);
+      }
     } else if (target === 'patch') {
       result[key] = value;
     } else if (key.startsWith(DELETE_PRIMITIVES)) {
@@ -102,7 +110,9 @@ function isDirective(key: string): boolean {
 
 function retained(original: JsonObject, patch: JsonObject): JsonObject {
   const keep = patch[RETAIN];
-  if (keep === undefined) return original;
+  if (keep === undefined) {
+    return original;
+  }
   const kept = new Set(isList(keep) ? keep : []);
   const isAllowed = (key: string): boolean => kept.has(key) || patch[key] === null || isDirective(key);
   if (!isList(keep) || !Object.keys(patch).every(isAllowed)) {
@@ -138,13 +148,17 @@ function mergeOrdered(
   const field = fieldOf(meta, name);
   const mergeKey = field?.mergeKey;
   checkOrder(items ?? [], order, mergeKey);
-  if (original === undefined && items === undefined) return;
+  if (original === undefined && items === undefined) {
+    return;
+  }
   itemKind(original ?? [], items ?? []);
   let server = original ?? [];
   let merged = server;
   if (items !== undefined && original !== undefined) {
     merged = mergeList(original, items, field, target);
-    if (mergeKey !== undefined) server = serverOrderAfter(original, items, mergeKey);
+    if (mergeKey !== undefined) {
+      server = serverOrderAfter(original, items, mergeKey);
+    }
   } else if (items !== undefined) {
     merged = newValue(items, 'keep') as readonly Json[];
   }
@@ -152,7 +166,9 @@ function mergeOrdered(
 }
 
 function asList(value: Json | undefined): readonly Json[] | undefined {
-  if (value === undefined || isList(value)) return value;
+  if (value === undefined || isList(value)) {
+    return value;
+  }
   throw wrongType([], value);
 }
 
@@ -164,8 +180,11 @@ function mergeField(result: Draft, key: string, value: Json, meta: PatchMeta | u
   } else if (isList(value) && isList(current) && (current.length > 0 || !meta?.field(key)?.isNullIfEmpty)) {
     setOwn<Json>(result, key, mergeList(current, value, fieldOf(meta, key), target));
   } else if (target === 'patch') {
-    if (hasPatchDirective(value)) delete result[key];
-    else setOwn<Json>(result, key, newValue(value, 'keep'));
+    if (hasPatchDirective(value)) {
+      delete result[key];
+    } else {
+      setOwn<Json>(result, key, newValue(value, 'keep'));
+    }
   } else if (value === null || hasPatchDirective(value)) {
     delete result[key];
   } else {
@@ -176,7 +195,9 @@ function mergeField(result: Draft, key: string, value: Json, meta: PatchMeta | u
 function fieldOf(meta: PatchMeta | undefined, name: string): MergeField | undefined {
   const field = meta?.field(name);
   const refusal = field === undefined ? meta?.refusal?.(name) : undefined;
-  if (refusal !== undefined) throw new PatchError('unmergeable', refusal);
+  if (refusal !== undefined) {
+    throw new PatchError('unmergeable', refusal);
+  }
   return field;
 }
 
@@ -186,16 +207,24 @@ function mergeList(
   field: MergeField | undefined,
   target: Target,
 ): readonly Json[] {
-  if (!field?.merge) return patch;
-  if (original.length === 0 && patch.length === 0) return original;
+  if (!field?.merge) {
+    return patch;
+  }
+  if (original.length === 0 && patch.length === 0) {
+    return original;
+  }
   const { mergeKey } = field;
   if (itemKind(original, patch) === 'scalar') {
     return orderList(unionOfScalars(original, patch), patch, original, mergeKey);
   }
-  if (mergeKey === undefined) throw new PatchError('unmergeable', 'cannot merge lists without merge key');
+  if (mergeKey === undefined) {
+    throw new PatchError('unmergeable', 'cannot merge lists without merge key');
+  }
   const special = takeSpecialElements(original, patch, mergeKey);
   // Items with the same key are all kept: a node has an InternalIP per IP family.
-  if (special.replaced) return orderList(special.patch, [], special.patch, mergeKey);
+  if (special.replaced) {
+    return orderList(special.patch, [], special.patch, mergeKey);
+  }
   const merged: Json[] = [...special.original];
   const positions = new Positions(merged, mergeKey);
   const merges = new Map<number, number>();
@@ -227,12 +256,18 @@ function hasPatchDirective(value: Json): boolean {
 
 /** The value of a field that the original lacks. Upstream drops each object with `$patch` from it, even for `replace`. */
 function newValue(value: Json, nulls: 'keep' | 'drop'): Json {
-  if (isList(value)) return value.filter((item) => !hasPatchDirective(item)).map((item) => newValue(item, nulls));
-  if (!isObject(value)) return value;
+  if (isList(value)) {
+    return value.filter((item) => !hasPatchDirective(item)).map((item) => newValue(item, nulls));
+  }
+  if (!isObject(value)) {
+    return value;
+  }
   const result: Draft = {};
   for (const key of Object.keys(value)) {
     const item = value[key] ?? null;
-    if (item === null ? nulls === 'keep' : !hasPatchDirective(item)) setOwn(result, key, newValue(item, nulls));
+    if (item === null ? nulls === 'keep' : !hasPatchDirective(item)) {
+      setOwn(result, key, newValue(item, nulls));
+    }
   }
   return result;
 }

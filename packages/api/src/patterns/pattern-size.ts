@@ -23,7 +23,9 @@ const TOKENS = new RegExp(
 
 /** An upper bound of a pattern's instruction count. The result is meaningless for an invalid pattern. */
 export function patternSize(source: string): number {
-  if (source.length > PATTERN_SIZE_MAX) return source.length;
+  if (source.length > PATTERN_SIZE_MAX) {
+    return source.length;
+  }
   const foldsCase = /\(\?[msU]*i/.test(source);
   const outer: number[] = [];
   let size = 0;
@@ -32,7 +34,9 @@ export function patternSize(source: string): number {
   let tables = 0;
   for (const { 0: token, groups = {} } of source.matchAll(TOKENS)) {
     const { quoted, flags, min, max } = groups;
-    if (flags !== undefined || quoted === '') continue;
+    if (flags !== undefined || quoted === '') {
+      continue;
+    }
     if (min !== undefined) {
       const times = Math.max(1, Number(min), Number(max ?? 0));
       size += last * (times - 1) + (max === undefined ? 0 : times + 1);
@@ -51,13 +55,17 @@ export function patternSize(source: string): number {
       last = 1;
       tables += classCost(token, foldsCase);
     }
-    if (size > Number.MAX_SAFE_INTEGER) return Number.MAX_SAFE_INTEGER;
+    if (size > Number.MAX_SAFE_INTEGER) {
+      return Number.MAX_SAFE_INTEGER;
+    }
   }
   return outer.reduce((sum, groupSize) => sum + groupSize, size + tables + 4);
 }
 
 function classCost(token: string, foldsCase: boolean): number {
-  if (token.length === 1) return 0;
+  if (token.length === 1) {
+    return 0;
+  }
   const count = (part: RegExp) => token.match(part)?.length ?? 0;
   const tables = count(/\\[pP]/g) * TABLE_SIZE;
   return foldsCase ? 3 * tables + count(/-(?:\\x\{|\P{ASCII})/gu) * FOLDED_RANGE_SIZE : tables;

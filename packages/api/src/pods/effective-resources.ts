@@ -22,9 +22,13 @@ export function withEffectiveResources(pod: Pod, field: 'requests' | 'limits' = 
     const reported = statuses.find(({ name }) => name === container.name);
     const wanted = container.resources?.[field];
     const allocated = field === 'requests' ? reported?.allocatedResources : undefined;
-    if (reported?.resources === undefined && allocated === undefined) return container;
+    if (reported?.resources === undefined && allocated === undefined) {
+      return container;
+    }
     const amounts = largest([isInfeasible ? undefined : wanted, reported?.resources?.[field], allocated]);
-    if (jsonEqual(amounts, wanted ?? {})) return container;
+    if (jsonEqual(amounts, wanted ?? {})) {
+      return container;
+    }
     return { ...container, resources: { ...container.resources, [field]: amounts } };
   };
   const { containers, initContainers } = spec;
@@ -43,7 +47,9 @@ function largest(lists: readonly (Amounts | undefined)[]): Amounts {
   for (const amounts of lists) {
     for (const [name, amount] of Object.entries(amounts ?? {})) {
       const known = result[name];
-      if (known === undefined || compareQuantities(amount, known) > 0) result[name] = amount;
+      if (known === undefined || compareQuantities(amount, known) > 0) {
+        result[name] = amount;
+      }
     }
   }
   return result;

@@ -78,7 +78,9 @@ function podTotal<A>(
     ...amountsBy(arithmetic, container.resources?.[field]),
   });
   const total: Amounts<A> = {};
-  for (const container of spec?.containers ?? []) merge(total, containerAmounts(container), sum);
+  for (const container of spec?.containers ?? []) {
+    merge(total, containerAmounts(container), sum);
+  }
   const sidecars: Amounts<A> = {};
   const peak: Amounts<A> = {};
   for (const container of spec?.initContainers ?? []) {
@@ -95,11 +97,15 @@ function podTotal<A>(
   merge(total, sidecars, sum);
   merge(total, peak, larger);
   for (const [name, amount] of Object.entries(amountsBy(arithmetic, spec?.resources?.[field]))) {
-    if (isPodLevelResource(name)) total[name] = amount;
+    if (isPodLevelResource(name)) {
+      total[name] = amount;
+    }
   }
   for (const [name, amount] of Object.entries(amountsBy(arithmetic, spec?.overhead))) {
     // Overhead is added only to limits that are set.
-    if (field === 'requests' || ownValue(total, name) !== undefined) merge(total, { [name]: amount }, sum);
+    if (field === 'requests' || ownValue(total, name) !== undefined) {
+      merge(total, { [name]: amount }, sum);
+    }
   }
   return total;
 }
@@ -108,13 +114,17 @@ function merge<A>(total: Amounts<A>, more: Readonly<Amounts<A>>, combine: (left:
   for (const name in more) {
     const known = ownValue(total, name);
     const amount = more[name];
-    if (amount !== undefined) setOwn(total, name, known === undefined ? amount : combine(known, amount));
+    if (amount !== undefined) {
+      setOwn(total, name, known === undefined ? amount : combine(known, amount));
+    }
   }
 }
 
 function amountsBy<A>({ parse }: Arithmetic<A>, texts: Readonly<Record<string, string>> | undefined): Amounts<A> {
   const result: Amounts<A> = {};
-  for (const name in texts) setOwn(result, name, parse(name, texts[name] ?? '0'));
+  for (const name in texts) {
+    setOwn(result, name, parse(name, texts[name] ?? '0'));
+  }
   return result;
 }
 

@@ -19,7 +19,9 @@ export function claimReferences({ metadata, spec, status }: Pod): readonly Claim
     const source = entry.resourceClaimName
       ? entry
       : status?.resourceClaimStatuses?.find(({ name }) => name === entry.name);
-    if (source === undefined) return [{ entry, key: undefined }];
+    if (source === undefined) {
+      return [{ entry, key: undefined }];
+    }
     const name = source.resourceClaimName;
     return name === undefined ? [] : [{ entry, key: `${metadata?.namespace ?? ''}/${name}` }];
   });
@@ -31,7 +33,9 @@ export function claimNotCreatedMessage(pod: Pod): string {
 
 /** A pod may use a claim that was generated from a template only if it owns it. */
 export function claimOwnerProblem(pod: Pod, entry: PodResourceClaim, claim: ResourceClaim): string | undefined {
-  if (entry.resourceClaimName || isControlledBy(claim, pod)) return undefined;
+  if (entry.resourceClaimName || isControlledBy(claim, pod)) {
+    return undefined;
+  }
   return `ResourceClaim ${objectKey(claim)} was not created for pod ${objectKey(pod)} (pod is not owner)`;
 }
 

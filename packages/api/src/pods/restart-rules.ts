@@ -19,7 +19,9 @@ export function containerShouldRestart(
   podPolicy: string | undefined,
   exitCode: number,
 ): boolean {
-  if (restartRuleAction(container, exitCode) !== undefined) return true;
+  if (restartRuleAction(container, exitCode) !== undefined) {
+    return true;
+  }
   const policy = container?.restartPolicy ?? podPolicy ?? 'Always';
   return policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }

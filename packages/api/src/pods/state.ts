@@ -20,7 +20,9 @@ export function isPodActive(pod: Pod): boolean {
 
 /** Whether the pod has been ready for at least `minReadySeconds`. */
 export function isPodAvailable(pod: Pod, minReadySeconds: number, nowMs: number): boolean {
-  if (!isPodReady(pod)) return false;
+  if (!isPodReady(pod)) {
+    return false;
+  }
   const since = getCondition(pod.status?.conditions, 'Ready')?.lastTransitionTime;
   return minReadySeconds === 0 || (since !== undefined && Date.parse(since) + minReadySeconds * 1000 <= nowMs);
 }
@@ -36,7 +38,9 @@ export function isSidecar(container: Container): boolean {
 
 /** Only CPU and memory count. The pod must be defaulted, so that missing requests equal the limits. */
 export function podQosClass(pod: Pod): QosClass {
-  if (pod.status?.qosClass !== undefined) return pod.status.qosClass as QosClass;
+  if (pod.status?.qosClass !== undefined) {
+    return pod.status.qosClass as QosClass;
+  }
   const podResources = pod.spec?.resources;
   const holders = podResources === undefined ? allContainers(pod.spec) : [{ resources: podResources }];
   let hasResources = false;
@@ -45,11 +49,17 @@ export function podQosClass(pod: Pod): QosClass {
     for (const name of ['cpu', 'memory']) {
       const request = positive(resources?.requests?.[name]);
       const limit = positive(resources?.limits?.[name]);
-      if (request !== undefined || limit !== undefined) hasResources = true;
-      if (limit === undefined || (request !== undefined && request !== limit)) guaranteed = false;
+      if (request !== undefined || limit !== undefined) {
+        hasResources = true;
+      }
+      if (limit === undefined || (request !== undefined && request !== limit)) {
+        guaranteed = false;
+      }
     }
   }
-  if (!hasResources) return 'BestEffort';
+  if (!hasResources) {
+    return 'BestEffort';
+  }
   return guaranteed ? 'Guaranteed' : 'Burstable';
 }
 

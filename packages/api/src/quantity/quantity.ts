@@ -46,8 +46,12 @@ export function parseQuantity(value: string | number): Quantity {
   let quantity = parseCache.get(text);
   if (quantity === undefined) {
     quantity = parse(text);
-    if (parseCache.size >= CACHE_ENTRIES_MAX) parseCache.clear();
-    if (text.length <= CACHED_LENGTH_MAX) parseCache.set(text, quantity);
+    if (parseCache.size >= CACHE_ENTRIES_MAX) {
+      parseCache.clear();
+    }
+    if (text.length <= CACHED_LENGTH_MAX) {
+      parseCache.set(text, quantity);
+    }
   }
   return quantity;
 }
@@ -75,10 +79,14 @@ interface Parts extends Suffix {
 }
 
 function partsOf(text: string): Parts {
-  if (text.length > LENGTH_MAX) throw new QuantityFormatError(`quantities must have at most ${LENGTH_MAX} characters`);
+  if (text.length > LENGTH_MAX) {
+    throw new QuantityFormatError(`quantities must have at most ${LENGTH_MAX} characters`);
+  }
   const parts = shape.exec(text);
   const [, sign = '', whole = '', fraction = '', letters = '', power = ''] = parts ?? [];
-  if (parts === null || (whole === '' && fraction === '')) throw new QuantityFormatError(WRONG_FORMAT);
+  if (parts === null || (whole === '' && fraction === '')) {
+    throw new QuantityFormatError(WRONG_FORMAT);
+  }
   return { sign, whole, fraction, ...parseSuffix(letters, power) };
 }
 
@@ -89,14 +97,18 @@ function parse(text: string): Quantity {
   const bound = whole.length + fraction.length + 20;
   const scale = Math.max(-bound, Math.min(bound, exponent)) - fraction.length + 9;
   let nano = scale >= 0 ? (digits << shift) * 10n ** BigInt(scale) : divideUp(digits << shift, 10n ** BigInt(-scale));
-  if (nano > NANOS_MAX) nano = NANOS_MAX;
+  if (nano > NANOS_MAX) {
+    nano = NANOS_MAX;
+  }
   return { nano: sign === '-' ? -nano : nano, format };
 }
 
 function parseSuffix(letters: string, power: string): Suffix {
   if ((letters === 'e' || letters === 'E') && power !== '' && power !== '+' && power !== '-') {
     const exponent = Number(power);
-    if (Math.abs(exponent) >= 2 ** 31) throw new QuantityFormatError("unable to parse quantity's suffix");
+    if (Math.abs(exponent) >= 2 ** 31) {
+      throw new QuantityFormatError("unable to parse quantity's suffix");
+    }
     return { format: 'decimalExponent', exponent, shift: 0n };
   }
   const exponent = decimalExponents[letters];
@@ -111,16 +123,22 @@ function parseSuffix(letters: string, power: string): Suffix {
 
 /** The canonical string: no fraction, and the largest suffix that keeps the value exact. */
 export function formatQuantity({ nano, format }: Quantity): string {
-  if (nano === 0n) return '0';
+  if (nano === 0n) {
+    return '0';
+  }
   const small = nano > -1024n * NANOS_PER_UNIT && nano < 1024n * NANOS_PER_UNIT;
-  if (format === 'binarySI' && !small && nano % NANOS_PER_UNIT === 0n) return formatBinary(nano);
+  if (format === 'binarySI' && !small && nano % NANOS_PER_UNIT === 0n) {
+    return formatBinary(nano);
+  }
   let exponent = -9;
   let mantissa = nano;
   while (exponent < 18 && mantissa % 1000n === 0n) {
     mantissa /= 1000n;
     exponent += 3;
   }
-  if (format === 'decimalExponent') return exponent === 0 ? `${mantissa}` : `${mantissa}e${exponent}`;
+  if (format === 'decimalExponent') {
+    return exponent === 0 ? `${mantissa}` : `${mantissa}e${exponent}`;
+  }
   return `${mantissa}${decimalSuffixes.get(exponent) ?? ''}`;
 }
 
@@ -144,11 +162,15 @@ const plainlyCanonical = /^(?:0|[1-9]\d{0,2}(?:[numkMGTP]|[KMGTP]i)?)$/;
  * @throws QuantityFormatError
  */
 export function canonicalQuantity(value: string | number): string {
-  if (typeof value === 'string' && plainlyCanonical.test(value)) return value;
+  if (typeof value === 'string' && plainlyCanonical.test(value)) {
+    return value;
+  }
   const quantity = parseQuantity(value);
   const text = String(value);
   const parts = partsOf(text);
-  if (isKeptSpelling(parts)) return text;
+  if (isKeptSpelling(parts)) {
+    return text;
+  }
   const isCapped = quantity.nano === NANOS_MAX || quantity.nano === -NANOS_MAX;
   return isCapped && parts.format !== 'binarySI' ? formatUncapped(parts) : formatQuantity(quantity);
 }
@@ -170,10 +192,14 @@ function formatUncapped({ sign, whole, fraction, format, exponent }: Parts): str
   const digits = (whole + fraction).replace(/^0+/, '');
   const significant = digits.replace(/0+$/, '');
   const scale = exponent - fraction.length + digits.length - significant.length;
-  if (scale < -9) return formatQuantity({ nano: sign === '-' ? -NANOS_MAX : NANOS_MAX, format });
+  if (scale < -9) {
+    return formatQuantity({ nano: sign === '-' ? -NANOS_MAX : NANOS_MAX, format });
+  }
   const shown = Math.min(Math.floor(scale / 3) * 3, format === 'decimalSI' ? 18 : Number.POSITIVE_INFINITY);
   const mantissa = `${sign === '-' ? '-' : ''}${significant}${'0'.repeat(scale - shown)}`;
-  if (format === 'decimalSI') return `${mantissa}${decimalSuffixes.get(shown)}`;
+  if (format === 'decimalSI') {
+    return `${mantissa}${decimalSuffixes.get(shown)}`;
+  }
   return shown === 0 ? mantissa : `${mantissa}e${shown}`;
 }
 
@@ -248,6 +274,8 @@ export function compareQuantities(a: string | number, b: string | number): numbe
 /** Divides, rounding away from zero as upstream does. */
 function divideUp(value: bigint, by: bigint): bigint {
   const rest = value % by;
-  if (rest === 0n) return value / by;
+  if (rest === 0n) {
+    return value / by;
+  }
   return value / by + (value < 0n ? -1n : 1n);
 }

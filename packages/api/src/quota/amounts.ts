@@ -53,7 +53,9 @@ export function subtractAmounts(left: QuotaAmounts, right: QuotaAmounts): Map<st
     rest.set(name, { ...amount, nano: nano < 0n ? 0n : nano });
   }
   for (const [name, amount] of right) {
-    if (!left.has(name)) rest.set(name, { ...amount, nano: 0n });
+    if (!left.has(name)) {
+      rest.set(name, { ...amount, nano: 0n });
+    }
   }
   return rest;
 }
@@ -63,7 +65,9 @@ export function maskAmounts(amounts: QuotaAmounts, names: Iterable<string>): Map
   const masked = new Map<string, Quantity>();
   for (const name of names) {
     const amount = amounts.get(name);
-    if (amount !== undefined) masked.set(name, amount);
+    if (amount !== undefined) {
+      masked.set(name, amount);
+    }
   }
   return masked;
 }

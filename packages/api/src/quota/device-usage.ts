@@ -29,7 +29,9 @@ export function deviceUsage({ spec }: ResourceClaim): ReadonlyMap<string, Quanti
       const name = request.deviceClassName;
       largest.set(name, Math.max(largest.get(name) ?? 0, chargedCount(request)));
     }
-    for (const [name, count] of largest) devices.set(name, (devices.get(name) ?? 0) + count);
+    for (const [name, count] of largest) {
+      devices.set(name, (devices.get(name) ?? 0) + count);
+    }
   }
   return new Map([
     [COUNT, oneItem],

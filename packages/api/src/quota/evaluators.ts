@@ -126,11 +126,15 @@ function claimEvaluator(): QuotaEvaluator {
         ['count/persistentvolumeclaims', oneItem],
       ]);
       const storage = storageUsage(claim);
-      if (storage !== undefined) usage.set('requests.storage', storage);
+      if (storage !== undefined) {
+        usage.set('requests.storage', storage);
+      }
       const className = claim.metadata?.annotations?.[CLASS_ANNOTATION] ?? claim.spec?.storageClassName ?? '';
       if (className !== '') {
         usage.set(`${className}${CLASS_INFIX}persistentvolumeclaims`, oneItem);
-        if (storage !== undefined) usage.set(`${className}${CLASS_INFIX}requests.storage`, storage);
+        if (storage !== undefined) {
+          usage.set(`${className}${CLASS_INFIX}requests.storage`, storage);
+        }
       }
       return usage;
     },
@@ -142,7 +146,9 @@ function claimEvaluator(): QuotaEvaluator {
 /** The larger of the requested and the allocated storage, rounded up to whole bytes. */
 function storageUsage({ spec, status }: PersistentVolumeClaim): Quantity | undefined {
   const requestText = spec?.resources?.requests?.['storage'];
-  if (requestText === undefined) return undefined;
+  if (requestText === undefined) {
+    return undefined;
+  }
   const requested = parseQuantity(requestText);
   const allocated = status?.allocatedResources?.['storage'];
   const growing = allocated === undefined ? requested : parseQuantity(allocated);

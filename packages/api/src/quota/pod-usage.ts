@@ -32,7 +32,9 @@ const requiredInEveryContainer: ReadonlySet<string> = new Set([
 
 /** Whether this quota name limits pods. */
 export function isPodQuotaName(name: string): boolean {
-  if (podQuotaNames.has(name) || name.startsWith('hugepages-') || name.startsWith('requests.hugepages-')) return true;
+  if (podQuotaNames.has(name) || name.startsWith('hugepages-') || name.startsWith('requests.hugepages-')) {
+    return true;
+  }
   return name.startsWith('requests.') && isExtendedResource(name);
 }
 
@@ -43,15 +45,21 @@ function isExtendedResource(name: string): boolean {
 /** A pod that has ended is charged only for `count/pods`. */
 export function podUsage(pod: Pod, nowMs: number): Map<string, Quantity> {
   const usage = new Map<string, Quantity>([[COUNT_NAME, oneItem]]);
-  if (hasEnded(pod, nowMs)) return usage;
+  if (hasEnded(pod, nowMs)) {
+    return usage;
+  }
   const requests = withFormats(pod, 'requests', podRequests(withEffectiveResources(pod, 'requests')));
   const limits = withFormats(pod, 'limits', podLimits(withEffectiveResources(pod, 'limits')));
-  for (const [name, amount] of computeUsage(requests, limits)) usage.set(name, amount);
+  for (const [name, amount] of computeUsage(requests, limits)) {
+    usage.set(name, amount);
+  }
   return usage;
 }
 
 function hasEnded({ status, metadata }: Pod, nowMs: number): boolean {
-  if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return true;
+  if (status?.phase === 'Succeeded' || status?.phase === 'Failed') {
+    return true;
+  }
   const { deletionTimestamp, deletionGracePeriodSeconds } = metadata ?? {};
   // deletionTimestamp already includes the grace period. Upstream adds it again, and so frees the quota that much
   // later.
@@ -67,12 +75,19 @@ function computeUsage(requests: ReadonlyMap<string, Quantity>, limits: ReadonlyM
   for (const name of computeResources) {
     const request = requests.get(name);
     const limit = limits.get(name);
-    if (request !== undefined) result.set(name, request).set(`requests.${name}`, request);
-    if (limit !== undefined) result.set(`limits.${name}`, limit);
+    if (request !== undefined) {
+      result.set(name, request).set(`requests.${name}`, request);
+    }
+    if (limit !== undefined) {
+      result.set(`limits.${name}`, limit);
+    }
   }
   for (const [name, request] of requests) {
-    if (name.startsWith('hugepages-')) result.set(name, request).set(`requests.${name}`, request);
-    else if (isExtendedResource(name)) result.set(`requests.${name}`, request);
+    if (name.startsWith('hugepages-')) {
+      result.set(name, request).set(`requests.${name}`, request);
+    } else if (isExtendedResource(name)) {
+      result.set(`requests.${name}`, request);
+    }
   }
   return result;
 }
@@ -92,7 +107,9 @@ function withFormats(pod: Pod, field: ResourceField, sums: ResourceAmounts): Map
 function firstFormat({ spec }: Pod, field: ResourceField, name: string): QuantityFormat {
   for (const holder of [...(spec?.containers ?? []), ...(spec?.initContainers ?? []), { resources: spec?.resources }]) {
     const text = ownValue(holder.resources?.[field], name);
-    if (text !== undefined) return parseQuantity(text).format;
+    if (text !== undefined) {
+      return parseQuantity(text).format;
+    }
   }
   return 'decimalSI';
 }
@@ -100,18 +117,24 @@ function firstFormat({ spec }: Pod, field: ResourceField, name: string): Quantit
 /** What the quota names require and the pod lacks, as in `must specify limits.cpu for: a,b`; '' if nothing. */
 export function missingPodAmounts(pod: Pod, names: readonly string[]): string {
   const required = names.filter((name) => requiredInEveryContainer.has(name));
-  if (required.length === 0) return '';
+  if (required.length === 0) {
+    return '';
+  }
   const { spec } = pod;
   const podLevel = specifiedNames(spec?.resources);
   const missing = new Map<string, Set<string>>();
   for (const container of [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]) {
     const own = specifiedNames(container.resources);
     for (const name of required) {
-      if (own.has(name) || podLevel.has(name)) continue;
+      if (own.has(name) || podLevel.has(name)) {
+        continue;
+      }
       missing.set(name, (missing.get(name) ?? new Set()).add(container.name));
     }
   }
-  if (missing.size === 0) return '';
+  if (missing.size === 0) {
+    return '';
+  }
   const parts = [...missing.keys()].sort().map((name) => `${name} for: ${[...(missing.get(name) ?? [])].sort()}`);
   return `must specify ${parts.join('; ')}`;
 }

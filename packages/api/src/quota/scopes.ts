@@ -13,7 +13,9 @@ import { podQosClass } from '../pods/state.ts';
 export function scopeRequirements({ spec }: ResourceQuota): readonly ScopedResourceSelectorRequirement[] {
   const scopes = spec?.scopes ?? [];
   const expressions = spec?.scopeSelector?.matchExpressions ?? [];
-  if (scopes.length === 0) return expressions;
+  if (scopes.length === 0) {
+    return expressions;
+  }
   return [...scopes.map((scopeName) => ({ scopeName, operator: 'Exists' })), ...expressions];
 }
 
@@ -38,7 +40,9 @@ export function podInScope(pod: Pod, requirement: ScopedResourceSelectorRequirem
 }
 
 export function claimInScope(claim: PersistentVolumeClaim, requirement: ScopedResourceSelectorRequirement): boolean {
-  if (requirement.scopeName !== 'VolumeAttributesClass') return false;
+  if (requirement.scopeName !== 'VolumeAttributesClass') {
+    return false;
+  }
   const { spec, status } = claim;
   const classes = [
     spec?.volumeAttributesClassName,

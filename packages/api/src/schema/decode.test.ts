@@ -6,14 +6,18 @@ import { canonicalTime } from './time.ts';
 
 function decode(group: string, kind: string, value: unknown, fieldValidation: FieldValidation = 'Strict') {
   const node = facts.ofKind(group, 'v1', kind);
-  if (node === undefined) throw new Error(`no facts for ${kind}`);
+  if (node === undefined) {
+    throw new Error(`no facts for ${kind}`);
+  }
   return decodeObject(node, JSON.parse(JSON.stringify(value)), { fieldValidation });
 }
 
 describe('facts', () => {
   it('provides list keys, merge keys and patch strategies', () => {
     const containers = facts.definition('io.k8s.api.core.v1.PodSpec');
-    if (containers?.node.type !== 'object') throw new Error('PodSpec is no object');
+    if (containers?.node.type !== 'object') {
+      throw new Error('PodSpec is no object');
+    }
     expect(containers.node.fields.get('containers')).toMatchObject({
       required: true,
       listType: 'map',
@@ -36,13 +40,17 @@ describe('facts', () => {
     for (const name of facts.definitionNames()) {
       const node = facts.definition(name)?.node;
       expect(node).toBeDefined();
-      if (node?.type === 'object') expect(node.fields.size).toBeGreaterThanOrEqual(0);
+      if (node?.type === 'object') {
+        expect(node.fields.size).toBeGreaterThanOrEqual(0);
+      }
     }
   });
 
   it('follows recursive definitions', () => {
     const schema = facts.definition('io.k8s.apiextensions-apiserver.pkg.apis.apiextensions.v1.JSONSchemaProps')?.node;
-    if (schema?.type !== 'object') throw new Error('JSONSchemaProps is no object');
+    if (schema?.type !== 'object') {
+      throw new Error('JSONSchemaProps is no object');
+    }
     expect(schema.fields.get('not')?.node).toBe(schema);
   });
 });

@@ -48,12 +48,21 @@ export function decodeObject(
  * is missing. It changes nothing.
  */
 export function fitsSchema(node: SchemaNode, value: unknown): boolean {
-  if (node.type === 'any' || needsNoDecoding(node.type, value)) return true;
-  if (value === null) return node.type === 'time' || node.type === 'microTime';
-  if (node.type === 'object') return isObject(value) && fieldsFit(node, value);
-  if (node.type === 'array') return Array.isArray(value) && value.every((item) => fitsSchema(node.items, item));
-  if (node.type === 'map')
+  if (node.type === 'any' || needsNoDecoding(node.type, value)) {
+    return true;
+  }
+  if (value === null) {
+    return node.type === 'time' || node.type === 'microTime';
+  }
+  if (node.type === 'object') {
+    return isObject(value) && fieldsFit(node, value);
+  }
+  if (node.type === 'array') {
+    return Array.isArray(value) && value.every((item) => fitsSchema(node.items, item));
+  }
+  if (node.type === 'map') {
     return isObject(value) && Object.values(value).every((each) => fitsSchema(node.values, each));
+  }
   const decoder = new Decoder(false);
   return typeof decoder.decode(node, value) === typeof value && decoder.error === undefined;
 }
@@ -61,7 +70,9 @@ export function fitsSchema(node: SchemaNode, value: unknown): boolean {
 function fieldsFit({ fields, alwaysWritten }: ObjectNode, value: JsonObject): boolean {
   for (const key in value) {
     const field = fields.get(key);
-    if (field === undefined || !fitsSchema(field.node, value[key])) return false;
+    if (field === undefined || !fitsSchema(field.node, value[key])) {
+      return false;
+    }
   }
   return alwaysWritten.every(({ name, required }) => !required || value[name] !== undefined);
 }
@@ -106,7 +117,9 @@ class Decoder {
       case 'integer':
         return isInteger(value, node.format) ? value : this.#wrongType(node, value);
       case 'number':
-        if (hasInfinity(value)) return this.#fail(INFINITY_PROBLEM);
+        if (hasInfinity(value)) {
+          return this.#fail(INFINITY_PROBLEM);
+        }
         return isJsonNumber(value) ? asFloat64(value) : this.#wrongType(node, value);
       case 'any':
         return hasInfinity(value) ? this.#fail(INFINITY_PROBLEM) : value;
@@ -134,23 +147,35 @@ class Decoder {
       } else if (input === null) {
         dropped = (dropped ?? new Set()).add(key);
       } else if (needsNoDecoding(field.node.type, input)) {
-        if (field.omitsZero && (input === '' || input === false)) dropped = (dropped ?? new Set()).add(key);
+        if (field.omitsZero && (input === '' || input === false)) {
+          dropped = (dropped ?? new Set()).add(key);
+        }
       } else {
         this.#path.push(field);
         const decoded = this.decode(field.node, input);
-        if (decoded !== input) value[key] = decoded;
+        if (decoded !== input) {
+          value[key] = decoded;
+        }
         this.#path.pop();
         const isEmptyBytes = field.node.type === 'bytes' && decoded === '';
-        if (isEmptyBytes || isEmptyCollection(field, decoded)) empty = [...(empty ?? []), key];
-        if (isOmitted(field, decoded)) dropped = (dropped ?? new Set()).add(key);
+        if (isEmptyBytes || isEmptyCollection(field, decoded)) {
+          empty = [...(empty ?? []), key];
+        }
+        if (isOmitted(field, decoded)) {
+          dropped = (dropped ?? new Set()).add(key);
+        }
       }
     }
     this.#struct = outer;
     const kept = dropped === undefined ? value : without(value, dropped);
     for (const field of node.alwaysWritten) {
-      if (kept[field.name] === undefined) kept[field.name] = emptyValue(field.node);
+      if (kept[field.name] === undefined) {
+        kept[field.name] = emptyValue(field.node);
+      }
     }
-    if (this.#notesEmpty) noteSentEmpty(kept, empty);
+    if (this.#notesEmpty) {
+      noteSentEmpty(kept, empty);
+    }
     return kept;
   }
 
@@ -163,7 +188,9 @@ class Decoder {
       }
       this.#path.push(position);
       const decoded = this.decode(items, input);
-      if (decoded !== input) value[position] = decoded;
+      if (decoded !== input) {
+        value[position] = decoded;
+      }
       this.#path.pop();
     }
     return value;
@@ -180,10 +207,14 @@ class Decoder {
         value[key] = emptyValue(values);
         continue;
       }
-      if (values.type === 'string' && typeof input === 'string') continue;
+      if (values.type === 'string' && typeof input === 'string') {
+        continue;
+      }
       this.#path.push({ key });
       const decoded = this.decode(values, input);
-      if (decoded !== input) value[key] = decoded;
+      if (decoded !== input) {
+        value[key] = decoded;
+      }
       this.#path.pop();
     }
     return value;
@@ -192,17 +223,23 @@ class Decoder {
   #special(type: 'intOrString' | 'quantity' | 'time' | 'microTime' | 'bytes', value: unknown): unknown {
     switch (type) {
       case 'intOrString':
-        if (typeof value === 'string' || isInteger(value, 'int32')) return value;
+        if (typeof value === 'string' || isInteger(value, 'int32')) {
+          return value;
+        }
         return this.#mismatch({ type: 'integer', format: 'int32' }, value);
       case 'bytes':
         // Go also reads bytes from a list of numbers.
-        if (Array.isArray(value) && value.every(isByte)) return Buffer.from(value).toString('base64');
+        if (Array.isArray(value) && value.every(isByte)) {
+          return Buffer.from(value).toString('base64');
+        }
         return typeof value === 'string' ? this.#bytes(value) : this.#mismatch({ type }, value);
       case 'quantity':
         return this.#parsed(() => canonicalQuantity(quantityText(value)));
       case 'time':
       case 'microTime':
-        if (typeof value !== 'string') return this.#mismatch({ type: 'string' }, value);
+        if (typeof value !== 'string') {
+          return this.#mismatch({ type: 'string' }, value);
+        }
         return this.#parsed(() => canonicalTime(value, type));
     }
   }
@@ -211,7 +248,9 @@ class Decoder {
     try {
       return parse();
     } catch (cause) {
-      if (cause instanceof QuantityFormatError || cause instanceof TimeFormatError) return this.#fail(cause.message);
+      if (cause instanceof QuantityFormatError || cause instanceof TimeFormatError) {
+        return this.#fail(cause.message);
+      }
       throw cause;
     }
   }
@@ -219,19 +258,25 @@ class Decoder {
   #bytes(text: string): unknown {
     const joined = /[\r\n]/.test(text) ? text.replace(/[\r\n]/g, '') : text;
     const problem = /[^A-Za-z0-9+/]/.exec(joined.replace(/={0,2}$/, ''));
-    if (problem === null && joined.length % 4 === 0) return joined;
+    if (problem === null && joined.length % 4 === 0) {
+      return joined;
+    }
     return this.#fail(`illegal base64 data at input byte ${problem?.index ?? joined.length - (joined.length % 4)}`);
   }
 
   #unknown(key: string): void {
-    if (!this.#reportUnknown || this.strictProblems.length >= STRICT_PROBLEMS_MAX) return;
+    if (!this.#reportUnknown || this.strictProblems.length >= STRICT_PROBLEMS_MAX) {
+      return;
+    }
     this.#path.push({ name: key });
     this.strictProblems.push(`unknown field "${pathText(this.#path)}"`);
     this.#path.pop();
   }
 
   #wrongType(node: SchemaNode, value: unknown): unknown {
-    if (this.error === undefined) this.conversionError = conversionErrorText(node, value);
+    if (this.error === undefined) {
+      this.conversionError = conversionErrorText(node, value);
+    }
     return this.#mismatch(node, value);
   }
 
@@ -263,7 +308,9 @@ function needsNoDecoding(type: SchemaNode['type'], value: unknown): boolean {
 
 /** Upstream trims the JSON text, in which any white space but a blank is an escape sequence. */
 function quantityText(value: unknown): string {
-  if (typeof value !== 'string') return JSON.stringify(value);
+  if (typeof value !== 'string') {
+    return JSON.stringify(value);
+  }
   return /[\t-\r]/.test(value) ? value : value.trim();
 }
 
@@ -285,23 +332,36 @@ function isOmitted(field: Field, value: unknown): boolean {
 }
 
 function isEmptyCollection(field: Field, value: unknown): boolean {
-  if (field.node.type === 'array') return Array.isArray(value) && value.length === 0;
-  if (field.node.type !== 'map' || !isObject(value)) return false;
-  for (const _key in value) return false;
+  if (field.node.type === 'array') {
+    return Array.isArray(value) && value.length === 0;
+  }
+  if (field.node.type !== 'map' || !isObject(value)) {
+    return false;
+  }
+  for (const _key in value) {
+    return false;
+  }
   return true;
 }
 
 function without(value: JsonObject, dropped: ReadonlySet<string>): JsonObject {
   const kept: JsonObject = {};
-  for (const key in value) if (!dropped.has(key)) kept[key] = value[key];
+  for (const key in value) {
+    if (!dropped.has(key)) {
+      kept[key] = value[key];
+    }
+  }
   return kept;
 }
 
 function pathText(path: readonly Step[]): string {
   let text = '';
   for (const step of path) {
-    if (typeof step === 'number') text += `[${step}]`;
-    else text += `${text === '' ? '' : '.'}${isField(step) ? step.name : step.key}`;
+    if (typeof step === 'number') {
+      text += `[${step}]`;
+    } else {
+      text += `${text === '' ? '' : '.'}${isField(step) ? step.name : step.key}`;
+    }
   }
   return text;
 }

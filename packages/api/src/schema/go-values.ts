@@ -20,7 +20,9 @@ export function emptyValue(node: SchemaNode): unknown {
       return [];
     case 'object': {
       const empty: Record<string, unknown> = {};
-      for (const field of node.alwaysWritten) empty[field.name] = emptyValue(field.node);
+      for (const field of node.alwaysWritten) {
+        empty[field.name] = emptyValue(field.node);
+      }
       return empty;
     }
     case 'map':
@@ -35,12 +37,17 @@ export function emptyValue(node: SchemaNode): unknown {
 /** Adds the nulls that Go writes for unset times and pointers, which a JSON patch can name. It mutates the value. */
 export function addNullFields(node: SchemaNode, value: unknown): void {
   if (node.type === 'array' && Array.isArray(value)) {
-    for (const item of value) addNullFields(node.items, item);
+    for (const item of value) {
+      addNullFields(node.items, item);
+    }
   } else if (node.type === 'object' && isObject(value)) {
     const struct: Record<string, unknown> = value;
     for (const field of node.fields.values()) {
-      if (struct[field.name] !== undefined) addNullFields(field.node, struct[field.name]);
-      else if (field.writesNull === true) struct[field.name] = null;
+      if (struct[field.name] !== undefined) {
+        addNullFields(field.node, struct[field.name]);
+      } else if (field.writesNull === true) {
+        struct[field.name] = null;
+      }
     }
   }
 }
@@ -51,23 +58,34 @@ export function addNullFields(node: SchemaNode, value: unknown): void {
  */
 export function dropNullLists(node: SchemaNode, value: unknown): void {
   if (node.type === 'array' && Array.isArray(value)) {
-    for (const item of value) dropNullLists(node.items, item);
+    for (const item of value) {
+      dropNullLists(node.items, item);
+    }
   } else if (node.type === 'object' && isObject(value)) {
     const struct: Record<string, unknown> = value;
     for (const name in struct) {
       const field = node.fields.get(name);
       const inner = struct[name];
-      if (field?.writesNull === true && Array.isArray(inner) && inner.length === 0) delete struct[name];
-      else if (field !== undefined) dropNullLists(field.node, inner);
+      if (field?.writesNull === true && Array.isArray(inner) && inner.length === 0) {
+        delete struct[name];
+      } else if (field !== undefined) {
+        dropNullLists(field.node, inner);
+      }
     }
   }
 }
 
 /** Name of a JSON value's type in Go's messages. */
 export function jsonKind(value: unknown): string {
-  if (Array.isArray(value)) return 'array';
-  if (typeof value === 'boolean') return 'bool';
-  if (typeof value === 'bigint') return 'number';
+  if (Array.isArray(value)) {
+    return 'array';
+  }
+  if (typeof value === 'boolean') {
+    return 'bool';
+  }
+  if (typeof value === 'bigint') {
+    return 'number';
+  }
   return value === null ? 'null' : typeof value;
 }
 

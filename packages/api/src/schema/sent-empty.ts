@@ -11,7 +11,9 @@ interface Noted {
 /** Replaces the note, which a patched copy may have from an earlier request. */
 export function noteSentEmpty(struct: object, fields: readonly string[] | undefined): void {
   const noted: Noted = struct;
-  if (noted[SENT_EMPTY] !== fields) noted[SENT_EMPTY] = fields;
+  if (noted[SENT_EMPTY] !== fields) {
+    noted[SENT_EMPTY] = fields;
+  }
 }
 
 /** The lists and maps of a struct that the request had as `[]` or `{}`; of a map of bytes, the keys that had null. */
@@ -26,13 +28,19 @@ export function wasSent<T extends object>(struct: T | undefined, field: keyof T 
 
 /** Whether the request had an empty list or map anywhere in the value, which is stored as none. */
 export function holdsSentEmpty(value: unknown): boolean {
-  if (typeof value !== 'object' || value === null) return false;
+  if (typeof value !== 'object' || value === null) {
+    return false;
+  }
   return sentEmptyFields(value).some((field) => !(field in value)) || Object.values(value).some(holdsSentEmpty);
 }
 
 /** A copy without notes, as the value would be read from the store. */
 export function withoutSentEmpty<T>(value: T): T {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(withoutSentEmpty) as T;
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
+  if (Array.isArray(value)) {
+    return value.map(withoutSentEmpty) as T;
+  }
   return Object.fromEntries(Object.entries(value).map(([key, child]) => [key, withoutSentEmpty(child)])) as T;
 }

@@ -6,10 +6,14 @@ import type { MapNode, ObjectNode, SchemaNode } from './nodes.ts';
 
 /** Like `jsonEqual`, but quantities compare by their amounts, as in upstream's equality.Semantic: `1Ki` and `1024`. */
 export function equalByAmounts(node: SchemaNode | undefined, left: unknown, right: unknown): boolean {
-  if (left === right) return true;
+  if (left === right) {
+    return true;
+  }
   if (node?.type === 'quantity') {
     const amount = asQuantity(left)?.nano;
-    if (amount !== undefined) return amount === asQuantity(right)?.nano;
+    if (amount !== undefined) {
+      return amount === asQuantity(right)?.nano;
+    }
   }
   if (node?.type === 'array' && Array.isArray(left) && Array.isArray(right)) {
     return left.length === right.length && left.every((item, index) => equalByAmounts(node.items, item, right[index]));
@@ -30,7 +34,9 @@ export function withoutKeptSpellings(node: SchemaNode | undefined, value: unknow
   if (node?.type === 'array' && Array.isArray(value)) {
     return value.map((item) => withoutKeptSpellings(node.items, item));
   }
-  if ((node?.type !== 'object' && node?.type !== 'map') || !isObject(value)) return value;
+  if ((node?.type !== 'object' && node?.type !== 'map') || !isObject(value)) {
+    return value;
+  }
   const entries = Object.entries(value).map(([key, entry]) => [key, withoutKeptSpellings(nodeAt(node, key), entry)]);
   return Object.fromEntries(entries);
 }
@@ -41,11 +47,15 @@ function nodeAt(node: ObjectNode | MapNode, key: string): SchemaNode | undefined
 
 /** @returns undefined if the value is no quantity */
 function asQuantity(value: unknown): Quantity | undefined {
-  if (typeof value !== 'string') return undefined;
+  if (typeof value !== 'string') {
+    return undefined;
+  }
   try {
     return parseQuantity(value);
   } catch (error) {
-    if (error instanceof QuantityFormatError) return undefined;
+    if (error instanceof QuantityFormatError) {
+      return undefined;
+    }
     throw error;
   }
 }

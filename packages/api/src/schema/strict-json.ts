@@ -30,7 +30,9 @@ const CLOSE_LIST_CODE = 0x5d;
  * @returns those and the duplicates (`duplicate field "spec.replicas"`), in input order
  */
 export function strictJsonProblems(text: string, unknownFields: readonly string[] = []): readonly string[] {
-  if (unknownFields.length === 0 && !mayRepeatKeys(text)) return [];
+  if (unknownFields.length === 0 && !mayRepeatKeys(text)) {
+    return [];
+  }
   const unknown = new Set(unknownFields);
   const problems: string[] = [];
   const levels: Level[] = [];
@@ -64,12 +66,18 @@ export function strictJsonProblems(text: string, unknownFields: readonly string[
         expectKey = false;
         break;
       case COMMA_CODE:
-        if (level !== undefined && typeof level.step === 'number') level.step += 1;
+        if (level !== undefined && typeof level.step === 'number') {
+          level.step += 1;
+        }
         expectKey = level?.keys !== undefined;
         break;
     }
-    if (problems.length >= PROBLEMS_MAX) break;
-    if (pathsLength > PATHS_LENGTH_MAX) return [...new Set([...problems, ...unknown])].slice(0, PROBLEMS_MAX);
+    if (problems.length >= PROBLEMS_MAX) {
+      break;
+    }
+    if (pathsLength > PATHS_LENGTH_MAX) {
+      return [...new Set([...problems, ...unknown])].slice(0, PROBLEMS_MAX);
+    }
   }
   return problems;
 }
@@ -100,7 +108,9 @@ function mayRepeatKeys(text: string): boolean {
       start = outerStarts.pop() ?? 0;
     } else if (code === COLON_CODE) {
       const hash = hashOfKey(text, quoteAt + 1);
-      if (hash < 0 || end - start > COMPARED_MAX || hasBetween(hashes, hash, start, end)) return true;
+      if (hash < 0 || end - start > COMPARED_MAX || hasBetween(hashes, hash, start, end)) {
+        return true;
+      }
       hashes[end++] = hash;
     }
   }
@@ -108,7 +118,11 @@ function mayRepeatKeys(text: string): boolean {
 }
 
 function hasBetween(numbers: readonly number[], wanted: number, start: number, end: number): boolean {
-  for (let index = start; index < end; index += 1) if (numbers[index] === wanted) return true;
+  for (let index = start; index < end; index += 1) {
+    if (numbers[index] === wanted) {
+      return true;
+    }
+  }
   return false;
 }
 
@@ -117,8 +131,12 @@ function hashOfKey(text: string, from: number): number {
   let hash = 0;
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
-    if (code === QUOTE_CODE) break;
-    if (code === BACKSLASH_CODE && text.charCodeAt(++at) !== QUOTE_CODE) return -1;
+    if (code === QUOTE_CODE) {
+      break;
+    }
+    if (code === BACKSLASH_CODE && text.charCodeAt(++at) !== QUOTE_CODE) {
+      return -1;
+    }
     hash = (Math.imul(hash, 31) + code) & 0x3fff_ffff;
   }
   return hash;
@@ -127,8 +145,12 @@ function hashOfKey(text: string, from: number): number {
 function endOfString(text: string, from: number): number {
   for (let at = from; at < text.length; at += 1) {
     const code = text.charCodeAt(at);
-    if (code === QUOTE_CODE) return at;
-    if (code === BACKSLASH_CODE) at += 1;
+    if (code === QUOTE_CODE) {
+      return at;
+    }
+    if (code === BACKSLASH_CODE) {
+      at += 1;
+    }
   }
   return text.length;
 }
@@ -148,10 +170,14 @@ function recordKey(
   keys.add(key);
   // A new key can only be unknown, and a repeated one is reported once.
   const mayBeProblem = isNew ? unknown.size > 0 : !level.reported?.has(key);
-  if (!mayBeProblem) return 0;
+  if (!mayBeProblem) {
+    return 0;
+  }
   const path = formatPath(levels);
   if (unknown.has(`unknown field "${path}"`)) {
-    if (isNew) problems.push(`unknown field "${path}"`);
+    if (isNew) {
+      problems.push(`unknown field "${path}"`);
+    }
   } else if (!isNew && !isInside(path, unknown)) {
     level.reported = (level.reported ?? new Set()).add(key);
     problems.push(`duplicate field "${path}"`);
@@ -163,14 +189,18 @@ function recordKey(
 function isInside(path: string, unknown: ReadonlySet<string>): boolean {
   for (const problem of unknown) {
     const outer = problem.slice('unknown field "'.length, -1);
-    if (path.startsWith(outer) && (path[outer.length] === '.' || path[outer.length] === '[')) return true;
+    if (path.startsWith(outer) && (path[outer.length] === '.' || path[outer.length] === '[')) {
+      return true;
+    }
   }
   return false;
 }
 
 function formatPath(levels: readonly Level[]): string {
   return levels.reduce((path, { step }) => {
-    if (typeof step === 'number') return `${path}[${step}]`;
+    if (typeof step === 'number') {
+      return `${path}[${step}]`;
+    }
     return path === '' ? step : `${path}.${step}`;
   }, '');
 }

@@ -61,7 +61,9 @@ function buildIndex(): Index {
     } else {
       const name = /^\w+/.exec(line)?.[0] ?? '';
       byName.set(`${goPackage.package}.${name}`, number);
-      if (line.charAt(name.length) === '@') byKind.set(kindKey(goPackage.group, goPackage.version, name), number);
+      if (line.charAt(name.length) === '@') {
+        byKind.set(kindKey(goPackage.group, goPackage.version, name), number);
+      }
     }
     packages.push(goPackage);
   });
@@ -74,13 +76,16 @@ function kindKey(group: string, version: string, kind: string): string {
 
 function definitionAt(number: number): DefinitionFacts {
   const known = definitions.get(number);
-  if (known !== undefined) return known;
+  if (known !== undefined) {
+    return known;
+  }
   const { lines, packages } = index();
   const line = lines[number];
   const goPackage = packages[number];
   const head = /^(\w+)(@\*?)?(?:~(.))?(?: a(\w+))?/.exec(line ?? '');
-  if (line === undefined || goPackage === undefined || head === null)
+  if (line === undefined || goPackage === undefined || head === null) {
     throw new Error(`No definition on line ${number} of the facts`);
+  }
   const [text, short = '', mark, scalar, mapType] = head;
   const name = `${goPackage.package}.${short}`;
   const node = scalar === undefined ? new LazyObjectNode(name, line.slice(text.length), mapType) : nodeOf(scalar);
@@ -106,7 +111,9 @@ class LazyObjectNode implements ObjectNode {
   constructor(definition: string, fieldsText: string, mapType: string | undefined) {
     this.definition = definition;
     this.#fieldsText = fieldsText;
-    if (mapType !== undefined) this.mapType = mapType === 'atomic' ? 'atomic' : 'granular';
+    if (mapType !== undefined) {
+      this.mapType = mapType === 'atomic' ? 'atomic' : 'granular';
+    }
   }
 
   get fields(): ReadonlyMap<string, Field> {
@@ -165,13 +172,23 @@ function parseField(text: string): [string, Field] {
 }
 
 function nodeOf(code: string): SchemaNode {
-  if (code.startsWith('[]')) return { type: 'array', items: nodeOf(code.slice(2)) };
-  if (code.startsWith('{}')) return { type: 'map', values: nodeOf(code.slice(2)) };
-  if (code.startsWith('#')) return definitionAt(Number(code.slice(1))).node;
+  if (code.startsWith('[]')) {
+    return { type: 'array', items: nodeOf(code.slice(2)) };
+  }
+  if (code.startsWith('{}')) {
+    return { type: 'map', values: nodeOf(code.slice(2)) };
+  }
+  if (code.startsWith('#')) {
+    return definitionAt(Number(code.slice(1))).node;
+  }
   const scalar = scalars[code];
-  if (scalar !== undefined) return scalar;
+  if (scalar !== undefined) {
+    return scalar;
+  }
   const definition = anyDefinitions[code];
-  if (definition === undefined) throw new Error(`Unknown type code ${code} in the facts`);
+  if (definition === undefined) {
+    throw new Error(`Unknown type code ${code} in the facts`);
+  }
   return { type: 'any', definition } satisfies AnyNode;
 }
 
@@ -180,7 +197,9 @@ export const facts = {
   /** The schema of a kind; undefined if it is not built in. */
   ofKind(group: string, version: string, kind: string): ObjectNode | undefined {
     const number = index().byKind.get(kindKey(group, version, kind)) ?? index().byKind.get(kindKey('', 'v1', kind));
-    if (number === undefined) return undefined;
+    if (number === undefined) {
+      return undefined;
+    }
     const found = definitionAt(number);
     const matches = found.everywhere || (found.kind?.group === group && found.kind.version === version);
     return matches && found.node.type === 'object' ? found.node : undefined;

@@ -8,8 +8,11 @@ it.each([2023, 2024, 2100])('accepts exactly the days of the year %i', (year) =>
     for (let day = 0; day <= 32; day++) {
       const text = `${year}-${two(month)}-${two(day)}T23:59:59.000000Z`;
       const exists = new Date(Date.UTC(year, month - 1, day)).getUTCMonth() === month - 1;
-      if (exists) expect(canonicalTime(text, 'microTime')).toBe(text);
-      else expect(() => canonicalTime(text, 'microTime'), text).toThrow('out of range');
+      if (exists) {
+        expect(canonicalTime(text, 'microTime')).toBe(text);
+      } else {
+        expect(() => canonicalTime(text, 'microTime'), text).toThrow('out of range');
+      }
     }
   }
 });

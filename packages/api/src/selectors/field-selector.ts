@@ -20,7 +20,9 @@ export function parseFieldSelector(text: string): readonly FieldRequirement[] {
     .map((term) => {
       const found = /^(.*?)(!=|==|=)(.*)$/s.exec(term);
       const [, field = '', operator = '', value = ''] = found ?? [];
-      if (found === null) throw new SelectorError(`invalid selector: '${text}'; can't understand '${term}'`);
+      if (found === null) {
+        throw new SelectorError(`invalid selector: '${text}'; can't understand '${term}'`);
+      }
       return { field, operator: operator === '!=' ? '!=' : '=', value: unescapeValue(value) } as const;
     })
     .filter(({ field, value }) => field !== '' || value !== '');
@@ -49,7 +51,9 @@ function unescapeValue(value: string): string {
   const sequences = /\\(.?)|=/gs;
   return value.replace(sequences, (sequence, next: string | undefined) => {
     // Go prints the character as its number.
-    if (next === undefined) throw new SelectorError('invalid field selector: unescaped character in value: 61');
+    if (next === undefined) {
+      throw new SelectorError('invalid field selector: unescaped character in value: 61');
+    }
     if (next !== '\\' && next !== ',' && next !== '=') {
       throw new SelectorError(`invalid field selector: invalid escape sequence: ${sequence}`);
     }
@@ -62,8 +66,9 @@ function splitTerms(text: string): string[] {
   let start = 0;
   for (let at = 0; at < text.length; at += 1) {
     const character = text.charAt(at);
-    if (character === '\\') at += 1;
-    else if (character === ',') {
+    if (character === '\\') {
+      at += 1;
+    } else if (character === ',') {
       terms.push(text.slice(start, at));
       start = at + 1;
     }

@@ -57,7 +57,9 @@ export function requirementMatches({ key, operator, values }: LabelRequirement, 
 const integer = /^[+-]?\d+$/;
 
 function compareIntegers(value: string | undefined, limit: string | undefined, operator: 'gt' | 'lt'): boolean {
-  if (value === undefined || limit === undefined || !integer.test(value) || !integer.test(limit)) return false;
+  if (value === undefined || limit === undefined || !integer.test(value) || !integer.test(limit)) {
+    return false;
+  }
   return operator === 'gt' ? BigInt(value) > BigInt(limit) : BigInt(value) < BigInt(limit);
 }
 
@@ -69,15 +71,21 @@ const compiled = new WeakMap<LabelSelector, LabelFilter>();
  * @throws SelectorError for an unknown operator, which validated objects never have
  */
 export function compileLabelSelector(selector: LabelSelector | undefined): LabelFilter {
-  if (selector === undefined) return nothing;
+  if (selector === undefined) {
+    return nothing;
+  }
   const cached = compiled.get(selector);
-  if (cached !== undefined) return cached;
+  if (cached !== undefined) {
+    return cached;
+  }
   const requirements: LabelRequirement[] = Object.entries(selector.matchLabels ?? {}).map(([key, value]) => {
     return { key, operator: '=', values: [value] };
   });
   for (const { key, operator, values } of selector.matchExpressions ?? []) {
     const labelOperator = ownValue(specOperators, operator);
-    if (labelOperator === undefined) throw new SelectorError(`"${operator}" is not a valid label selector operator`);
+    if (labelOperator === undefined) {
+      throw new SelectorError(`"${operator}" is not a valid label selector operator`);
+    }
     requirements.push({ key, operator: labelOperator, values: values ?? [] });
   }
   const filter = { requirements: requirements.toSorted(byKey), nothing: false };
@@ -133,17 +141,25 @@ export function checkRequirement(requirement: LabelRequirement): LabelRequiremen
   const { key, operator, values } = requirement;
   const errors: FieldError[] = [];
   const keyProblems = qualifiedNameProblems(key);
-  if (keyProblems.length > 0) errors.push(invalidValue('key', key, keyProblems.join('; ')));
+  if (keyProblems.length > 0) {
+    errors.push(invalidValue('key', key, keyProblems.join('; ')));
+  }
   const valuesProblem = countProblem(operator, values.length);
-  if (valuesProblem !== undefined) errors.push(invalidValue('values', values, valuesProblem));
+  if (valuesProblem !== undefined) {
+    errors.push(invalidValue('values', values, valuesProblem));
+  }
   values.forEach((value, index) => {
     if ((operator === 'gt' || operator === 'lt') && !integer.test(value)) {
       errors.push(invalidValue(`values[${index}]`, value, "for 'Gt', 'Lt' operators, the value must be an integer"));
     }
     const problems = labelValueProblems(value);
-    if (problems.length > 0) errors.push(invalidValue(`values[${index}][${key}]`, value, problems.join('; ')));
+    if (problems.length > 0) {
+      errors.push(invalidValue(`values[${index}][${key}]`, value, problems.join('; ')));
+    }
   });
-  if (errors.length > 0) throw new SelectorError(aggregateText(errors));
+  if (errors.length > 0) {
+    throw new SelectorError(aggregateText(errors));
+  }
   return requirement;
 }
 
@@ -169,13 +185,17 @@ function countProblem(operator: LabelOperator, count: number): string | undefine
 export function labelSelectorErrors(selector: LabelSelector, path: string): FieldError[] {
   const errors: FieldError[] = [];
   for (const [key, value] of Object.entries(selector.matchLabels ?? {})) {
-    if (errors.length >= PROBLEMS_MAX) break;
+    if (errors.length >= PROBLEMS_MAX) {
+      break;
+    }
     const at = `${path}.matchLabels`;
     errors.push(...qualifiedNameProblems(key).map((problem) => invalidValue(at, key, problem)));
     errors.push(...labelValueProblems(value).map((problem) => invalidValue(at, value, problem)));
   }
   selector.matchExpressions?.forEach(({ key, operator, values }, index) => {
-    if (errors.length >= PROBLEMS_MAX) return;
+    if (errors.length >= PROBLEMS_MAX) {
+      return;
+    }
     const at = `${path}.matchExpressions[${index}]`;
     const count = values?.length ?? 0;
     if (operator === 'In' || operator === 'NotIn') {
@@ -193,7 +213,9 @@ export function labelSelectorErrors(selector: LabelSelector, path: string): Fiel
     }
     errors.push(...qualifiedNameProblems(key).map((problem) => invalidValue(`${at}.key`, key, problem)));
     for (const [position, value] of (values ?? []).entries()) {
-      if (errors.length >= PROBLEMS_MAX) break;
+      if (errors.length >= PROBLEMS_MAX) {
+        break;
+      }
       const problems = labelValueProblems(value);
       errors.push(...problems.map((problem) => invalidValue(`${at}.values[${position}]`, value, problem)));
     }

@@ -39,8 +39,12 @@ export function parseLabelSelector(text: string): LabelFilter {
     }
     requirements.push(parseRequirement(cursor));
     const after = cursor.take();
-    if (after.kind === 'end') break;
-    if (after.kind !== ',') throw unexpected(after, "',' or 'end of string'");
+    if (after.kind === 'end') {
+      break;
+    }
+    if (after.kind !== ',') {
+      throw unexpected(after, "',' or 'end of string'");
+    }
     if (cursor.next.kind !== 'identifier' && cursor.next.kind !== '!') {
       throw unexpected(cursor.next, "identifier after ','");
     }
@@ -54,49 +58,69 @@ export function parseLabelSelector(text: string): LabelFilter {
 function parseRequirement(cursor: Cursor): LabelRequirement {
   try {
     const negated = cursor.next.kind === '!';
-    if (negated) cursor.take();
+    if (negated) {
+      cursor.take();
+    }
     const key = cursor.take();
-    if (key.kind !== 'identifier') throw unexpected(key, 'identifier');
+    if (key.kind !== 'identifier') {
+      throw unexpected(key, 'identifier');
+    }
     const problems = qualifiedNameProblems(key.text);
     if (problems.length > 0) {
       throw new SelectorError(`<nil>: ${invalidValue('', key.text, problems.join('; ')).message}`);
     }
-    if (negated) return { key: key.text, operator: '!', values: [] };
-    if (cursor.next.kind === 'end' || cursor.next.kind === ',')
+    if (negated) {
+      return { key: key.text, operator: '!', values: [] };
+    }
+    if (cursor.next.kind === 'end' || cursor.next.kind === ',') {
       return { key: key.text, operator: 'exists', values: [] };
+    }
     const operator = ownValue(operators, cursor.next.text);
-    if (operator === undefined) throw unexpected(cursor.next, 'in, notin, =, ==, !=, gt, lt');
+    if (operator === undefined) {
+      throw unexpected(cursor.next, 'in, notin, =, ==, !=, gt, lt');
+    }
     cursor.take();
     const values = operator === 'in' || operator === 'notin' ? parseValues(cursor) : [parseValue(cursor)];
     return checkRequirement({ key: key.text, operator, values });
   } catch (cause) {
-    if (cause instanceof SelectorError)
+    if (cause instanceof SelectorError) {
       throw new SelectorError(`unable to parse requirement: ${cause.message}`, { cause });
+    }
     throw cause;
   }
 }
 
 function parseValue(cursor: Cursor): string {
-  if (cursor.next.kind === 'end' || cursor.next.kind === ',') return '';
+  if (cursor.next.kind === 'end' || cursor.next.kind === ',') {
+    return '';
+  }
   const token = cursor.take();
-  if (token.kind !== 'identifier') throw unexpected(token, 'identifier');
+  if (token.kind !== 'identifier') {
+    throw unexpected(token, 'identifier');
+  }
   return token.text;
 }
 
 function parseValues(cursor: Cursor): string[] {
   const open = cursor.take();
-  if (open.kind !== '(') throw new SelectorError(`found '${open.text}' expected: '('`);
+  if (open.kind !== '(') {
+    throw new SelectorError(`found '${open.text}' expected: '('`);
+  }
   const values = new Set<string>();
   let expectValue = true;
   for (;;) {
     const token = cursor.take();
     if (token.kind === ')') {
       // A missing value before the closing parenthesis is the empty string, also in `()`.
-      if (expectValue) values.add('');
+      if (expectValue) {
+        values.add('');
+      }
       return [...values].sort();
     }
     if (token.kind === ',') {
-      if (expectValue) values.add('');
+      if (expectValue) {
+        values.add('');
+      }
       expectValue = true;
     } else if (token.kind === 'identifier' && expectValue) {
       values.add(token.text);

@@ -104,8 +104,12 @@ function withValue(type: FieldErrorType, field: string, value: unknown, detail: 
 }
 
 function formatValue(value: unknown): string {
-  if (value === undefined || value === null) return 'null';
-  if (typeof value === 'string') return quote(value);
+  if (value === undefined || value === null) {
+    return 'null';
+  }
+  if (typeof value === 'string') {
+    return quote(value);
+  }
   return typeof value === 'object' ? JSON.stringify(value).replace(/[<>&]/g, escapeForHtml) : String(value);
 }
 

@@ -9,7 +9,9 @@ export function reportable<T>(problems: Iterable<T>, lengthOf: (problem: T) => n
   for (const problem of problems) {
     length += lengthOf(problem);
     kept.push(problem);
-    if (kept.length >= PROBLEMS_MAX || length > PROBLEMS_LENGTH_MAX) break;
+    if (kept.length >= PROBLEMS_MAX || length > PROBLEMS_LENGTH_MAX) {
+      break;
+    }
   }
   return kept;
 }

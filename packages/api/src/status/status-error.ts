@@ -101,7 +101,9 @@ export function unauthorized(message = 'Unauthorized'): StatusError {
 
 /** @param resource undefined for requests that name no resource */
 export function forbidden(resource: GroupResource | undefined, name: string, detail: string): StatusError {
-  if (resource === undefined || qualified(resource) === '') return failure('Forbidden', `forbidden: ${detail}`, {});
+  if (resource === undefined || qualified(resource) === '') {
+    return failure('Forbidden', `forbidden: ${detail}`, {});
+  }
   const subject = name === '' ? qualified(resource) : `${qualified(resource)} ${quote(name)}`;
   return failure('Forbidden', `${subject} is forbidden: ${detail}`, resourceDetails(resource, name));
 }
@@ -156,14 +158,18 @@ export function notAcceptable(message: string): StatusError {
 /** Whether the error, or one of its causes, is a StatusError of this reason (or, with an unknown reason, this code). */
 export function hasReason(error: unknown, reason: StatusReason): boolean {
   const found = statusErrorOf(error);
-  if (found === undefined) return false;
+  if (found === undefined) {
+    return false;
+  }
   return found.reason === reason || (!isStatusReason(found.reason) && found.code === codeOfReason[reason]);
 }
 
 /** The StatusError that an error is or was caused by. */
 export function statusErrorOf(error: unknown): StatusError | undefined {
   for (let current = error; current instanceof Error; current = current.cause) {
-    if (current instanceof StatusError) return current;
+    if (current instanceof StatusError) {
+      return current;
+    }
   }
   return undefined;
 }
@@ -184,7 +190,9 @@ export const isTooManyRequests = (error: unknown): boolean => statusErrorOf(erro
 /** A handler for `catch` that drops the expected errors and rethrows others: `.catch(ignoreErrors(isNotFound))`. */
 export function ignoreErrors(...expected: readonly ((error: unknown) => boolean)[]): (error: unknown) => undefined {
   return (error) => {
-    if (!expected.some((isExpected) => isExpected(error))) throw error;
+    if (!expected.some((isExpected) => isExpected(error))) {
+      throw error;
+    }
   };
 }
 

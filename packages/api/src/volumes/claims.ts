@@ -51,7 +51,9 @@ export function bindsLate(storageClass: StorageClass | undefined): boolean {
 
 /** The name of a pod volume's claim, generated for an ephemeral volume; undefined for other volume types. */
 export function claimNameOf(pod: Pod, volume: Volume): string | undefined {
-  if (volume.persistentVolumeClaim !== undefined) return volume.persistentVolumeClaim.claimName;
+  if (volume.persistentVolumeClaim !== undefined) {
+    return volume.persistentVolumeClaim.claimName;
+  }
   return volume.ephemeral === undefined ? undefined : `${pod.metadata?.name ?? ''}-${volume.name}`;
 }
 
@@ -60,7 +62,9 @@ export function foreignClaimProblem(pod: Pod, claim: PersistentVolumeClaim): str
   const isOwn = claim.metadata?.ownerReferences?.some(
     ({ uid, controller }) => controller === true && uid === pod.metadata?.uid,
   );
-  if (isOwn === true) return undefined;
+  if (isOwn === true) {
+    return undefined;
+  }
   const name = (object: { readonly metadata?: { readonly namespace?: string; readonly name?: string } }) =>
     `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? ''}`;
   return `PVC ${name(claim)} was not created for pod ${name(pod)} (pod is not owner)`;

@@ -36,12 +36,21 @@ export function sameVolumeMode({ spec }: PersistentVolume, claim: PersistentVolu
 
 /** Upstream's message for why the volume that a claim names cannot satisfy it; undefined if it can. */
 export function mismatchOf(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
-  if (volume.metadata?.deletionTimestamp !== undefined)
+  if (volume.metadata?.deletionTimestamp !== undefined) {
     return `the volume is marked for deletion "${volume.metadata.name ?? ''}"`;
-  if (compareQuantities(sizeOf(volume), requestedSize(claim)) < 0) return 'requested PV is too small';
-  if (volumeClass(volume) !== claimClass(claim)) return 'storageClassName does not match';
-  if (attributesClass(volume.spec) !== attributesClass(claim.spec)) return 'volumeAttributesClassName does not match';
-  if (!sameVolumeMode(volume, claim)) return 'incompatible volumeMode';
+  }
+  if (compareQuantities(sizeOf(volume), requestedSize(claim)) < 0) {
+    return 'requested PV is too small';
+  }
+  if (volumeClass(volume) !== claimClass(claim)) {
+    return 'storageClassName does not match';
+  }
+  if (attributesClass(volume.spec) !== attributesClass(claim.spec)) {
+    return 'volumeAttributesClassName does not match';
+  }
+  if (!sameVolumeMode(volume, claim)) {
+    return 'incompatible volumeMode';
+  }
   return hasAccessModes(volume, claim) ? undefined : 'incompatible accessMode';
 }
 
@@ -59,16 +68,32 @@ export function findVolume<V extends PersistentVolume>(
   const filter = claim.spec?.selector === undefined ? undefined : compileLabelSelector(claim.spec.selector);
   let best: V | undefined;
   for (const volume of volumes) {
-    if (taken?.has(volume.metadata?.name ?? '') === true) continue;
+    if (taken?.has(volume.metadata?.name ?? '') === true) {
+      continue;
+    }
     const isPreBound = isVolumeOfClaim(volume, claim);
-    if (volume.spec?.claimRef !== undefined && !isPreBound) continue;
-    if (!canSatisfy(volume, claim)) continue;
+    if (volume.spec?.claimRef !== undefined && !isPreBound) {
+      continue;
+    }
+    if (!canSatisfy(volume, claim)) {
+      continue;
+    }
     const matchesNode = node === undefined || volumeSuitsNode(volume, node);
-    if (isPreBound) return matchesNode ? volume : undefined;
-    if ((node === undefined && late) || !matchesNode) continue;
-    if (volume.status?.phase !== 'Available' || volumeClass(volume) !== claimClass(claim)) continue;
-    if (filter !== undefined && !labelsMatch(filter, volume.metadata?.labels)) continue;
-    if (best === undefined || isBetterFit(volume, best)) best = volume;
+    if (isPreBound) {
+      return matchesNode ? volume : undefined;
+    }
+    if ((node === undefined && late) || !matchesNode) {
+      continue;
+    }
+    if (volume.status?.phase !== 'Available' || volumeClass(volume) !== claimClass(claim)) {
+      continue;
+    }
+    if (filter !== undefined && !labelsMatch(filter, volume.metadata?.labels)) {
+      continue;
+    }
+    if (best === undefined || isBetterFit(volume, best)) {
+      best = volume;
+    }
   }
   return best;
 }

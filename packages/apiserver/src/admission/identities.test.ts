@@ -39,7 +39,9 @@ const denial = (error: unknown) => (error as Error).message.replace(/^\S+ "[^"]*
 function against(plugin: AdmissionPlugin, given: Given): string {
   const attributes = attributesFor(given);
   try {
-    if (attributes.object !== undefined) void plugin.admit?.(attributes, attributes.object, 'first');
+    if (attributes.object !== undefined) {
+      void plugin.admit?.(attributes, attributes.object, 'first');
+    }
     void plugin.validate?.(attributes);
     return '';
   } catch (error) {
@@ -51,7 +53,9 @@ function against(plugin: AdmissionPlugin, given: Given): string {
 async function againstAsync(plugin: AdmissionPlugin, given: Given): Promise<string> {
   const attributes = attributesFor(given);
   try {
-    if (attributes.object !== undefined) await plugin.admit?.(attributes, attributes.object, 'first');
+    if (attributes.object !== undefined) {
+      await plugin.admit?.(attributes, attributes.object, 'first');
+    }
     await plugin.validate?.(attributes);
     return '';
   } catch (error) {
@@ -71,8 +75,12 @@ const claimVolume = { name: 'c', persistentVolumeClaim: { claimName: 'lost' } };
 const claimingPod = object({ metadata: { name: 'c', uid: 'u3' }, spec: { nodeName: 'n1', volumes: [claimVolume] } });
 const reader = {
   read: ({ resource }: { readonly resource: string }, _: string, name: string) => {
-    if (resource === 'nodes') return name === 'n1' ? { metadata: { name, uid: 'n1-uid' } } : undefined;
-    if (resource === 'csidrivers') return { spec: { tokenRequests: [{ audience: 'of-driver' }] } };
+    if (resource === 'nodes') {
+      return name === 'n1' ? { metadata: { name, uid: 'n1-uid' } } : undefined;
+    }
+    if (resource === 'csidrivers') {
+      return { spec: { tokenRequests: [{ audience: 'of-driver' }] } };
+    }
     return { p: ownPod, o: otherPod, c: claimingPod }[name];
   },
 } as unknown as ObjectReader;

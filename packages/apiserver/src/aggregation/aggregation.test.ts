@@ -165,7 +165,9 @@ describe('aggregation', () => {
       'x-remote-group': ['system:masters', 'system:authenticated'],
       'x-remote-extra-authentication.kubernetes.io%2fcredential-id': ['X509SHA256=f0'],
     });
-    for (const name of ['authorization', 'x-login', 'x-more-a']) expect(last?.headers[name]).toBeUndefined();
+    for (const name of ['authorization', 'x-login', 'x-more-a']) {
+      expect(last?.headers[name]).toBeUndefined();
+    }
   });
 
   it('calls an available server stale until its resources are known, as after a restart', async () => {

@@ -26,13 +26,23 @@ export function checkService({ spec }: APIService, { service, slices }: ServiceE
   const { namespace = '', name = '', port = DEFAULT_SERVICE_PORT } = spec?.service ?? {};
   const serviceText = `service/${name} in ${quote(namespace)}`;
   const unavailable = (reason: string, message: string): Availability => ({ status: 'False', reason, message });
-  if (service === undefined) return unavailable('ServiceNotFound', `${serviceText} is not present`);
-  if ((service.spec?.type ?? 'ClusterIP') !== 'ClusterIP') return undefined;
+  if (service === undefined) {
+    return unavailable('ServiceNotFound', `${serviceText} is not present`);
+  }
+  if ((service.spec?.type ?? 'ClusterIP') !== 'ClusterIP') {
+    return undefined;
+  }
   const served = service.spec?.ports?.find((servicePort) => servicePort.port === port);
-  if (served === undefined) return unavailable('ServicePortError', `${serviceText} is not listening on port ${port}`);
-  if (slices.length === 0) return unavailable('EndpointsNotFound', `cannot find endpointslices for ${serviceText}`);
+  if (served === undefined) {
+    return unavailable('ServicePortError', `${serviceText} is not listening on port ${port}`);
+  }
+  if (slices.length === 0) {
+    return unavailable('EndpointsNotFound', `cannot find endpointslices for ${serviceText}`);
+  }
   const portName = served.name ?? '';
-  if (readyAddresses(slices, portName).length > 0) return undefined;
+  if (readyAddresses(slices, portName).length > 0) {
+    return undefined;
+  }
   const slicesText = `endpointslices for ${serviceText}`;
   return unavailable('MissingEndpoints', `${slicesText} have no addresses with port name ${quote(portName)}`);
 }

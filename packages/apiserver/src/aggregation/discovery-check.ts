@@ -32,7 +32,9 @@ export async function checkExtension(
   signal: AbortSignal,
 ): Promise<CheckResult> {
   const missing = checkService(server.object, servers.endpoints(server));
-  if (missing !== undefined) return { availability: missing, remote: undefined };
+  if (missing !== undefined) {
+    return { availability: missing, remote: undefined };
+  }
   const addresses = servers.addresses(server).slice(0, ATTEMPTS_MAX);
   const path = `/apis/${server.group}/${server.version}`;
   let problem = 'no endpoints';
@@ -54,7 +56,9 @@ export async function checkExtension(
       }
       problem = `bad status from ${url}: ${status}`;
     } catch (error) {
-      if (signal.aborted) throw error;
+      if (signal.aborted) {
+        throw error;
+      }
       problem = `Get "${url}": ${goErrorText((error as Error).cause ?? error)}`;
     }
     problem = `failing or missing response from ${url}: ${problem}`;
@@ -68,7 +72,9 @@ async function read(response: BackendResponse): Promise<{ readonly status: numbe
 
 /** Older servers have no OpenAPI v3 documents. */
 function openApiUrlIn(index: { readonly status: number; readonly body: string }, path: string): string | undefined {
-  if (index.status !== 200) return undefined;
+  if (index.status !== 200) {
+    return undefined;
+  }
   const { paths } = JSON.parse(index.body) as {
     readonly paths?: Readonly<Record<string, { readonly serverRelativeURL?: string }>>;
   };

@@ -27,9 +27,15 @@ export type CallerHeaders = Readonly<Record<string, readonly string[]>>;
  */
 export function callerHeaders({ name, uid, groups, extra }: UserInfo): CallerHeaders {
   const headers: Record<string, readonly string[]> = { 'X-Remote-User': [name] };
-  if (uid !== '') headers['X-Remote-Uid'] = [uid];
-  if (groups.length > 0) headers['X-Remote-Group'] = groups;
-  for (const [key, values] of Object.entries(extra)) headers[`X-Remote-Extra-${escapedKey(key)}`] = values;
+  if (uid !== '') {
+    headers['X-Remote-Uid'] = [uid];
+  }
+  if (groups.length > 0) {
+    headers['X-Remote-Group'] = groups;
+  }
+  for (const [key, values] of Object.entries(extra)) {
+    headers[`X-Remote-Extra-${escapedKey(key)}`] = values;
+  }
   const encoded: Record<string, readonly string[]> = {};
   for (const [header, texts] of Object.entries(headers)) {
     const values = texts.map(headerOfText);
@@ -86,10 +92,14 @@ export class ExtensionClient {
 
   /** @throws Error for a caBundle without certificates */
   connectionsTo(server: ExtensionServer): Connections {
-    if (this.#certificate !== this.#credentials?.certificate) this.forgetOthers([]);
+    if (this.#certificate !== this.#credentials?.certificate) {
+      this.forgetOthers([]);
+    }
     this.#certificate = this.#credentials?.certificate;
     const cached = this.#pools.get(server.name);
-    if (cached !== undefined && hasSameTls(cached.server, server)) return cached.connections;
+    if (cached !== undefined && hasSameTls(cached.server, server)) {
+      return cached.connections;
+    }
     cached?.connections.close();
     const connections = this.#outbound.pooled({
       cert: this.#credentials?.certificate,
@@ -105,7 +115,9 @@ export class ExtensionClient {
   /** Closes the connections to servers whose APIServices are gone. */
   forgetOthers(servers: readonly ExtensionServer[]): void {
     for (const [name, { connections }] of this.#pools) {
-      if (servers.some((server) => server.name === name)) continue;
+      if (servers.some((server) => server.name === name)) {
+        continue;
+      }
       connections.close();
       this.#pools.delete(name);
     }

@@ -73,8 +73,9 @@ export class ExtensionProxy {
       });
       // A client would follow it with its credentials (CVE-2022-3172). The connection is closed with the request.
       const isRedirect = Math.floor((response.statusCode ?? 0) / 100) === 3 && response.headers.location;
-      if (isRedirect)
+      if (isRedirect) {
         return textResponse(502, 'the backend attempted to redirect this request, which is not permitted');
+      }
       return proxiedResponse(response, {});
     } catch (error) {
       logger.warn({ err: error, apiService: server.name }, 'request to an extension API server failed');

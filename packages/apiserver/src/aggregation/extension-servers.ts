@@ -34,7 +34,9 @@ function extensionServer(object: Stored<APIService>): ExtensionServer | undefine
   const { metadata, spec, status } = object;
   const { service, caBundle, group = '', version = '' } = spec ?? {};
   // The core group cannot be delegated.
-  if (service === undefined || group === '') return undefined;
+  if (service === undefined || group === '') {
+    return undefined;
+  }
   return {
     name: metadata.name,
     group,
@@ -68,9 +70,13 @@ export class ExtensionServers {
   /** The server that a path belongs to; undefined for local paths. Called for every request. */
   at(path: string): ExtensionServer | undefined {
     const servers = this.#all();
-    if (servers.size === 0) return undefined;
+    if (servers.size === 0) {
+      return undefined;
+    }
     const apiPath = path.startsWith(OPEN_API) ? path.slice(OPEN_API.length) : path;
-    if (!apiPath.startsWith('/apis/')) return undefined;
+    if (!apiPath.startsWith('/apis/')) {
+      return undefined;
+    }
     const [, , group = '', version = ''] = apiPath.split('/', 4);
     return servers.get(`${group}/${version}`);
   }
@@ -102,9 +108,13 @@ export class ExtensionServers {
       this.list().some((server) => server.namespace === namespace && server.service === name);
     for (const resource of [resources.services, resources.endpointslices]) {
       this.#reader.onChange(resource, (event) => {
-        if (this.#byGroupVersion?.size === 0) return;
+        if (this.#byGroupVersion?.size === 0) {
+          return;
+        }
         const { namespace, name, attributes } = event.entry;
-        if (backsApiService(namespace, attributes.labels['kubernetes.io/service-name'] ?? name)) listener();
+        if (backsApiService(namespace, attributes.labels['kubernetes.io/service-name'] ?? name)) {
+          listener();
+        }
       });
     }
   }

@@ -39,7 +39,9 @@ interface GroupVersion {
 
 function prioritiesOf({ group, version }: GroupVersion) {
   const groupPriority = ownValue(groupPriorities, group);
-  if (groupPriority === undefined) return customPriority;
+  if (groupPriority === undefined) {
+    return customPriority;
+  }
   const stable = group === '' ? 1 : versionPriorities.v1;
   // v2 is the preferred version of autoscaling.
   const versionPriority = /^v[2-9]$/.test(version) ? 30 : version === 'v1' ? stable : versionPriorities.others;
@@ -52,7 +54,9 @@ const AGGREGATOR_GROUP = 'apiregistration.k8s.io';
 export function localServices(served: Iterable<GroupVersion>): readonly APIService[] {
   const names = new Map<string, GroupVersion>();
   for (const { group, version } of served) {
-    if (group !== AGGREGATOR_GROUP) names.set(`${version}.${group}`, { group, version });
+    if (group !== AGGREGATOR_GROUP) {
+      names.set(`${version}.${group}`, { group, version });
+    }
   }
   return [...names].map(([name, groupVersion]) => {
     const priorities = prioritiesOf(groupVersion);

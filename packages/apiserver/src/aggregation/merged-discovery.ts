@@ -53,7 +53,9 @@ export class MergedDiscovery {
         b.versionPriority - a.versionPriority ||
         compareVersionPriority(a.version, b.version),
     );
-    if (fingerprint(remote) !== fingerprint(this.#remote)) this.#merged = undefined;
+    if (fingerprint(remote) !== fingerprint(this.#remote)) {
+      this.#merged = undefined;
+    }
     this.#remote = remote;
   }
 
@@ -63,7 +65,9 @@ export class MergedDiscovery {
   }
 
   with(local: Discovery): Discovery {
-    if (this.#remote.length === 0) return local;
+    if (this.#remote.length === 0) {
+      return local;
+    }
     if (this.#merged === undefined || this.#local !== local) {
       this.#local = local;
       this.#merged = merge(local, this.#remote);

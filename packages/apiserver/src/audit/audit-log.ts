@@ -50,14 +50,18 @@ export class AuditLog implements AuditSink {
   /** @throws when the file cannot be opened */
   constructor(options: AuditLogOptions) {
     this.#options = options;
-    if (!this.#isFile) return;
+    if (!this.#isFile) {
+      return;
+    }
     mkdirSync(dirname(options.path), { recursive: true, mode: 0o700 });
     closeSync(openSync(options.path, 'a', FILE_MODE));
   }
 
   write(event: object): undefined {
     // A watch may end later than the log.
-    if (this.#isClosed) return;
+    if (this.#isClosed) {
+      return;
+    }
     const { logger, onLost } = this.#options;
     try {
       const line = Buffer.from(`${JSON.stringify(event)}\n`);
@@ -91,7 +95,9 @@ export class AuditLog implements AuditSink {
 
   #fileWithRoom(lineBytes: number): number {
     const { maxBytes } = this.#options;
-    if (lineBytes > maxBytes) throw new Error(`write length ${lineBytes} exceeds maximum file size ${maxBytes}`);
+    if (lineBytes > maxBytes) {
+      throw new Error(`write length ${lineBytes} exceeds maximum file size ${maxBytes}`);
+    }
     const file = this.#file ?? this.#open(FILE_MODE);
     return this.#sizeBytes + lineBytes > maxBytes ? this.#rotate() : file;
   }
@@ -107,7 +113,9 @@ export class AuditLog implements AuditSink {
     }
     this.#isWithinLine = false;
     const file = this.#open(old?.mode ?? FILE_MODE);
-    if (old !== undefined) fchownSync(file, old.uid, old.gid);
+    if (old !== undefined) {
+      fchownSync(file, old.uid, old.gid);
+    }
     return file;
   }
 
@@ -126,7 +134,9 @@ export class AuditLog implements AuditSink {
   #closeFile(): void {
     const file = this.#file;
     this.#file = undefined;
-    if (file !== undefined) closeSync(file);
+    if (file !== undefined) {
+      closeSync(file);
+    }
   }
 
   #deleteOldBackups(): void {

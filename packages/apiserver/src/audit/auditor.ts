@@ -84,7 +84,9 @@ export class AuditContext {
     this.#decision = evaluatePolicy(policy, caller, info);
     this.#write('RequestReceived');
     const { level } = this.#decision;
-    if (level !== 'Request' && level !== 'RequestResponse') return request;
+    if (level !== 'Request' && level !== 'RequestResponse') {
+      return request;
+    }
     this.#request = recorded(request);
     return this.#request;
   }
@@ -94,7 +96,9 @@ export class AuditContext {
   }
 
   setDecision({ kind, reason, error }: Decision): void {
-    if (error === undefined) this.#annotations['authorization.k8s.io/decision'] = kind === 'allow' ? 'allow' : 'forbid';
+    if (error === undefined) {
+      this.#annotations['authorization.k8s.io/decision'] = kind === 'allow' ? 'allow' : 'forbid';
+    }
     this.#annotations['authorization.k8s.io/reason'] = error === undefined ? reason : 'internal error';
   }
 
@@ -111,7 +115,9 @@ export class AuditContext {
     const written = auditLevels.indexOf(this.#decision?.level ?? 'None');
     const [domain = '', name = '', ...more] = key.split('/');
     const isValidKey = name !== '' && more.length === 0 && dns1123SubdomainProblems(domain).length === 0;
-    if (isValidKey && written >= auditLevels.indexOf(level)) this.#annotations[key] ??= value;
+    if (isValidKey && written >= auditLevels.indexOf(level)) {
+      this.#annotations[key] ??= value;
+    }
   }
 
   /**
@@ -124,7 +130,9 @@ export class AuditContext {
 
   /** Writes no further events for this request. */
   abandon(): void {
-    if (this.#decision !== undefined) this.#decision = { ...this.#decision, level: 'None' };
+    if (this.#decision !== undefined) {
+      this.#decision = { ...this.#decision, level: 'None' };
+    }
   }
 
   /** @param ended aborts when the response has ended */
@@ -135,18 +143,27 @@ export class AuditContext {
       this.#write('ResponseStarted', response);
       return;
     }
-    if (this.#decision.level === 'None') return;
+    if (this.#decision.level === 'None') {
+      return;
+    }
     const { verb, subresource } = this.#options.info;
     const isLong = isLongRunning(verb, subresource) || response.kind === 'upgrade';
-    if (isLong) this.#write('ResponseStarted', response);
+    if (isLong) {
+      this.#write('ResponseStarted', response);
+    }
     const complete = (): void => this.#write('ResponseComplete', response);
-    if (!isLong || response.kind === 'bytes' || ended.aborted) complete();
-    else ended.addEventListener('abort', complete, { once: true });
+    if (!isLong || response.kind === 'bytes' || ended.aborted) {
+      complete();
+    } else {
+      ended.addEventListener('abort', complete, { once: true });
+    }
   }
 
   #write(stage: AuditStage, response?: ApiResponse): void {
     const decision = this.#decision;
-    if (decision === undefined || decision.level === 'None' || decision.omitStages.has(stage)) return;
+    if (decision === undefined || decision.level === 'None' || decision.omitStages.has(stage)) {
+      return;
+    }
     const { auditId, request, info, clock, sink } = this.#options;
     const written = response?.kind === 'bytes' ? response.written : undefined;
     const annotations = {
@@ -192,7 +209,9 @@ function objectRef({ group, version, resource, subresource, namespace, name }: R
 }
 
 function withoutManagedFields(object: unknown): unknown {
-  if (!isObject(object) || !isObject(object['metadata'])) return object;
+  if (!isObject(object) || !isObject(object['metadata'])) {
+    return object;
+  }
   const { metadata, items } = object;
   const ofList = Array.isArray(items) ? { items: items.map(withoutManagedFields) } : {};
   return { ...object, metadata: omit(metadata, 'managedFields'), ...ofList };
@@ -200,9 +219,13 @@ function withoutManagedFields(object: unknown): unknown {
 
 /** YAML, and lists that are sent in chunks, are not recorded. */
 function responseJson(response: ApiResponse | undefined): unknown {
-  if (response?.kind !== 'bytes') return undefined;
+  if (response?.kind !== 'bytes') {
+    return undefined;
+  }
   const type = response.headers['content-type'];
-  if (type !== mediaTypes.json && type !== mediaTypes.protobuf) return undefined;
+  if (type !== mediaTypes.json && type !== mediaTypes.protobuf) {
+    return undefined;
+  }
   return decodedBody(Buffer.from(response.body), type);
 }
 

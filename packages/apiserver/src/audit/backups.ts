@@ -37,7 +37,9 @@ export function expiredBackups(
 
 function rotationTimeMs(logName: string, name: string): number | undefined {
   const text = timestampIn(logName, name) ?? timestampOfFormerBackup(logName, name);
-  if (text === undefined || !timestamp.test(text)) return undefined;
+  if (text === undefined || !timestamp.test(text)) {
+    return undefined;
+  }
   const timeMs = Date.parse(text.replace(timestamp, '$1T$2:$3:$4Z'));
   // JavaScript takes February 30 for a day in March.
   return !Number.isNaN(timeMs) && timestampOf(timeMs) === text ? timeMs : undefined;
@@ -47,7 +49,9 @@ function timestampIn(logName: string, name: string): string | undefined {
   const [stem, extension] = splitName(logName);
   const prefix = `${stem}-`;
   const suffix = [extension + COMPRESSED, extension].find((each) => name.endsWith(each));
-  if (!name.startsWith(prefix) || suffix === undefined) return undefined;
+  if (!name.startsWith(prefix) || suffix === undefined) {
+    return undefined;
+  }
   return name.slice(prefix.length, name.length - suffix.length);
 }
 

@@ -45,17 +45,23 @@ export function parseAuditPolicy(source: Source, warn: Warn): AuditPolicy {
     ...stageErrors(omitStages, 'omitStages'),
     ...rules.flatMap((rule, index) => ruleErrors(rule, `rules[${index}]`)),
   ];
-  if (errors.length > 0) throw new Error(aggregateText(errors));
-  if (rules.length === 0) throw new Error('loaded illegal policy with 0 rules');
+  if (errors.length > 0) {
+    throw new Error(aggregateText(errors));
+  }
+  if (rules.length === 0) {
+    throw new Error('loaded illegal policy with 0 rules');
+  }
   return policy as AuditPolicy;
 }
 
 function ruleErrors(rule: Decoded<typeof ruleShape>, path: string): readonly FieldError[] {
   const { level = '', nonResourceURLs = [], resources = [], namespaces = [] } = rule;
   const errors: FieldError[] = [];
-  if (level === '') errors.push(required(`${path}.level`));
-  else if (!auditLevels.some((known) => known === level))
+  if (level === '') {
+    errors.push(required(`${path}.level`));
+  } else if (!auditLevels.some((known) => known === level)) {
     errors.push(notSupported(`${path}.level`, level, auditLevels));
+  }
   for (const [index, url] of nonResourceURLs.entries()) {
     const at = `${path}.nonResourceURLs[${index}]`;
     if (url !== '*' && !url.startsWith('/')) {
@@ -67,7 +73,9 @@ function ruleErrors(rule: Decoded<typeof ruleShape>, path: string): readonly Fie
   }
   for (const { group = '', resources: names = [], resourceNames = [] } of resources) {
     const problems = group === '' || group === '*' ? [] : dns1123SubdomainProblems(group);
-    if (problems.length > 0) errors.push(invalidValue(`${path}.resources.group`, group, problems.join(',')));
+    if (problems.length > 0) {
+      errors.push(invalidValue(`${path}.resources.group`, group, problems.join(',')));
+    }
     if (resourceNames.length > 0 && names.length === 0) {
       const detail = 'using resourceNames requires at least one resource';
       errors.push(invalidValue(`${path}.resources.resourceNames`, resourceNames, detail));

@@ -46,7 +46,9 @@ const notLogged: AuditDecision = { level: 'None', omitStages: new Set() };
 /** The first matching rule applies. Without one, the request is not logged. */
 export function evaluatePolicy(policy: AuditPolicy, user: UserInfo, info: RequestInfo): AuditDecision {
   const rule = policy.rules.find((each) => matches(each, user, info));
-  if (rule === undefined || rule.level === 'None') return notLogged;
+  if (rule === undefined || rule.level === 'None') {
+    return notLogged;
+  }
   return {
     level: rule.level,
     omitStages: new Set([...(policy.omitStages ?? []), ...(rule.omitStages ?? [])]),
@@ -56,26 +58,42 @@ export function evaluatePolicy(policy: AuditPolicy, user: UserInfo, info: Reques
 
 function matches(rule: AuditRule, user: UserInfo, info: RequestInfo): boolean {
   const has = (list: readonly string[] | undefined, value: string) => !list?.length || list.includes(value);
-  if (!has(rule.users, user.name) || !has(rule.verbs, info.verb)) return false;
-  if (rule.userGroups?.length && !rule.userGroups.some((group) => user.groups.includes(group))) return false;
+  if (!has(rule.users, user.name) || !has(rule.verbs, info.verb)) {
+    return false;
+  }
+  if (rule.userGroups?.length && !rule.userGroups.some((group) => user.groups.includes(group))) {
+    return false;
+  }
   const hasResourceRules = (rule.namespaces?.length ?? 0) + (rule.resources?.length ?? 0) > 0;
   const hasPathRules = (rule.nonResourceURLs?.length ?? 0) > 0;
   if (info.isResourceRequest) {
-    if (hasPathRules && !hasResourceRules) return false;
+    if (hasPathRules && !hasResourceRules) {
+      return false;
+    }
     return has(rule.namespaces, info.namespace) && matchesResource(rule, info);
   }
-  if (hasResourceRules && !hasPathRules) return false;
+  if (hasResourceRules && !hasPathRules) {
+    return false;
+  }
   return !hasPathRules || rule.nonResourceURLs?.some((pattern) => matchesPath(pattern, info.path)) === true;
 }
 
 function matchesResource({ resources }: AuditRule, info: RequestInfo): boolean {
-  if (!resources?.length) return true;
+  if (!resources?.length) {
+    return true;
+  }
   const { group, resource, subresource, name } = info;
   const combined = subresource === '' ? resource : `${resource}/${subresource}`;
   return resources.some((each) => {
-    if (each.group !== '*' && (each.group ?? '') !== group) return false;
-    if (each.resourceNames?.length && !each.resourceNames.includes(name)) return false;
-    if (!each.resources?.length) return true;
+    if (each.group !== '*' && (each.group ?? '') !== group) {
+      return false;
+    }
+    if (each.resourceNames?.length && !each.resourceNames.includes(name)) {
+      return false;
+    }
+    if (!each.resources?.length) {
+      return true;
+    }
     return each.resources.some(
       (pattern) =>
         pattern === '*' ||

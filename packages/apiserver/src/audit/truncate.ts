@@ -3,7 +3,9 @@
 /** @returns the event, without its objects if it is too large; undefined if it is too large even then */
 export function truncateEvent(event: object, bytesMax: number | undefined): object | undefined {
   const fits = (each: object): boolean => bytesMax === undefined || Buffer.byteLength(JSON.stringify(each)) <= bytesMax;
-  if (fits(event)) return event;
+  if (fits(event)) {
+    return event;
+  }
   const {
     requestObject: _request,
     responseObject: _response,

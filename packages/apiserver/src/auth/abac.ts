@@ -32,7 +32,9 @@ const shape = { ...typeShape, spec: { ...unversionedShape, apiGroup: 'string', n
 /** @throws Error that names the line */
 export function readAbacPolicies(text: string, path: string, warn: Warn): readonly AbacPolicy[] {
   return text.split('\n').flatMap((line, index) => {
-    if (/^\s*(#|$)/.test(line)) return [];
+    if (/^\s*(#|$)/.test(line)) {
+      return [];
+    }
     const warnOfLine: Warn = (problem) => warn(`line ${index + 1}: ${problem}`);
     const policy = explaining(`error reading policy file ${path}, line ${index + 1}`, () => policyOf(line, warnOfLine));
     // A wildcard does not include anonymous requests.
@@ -45,10 +47,14 @@ function policyOf(line: string, warn: Warn): AbacPolicy {
   const { fields, problems } = decodeFields(document, shape);
   const { apiVersion, kind, spec = {} } = fields;
   if (apiVersion === API_VERSION && kind === 'Policy') {
-    for (const problem of problems) warn(problem);
+    for (const problem of problems) {
+      warn(problem);
+    }
     return spec;
   }
-  if (apiVersion && kind) throw new Error(`no kind "${kind}" is registered for version "${apiVersion}"`);
+  if (apiVersion && kind) {
+    throw new Error(`no kind "${kind}" is registered for version "${apiVersion}"`);
+  }
   warn('it is an unversioned rule, in which a missing field matches everything');
   const old = decodeFields(document, unversionedShape).fields;
   return {
@@ -75,12 +81,16 @@ export function abacAuthorizer(policies: readonly AbacPolicy[]): Authorizer {
 }
 
 function isAbout({ user, group }: AbacPolicy, subject: UserInfo): boolean {
-  if (!user && !group) return false;
+  if (!user && !group) {
+    return false;
+  }
   return (!user || user === subject.name) && (!group || subject.groups.includes(group));
 }
 
 function allows(policy: AbacPolicy, attributes: AuthorizationAttributes): boolean {
-  if (policy.readonly && !READ_VERBS.includes(attributes.verb)) return false;
+  if (policy.readonly && !READ_VERBS.includes(attributes.verb)) {
+    return false;
+  }
   if (attributes.isResourceRequest) {
     return (
       matches(policy.namespace, attributes.namespace) &&
@@ -99,7 +109,11 @@ function matches(pattern: string | undefined, value: string): boolean {
 function rulesOf({ readonly, apiGroup = '', resource, nonResourcePath }: AbacPolicy): readonly PolicyRule[] {
   const verbs = readonly ? READ_VERBS : ['*'];
   const rules: PolicyRule[] = [];
-  if (resource) rules.push({ verbs, apiGroups: [apiGroup], resources: [resource] });
-  if (nonResourcePath) rules.push({ verbs, nonResourceURLs: [nonResourcePath] });
+  if (resource) {
+    rules.push({ verbs, apiGroups: [apiGroup], resources: [resource] });
+  }
+  if (nonResourcePath) {
+    rules.push({ verbs, nonResourceURLs: [nonResourcePath] });
+  }
   return rules;
 }

@@ -56,7 +56,9 @@ describe('a permission for one Secret', () => {
     await api.request('POST', `${rbac}/namespaces/default/rolebindings`, {
       body: { metadata: { name: 'bob' }, ...binding },
     });
-    for (const name of ['own', 'other']) await api.request('POST', secrets, { body: { metadata: { name } } });
+    for (const name of ['own', 'other']) {
+      await api.request('POST', secrets, { body: { metadata: { name } } });
+    }
   });
 
   it('lists that Secret by its name', async () => {

@@ -68,7 +68,9 @@ export class AuthMetrics {
 
   authenticated({ certificate }: Peer, nowMs: number, elapsedMs: number): void {
     this.#logins.success(elapsedMs);
-    if (certificate.kind === 'trusted') this.#expiration.observe((certificate.expiresAtMs - nowMs) / 1000);
+    if (certificate.kind === 'trusted') {
+      this.#expiration.observe((certificate.expiresAtMs - nowMs) / 1000);
+    }
   }
 
   authenticationFailed(hadCredentials: boolean, elapsedMs: number): void {

@@ -64,12 +64,16 @@ export class Authenticator {
       proxyCertificate &&
       proxiedUser(request, this.#checkExpiry(proxyCertificate), this.#frontProxy);
     const userOrProblem = proxied ?? certificateUser(this.#checkExpiry(certificate));
-    if (typeof userOrProblem === 'object') return userOrProblem;
+    if (typeof userOrProblem === 'object') {
+      return userOrProblem;
+    }
     // An invalid certificate is reported only if there is no token either.
     const token = bearerToken(request);
     const sent = token === undefined ? webSocketToken(request) : { token };
     if (sent !== undefined) {
-      if ('problem' in sent) throw this.#unauthorized(sent.problem);
+      if ('problem' in sent) {
+        throw this.#unauthorized(sent.problem);
+      }
       return this.#fromToken(sent.token);
     }
     if (userOrProblem !== undefined) {
@@ -82,13 +86,17 @@ export class Authenticator {
   }
 
   #isOpen(path: string): boolean {
-    if (this.#configured === undefined) return anonymousPaths.test(path) || this.#openPaths.includes(path);
+    if (this.#configured === undefined) {
+      return anonymousPaths.test(path) || this.#openPaths.includes(path);
+    }
     return this.#configured === 'all' || this.#configured.includes(path);
   }
 
   /** Expiry is judged by this server's clock, which a fault may have set apart from the machine's. */
   #checkExpiry(certificate: ClientCertificate): ClientCertificate {
-    if (certificate.kind !== 'trusted' || this.#clock.now() <= certificate.expiresAtMs) return certificate;
+    if (certificate.kind !== 'trusted' || this.#clock.now() <= certificate.expiresAtMs) {
+      return certificate;
+    }
     return {
       kind: 'untrusted',
       reason: `x509: certificate has expired or is not yet valid: it expired on ${new Date(certificate.expiresAtMs).toISOString()}`,

@@ -138,7 +138,9 @@ export class AuthorizerChain implements Authorizer {
       if (decision.reason !== '') {
         reasons.push(`${name}: ${decision.reason}`);
       }
-      if (decision.error !== undefined) errors = [...(errors ?? []), decision.error];
+      if (decision.error !== undefined) {
+        errors = [...(errors ?? []), decision.error];
+      }
     }
     return { kind: 'noOpinion', reason: reasons.join('\n'), ...(errors && { error: aggregated(errors) }) };
   }

@@ -49,8 +49,9 @@ it('a WebSocket may have its token in a subprotocol, beside another', async () =
     (await api.request('GET', secrets, { user: null, headers: { upgrade, 'sec-websocket-protocol': protocols } })).json
       .message;
   expect(await answer(`${token}, binary.k8s.io`)).toContain('User "jane" cannot list');
-  for (const protocols of [token, `${token}, ${token}`, `${token}=, binary.k8s.io`])
+  for (const protocols of [token, `${token}, ${token}`, `${token}=, binary.k8s.io`]) {
     expect(await answer(protocols)).toBe('Unauthorized');
+  }
   expect(await answer(`${token}, binary.k8s.io`, 'SPDY/3.1')).toBe('Unauthorized');
 });
 

@@ -60,7 +60,9 @@ export class BearerTokens {
   #check(token: string, audiences: readonly string[]): Promise<TokenResult> {
     const { external } = this.#sources;
     const builtIn = this.#builtIn(token, audiences);
-    if (external === undefined) return builtIn;
+    if (external === undefined) {
+      return builtIn;
+    }
     return builtIn.then(async (first) => {
       const second = first.kind === 'user' ? first : await external(token, audiences);
       return second.kind === 'foreign' ? first : second;

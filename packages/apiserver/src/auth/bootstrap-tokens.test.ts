@@ -124,6 +124,8 @@ describe('cluster-info', () => {
     expect([status, json.data]).toEqual([200, { kubeconfig: 'text' }]);
     expect((await api.request('PUT', path, { user: null, body: {} })).status).toBe(403);
     const others = ['/api/v1/namespaces/kube-public/configmaps', `${path}/x`, `${path}-other`];
-    for (const other of others) expect((await api.request('GET', other, { user: null })).status).toBe(401);
+    for (const other of others) {
+      expect((await api.request('GET', other, { user: null })).status).toBe(401);
+    }
   });
 });

@@ -49,7 +49,9 @@ it('a RoleBinding reaches no resource of the cluster through a path in its names
   await expect.poll(() => api.server.kinds.ofKind('example.com/v1', 'Zone')).toBeDefined();
   const served = [];
   for (const { resource } of api.server.kinds.all()) {
-    if (resource.namespaced) continue;
+    if (resource.namespaced) {
+      continue;
+    }
     const prefix = resource.group === '' ? '/api/v1' : `/apis/${resource.group}/${resource.version}`;
     const collection = `${prefix}/namespaces/default/${resource.resource}`;
     const paths = [
@@ -60,7 +62,9 @@ it('a RoleBinding reaches no resource of the cluster through a path in its names
     for (const path of paths) {
       for (const method of ['GET', 'POST', 'PUT', 'DELETE']) {
         const { text } = await api.request(method, `${path}?dryRun=All`, { user, body: { metadata: { name: 'n' } } });
-        if (!/could not find the requested resource|404 page not found/.test(text)) served.push(`${method} ${path}`);
+        if (!/could not find the requested resource|404 page not found/.test(text)) {
+          served.push(`${method} ${path}`);
+        }
       }
     }
   }

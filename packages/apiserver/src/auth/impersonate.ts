@@ -31,14 +31,18 @@ export class Impersonation {
     attributesOfRequest: () => AuthorizationAttributes,
   ): UserInfo {
     const wanted = wantedUser(request);
-    if (wanted === undefined) return caller;
+    if (wanted === undefined) {
+      return caller;
+    }
     const last = this.#lastModes.get(caller.name);
     const modes = modesFor(wanted, caller).toSorted((one, other) => Number(other === last) - Number(one === last));
     let firstRefusal: StatusError | undefined;
     for (const mode of modes) {
       const refusal = refusalIn(mode, wanted, attributesOfRequest(), authorizer);
       if (refusal === undefined) {
-        if (this.#lastModes.size >= CALLERS_MAX) this.#lastModes.clear();
+        if (this.#lastModes.size >= CALLERS_MAX) {
+          this.#lastModes.clear();
+        }
         this.#lastModes.set(caller.name, mode);
         return { ...wanted, groups: withAuthenticationGroup(wanted.name, groupsOf(wanted, mode)) };
       }
@@ -49,7 +53,9 @@ export class Impersonation {
 }
 
 function wantedUser(request: ApiRequest): UserInfo | undefined {
-  if (!hasHeader(request, 'impersonate-')) return undefined;
+  if (!hasHeader(request, 'impersonate-')) {
+    return undefined;
+  }
   const [name = ''] = headerTexts(request, 'impersonate-user');
   const [uid = ''] = headerTexts(request, 'impersonate-uid');
   const wanted = {
@@ -58,8 +64,12 @@ function wantedUser(request: ApiRequest): UserInfo | undefined {
     groups: headerTexts(request, 'impersonate-group'),
     extra: extraOf(request, [EXTRA_PREFIX]),
   };
-  if (name !== '') return wanted;
-  if (hasOnlyName(wanted)) return undefined;
+  if (name !== '') {
+    return wanted;
+  }
+  if (hasOnlyName(wanted)) {
+    return undefined;
+  }
   throw badRequest(`requested ${goUser(wanted.groups, wanted.extra, uid)} without impersonating a user name`);
 }
 
@@ -75,16 +85,24 @@ function nodeOf({ name }: UserInfo): string | undefined {
 function modesFor(wanted: UserInfo, caller: UserInfo): readonly Mode[] {
   const node = nodeOf(wanted);
   const isAccount = parseServiceAccountUser(wanted.name) !== undefined;
-  if (node === undefined && !isAccount) return ['user-info', 'unconstrained'];
-  if (!hasOnlyName(wanted)) return ['unconstrained'];
-  if (isAccount) return ['serviceaccount', 'unconstrained'];
+  if (node === undefined && !isAccount) {
+    return ['user-info', 'unconstrained'];
+  }
+  if (!hasOnlyName(wanted)) {
+    return ['unconstrained'];
+  }
+  if (isAccount) {
+    return ['serviceaccount', 'unconstrained'];
+  }
   const ownNodes = caller.extra['authentication.kubernetes.io/node-name'] ?? [];
   const isOwn = parseServiceAccountUser(caller.name) !== undefined && ownNodes.length === 1 && ownNodes[0] === node;
   return [...(isOwn ? (['associated-node'] as const) : []), 'arbitrary-node', 'unconstrained'];
 }
 
 function groupsOf(wanted: UserInfo, mode: Mode): readonly string[] {
-  if (mode === 'associated-node' || mode === 'arbitrary-node') return [groups.nodes];
+  if (mode === 'associated-node' || mode === 'arbitrary-node') {
+    return [groups.nodes];
+  }
   const account = parseServiceAccountUser(wanted.name);
   return wanted.groups.length === 0 && account !== undefined ? serviceAccountGroups(account.namespace) : wanted.groups;
 }
@@ -104,7 +122,9 @@ function refusalIn(
   for (const check of checks) {
     const ruledOut = isConstrained && check.verb === verb ? neverAllowed(check) : undefined;
     const decision = ruledOut === undefined ? authorizer.authorize(check) : { kind: 'deny', reason: ruledOut };
-    if (decision.kind !== 'allow') return forbidden(check, check.name, forbiddenText(check, decision.reason));
+    if (decision.kind !== 'allow') {
+      return forbidden(check, check.name, forbiddenText(check, decision.reason));
+    }
   }
   return undefined;
 }
@@ -130,13 +150,21 @@ function neverAllowed({ resource, subresource, name }: AuthorizationAttributes):
   if (resource === 'groups' && (name === '' || name === groups.masters)) {
     return `impersonating the ${name || 'empty string'} group is not allowed`;
   }
-  if (resource !== 'userextras') return undefined;
-  if (!/^[^/A-Z]+\/[^A-Z]+$/.test(subresource)) return 'impersonating an invalid key in extra is not allowed';
+  if (resource !== 'userextras') {
+    return undefined;
+  }
+  if (!/^[^/A-Z]+\/[^A-Z]+$/.test(subresource)) {
+    return 'impersonating an invalid key in extra is not allowed';
+  }
   return name === '' ? 'impersonating the empty string value in extra is not allowed' : undefined;
 }
 
 function hasHeader(request: ApiRequest, prefix: string): boolean {
-  for (const name of request.headerNames()) if (name.startsWith(prefix)) return true;
+  for (const name of request.headerNames()) {
+    if (name.startsWith(prefix)) {
+      return true;
+    }
+  }
   return false;
 }
 

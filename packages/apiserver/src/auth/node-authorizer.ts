@@ -53,11 +53,17 @@ export class NodeAuthorizer implements Authorizer {
     reader.onChange(resources.pods, (event) => {
       const before = event.previous?.attributes.fields['spec.nodeName'] ?? '';
       const now = event.current?.attributes.fields['spec.nodeName'] ?? '';
-      if (before === now) return;
+      if (before === now) {
+        return;
+      }
       const key = `${event.entry.namespace}/${event.entry.name}`;
       this.#pods.get(before)?.delete(key);
-      if (this.#pods.get(before)?.size === 0) this.#pods.delete(before);
-      if (now !== '') getOrInsert(this.#pods, now, () => new Set()).add(key);
+      if (this.#pods.get(before)?.size === 0) {
+        this.#pods.delete(before);
+      }
+      if (now !== '') {
+        getOrInsert(this.#pods, now, () => new Set()).add(key);
+      }
     });
     const isInUse = (names: (pod: Pod) => ReadonlySet<string>): Relation => {
       return ({ namespace, name }, node) =>
@@ -118,7 +124,9 @@ export class NodeAuthorizer implements Authorizer {
   }
 
   #podKeysOf(node: string): ReadonlySet<string> {
-    if (this.#roleDelay.isWaiting) return NO_PODS;
+    if (this.#roleDelay.isWaiting) {
+      return NO_PODS;
+    }
     return this.#pods.get(node) ?? NO_PODS;
   }
 

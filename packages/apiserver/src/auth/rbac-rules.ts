@@ -24,13 +24,19 @@ function resourceMatches(allowed: readonly string[] | undefined, resource: strin
   if (allowed === undefined) {
     return false;
   }
-  if (subresource === '') return matches(allowed, resource);
+  if (subresource === '') {
+    return matches(allowed, resource);
+  }
   return matches(allowed, `${resource}/${subresource}`) || allowed.includes(`*/${subresource}`);
 }
 
 function nameMatches(allowed: readonly string[] | undefined, name: string): boolean {
-  if (allowed === undefined || allowed.length === 0) return true;
-  if (allowed.length <= NAMES_SCANNED_MAX) return allowed.includes(name);
+  if (allowed === undefined || allowed.length === 0) {
+    return true;
+  }
+  if (allowed.length <= NAMES_SCANNED_MAX) {
+    return allowed.includes(name);
+  }
   const names = nameSets.get(allowed) ?? new Set(allowed);
   nameSets.set(allowed, names);
   return names.has(name);
@@ -57,12 +63,20 @@ function* breakDown(rule: PolicyRule): Generator<PolicyRule> {
     for (const resource of resources) {
       for (const verb of verbs) {
         const base = { verbs: [verb], apiGroups: [group], resources: [resource] };
-        if (resourceNames.length === 0) yield base;
-        for (const name of resourceNames) yield { ...base, resourceNames: [name] };
+        if (resourceNames.length === 0) {
+          yield base;
+        }
+        for (const name of resourceNames) {
+          yield { ...base, resourceNames: [name] };
+        }
       }
     }
   }
-  for (const url of nonResourceURLs) for (const verb of verbs) yield { verbs: [verb], nonResourceURLs: [url] };
+  for (const url of nonResourceURLs) {
+    for (const verb of verbs) {
+      yield { verbs: [verb], nonResourceURLs: [url] };
+    }
+  }
 }
 
 /** How many single permissions the rules grant: a few kilobytes of lists can multiply to billions. */
@@ -92,7 +106,9 @@ function covers(owner: PolicyRule, part: PolicyRule): boolean {
 
 /** An empty list stands for all names. `*` is a name like any other. */
 function coversNames(owned: readonly string[], wanted: readonly string[]): boolean {
-  if (wanted.length === 0) return owned.length === 0;
+  if (wanted.length === 0) {
+    return owned.length === 0;
+  }
   return wanted.every((name) => nameMatches(owned, name));
 }
 
@@ -113,7 +129,9 @@ export function describeRules(parts: readonly PolicyRule[]): string {
   for (const { verbs, ...rest } of parts) {
     const key = JSON.stringify(rest.nonResourceURLs === undefined ? rest : [rest, verbs]);
     const line = joined.get(key) ?? { ...rest, verbs: [] };
-    for (const verb of verbs) line.verbs.push(verb);
+    for (const verb of verbs) {
+      line.verbs.push(verb);
+    }
     joined.set(key, line);
   }
   return [...new Set([...joined.values()].map(describeRule))].sort().join('\n');

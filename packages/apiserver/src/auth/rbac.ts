@@ -102,10 +102,14 @@ export class RbacAuthorizer implements Authorizer {
     const reached = new Map([[role.metadata?.name, role]]);
     for (const { aggregationRule } of reached.values()) {
       const selectors = aggregationRule?.clusterRoleSelectors ?? [];
-      if (selectors.length === 0) continue;
+      if (selectors.length === 0) {
+        continue;
+      }
       for (const other of this.#reader.all(resources.clusterroles)) {
         const { name, labels } = other.metadata;
-        if (selectors.some((selector) => labelSelectorMatches(selector, labels))) reached.set(name, other);
+        if (selectors.some((selector) => labelSelectorMatches(selector, labels))) {
+          reached.set(name, other);
+        }
       }
     }
     return [...reached.values()].flatMap(({ rules }) => rules ?? []);
@@ -114,7 +118,9 @@ export class RbacAuthorizer implements Authorizer {
   #grants(user: UserInfo, namespace: string): readonly Grant[] {
     this.#cluster ??= indexBySubject(this.#reader.all(resources.clusterrolebindings));
     const grants = grantsOf(this.#cluster, user);
-    if (namespace === '') return grants;
+    if (namespace === '') {
+      return grants;
+    }
     this.#namespaced ??= indexByNamespace(this.#reader.all(resources.rolebindings));
     const inNamespace = this.#namespaced.get(namespace);
     return inNamespace === undefined ? grants : grants.concat(grantsOf(inNamespace, user));
@@ -157,7 +163,9 @@ function grantsOf({ users, groups }: GrantsBySubject, user: UserInfo): readonly 
   let grants: readonly Grant[] = users.get(user.name) ?? [];
   for (const group of user.groups) {
     const more = groups.get(group);
-    if (more !== undefined) grants = grants.concat(more);
+    if (more !== undefined) {
+      grants = grants.concat(more);
+    }
   }
   return grants;
 }

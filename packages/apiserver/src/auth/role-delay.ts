@@ -45,7 +45,9 @@ export class RoleDelay {
 
   /** Begins the delay, and resolves at its end. */
   async wait(signal: AbortSignal): Promise<void> {
-    if (this.#delayMs === 0) return;
+    if (this.#delayMs === 0) {
+      return;
+    }
     this.#isWaiting = true;
     await this.#clock.sleep(this.#delayMs, signal);
     await this.#spendRequestCpu(signal);
@@ -57,7 +59,9 @@ export class RoleDelay {
     return {
       authorize: (attributes) => (this.#isWaiting ? NO_OPINION : authorizer.authorize(attributes)),
       rulesFor: (user, namespace) => {
-        if (this.#isWaiting) return NO_RULES;
+        if (this.#isWaiting) {
+          return NO_RULES;
+        }
         return authorizer.rulesFor?.(user, namespace) ?? NO_RULES;
       },
     };

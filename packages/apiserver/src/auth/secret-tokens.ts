@@ -58,13 +58,17 @@ export class SecretTokens {
       serviceAccountUID: uid,
     };
     for (const [claimName, value] of Object.entries(required)) {
-      if (!value) return invalidToken(`${claimName} claim is missing`);
+      if (!value) {
+        return invalidToken(`${claimName} claim is missing`);
+      }
     }
     if (claims.sub !== serviceAccountUser(namespace, name)) {
       return invalidToken('sub claim is invalid');
     }
     const problem = this.#reader && (await lookUp(this.#reader, token, { namespace, name, uid }, claim('secret.name')));
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      return problem;
+    }
     const user = {
       name: claims.sub,
       uid,

@@ -153,11 +153,15 @@ export class ServiceAccountTokens {
     let problem = 'invalid signature, no keys found';
     for (const { jwk, verify } of this.options.keys.verifying) {
       // A token without a key ID may be from any key.
-      if (keyId && keyId !== jwk.kid) continue;
+      if (keyId && keyId !== jwk.kid) {
+        continue;
+      }
       try {
         await verify(token);
         const mistyped = claimTypeProblem(claims, serviceAccountClaimTypes);
-        if (mistyped !== undefined) return invalidToken(mistyped);
+        if (mistyped !== undefined) {
+          return invalidToken(mistyped);
+        }
         this.#verified.set(token, claims, token.length);
         return claims;
       } catch (error) {
@@ -181,9 +185,13 @@ export class ServiceAccountTokens {
       return `service account ${namespace}/${serviceaccount.name} has been deleted`;
     }
     const ofSecret = secret ? await this.#checkBoundObject(resources.secrets, namespace, secret) : undefined;
-    if (ofSecret !== undefined) return ofSecret;
+    if (ofSecret !== undefined) {
+      return ofSecret;
+    }
     // A token that is bound to a pod names its node only for information.
-    if (pod) return this.#checkBoundObject(resources.pods, namespace, pod);
+    if (pod) {
+      return this.#checkBoundObject(resources.pods, namespace, pod);
+    }
     return node ? this.#checkBoundObject(resources.nodes, '', node) : undefined;
   }
 
@@ -212,9 +220,15 @@ export class ServiceAccountTokens {
 
 /** Upstream: go-jose's Claims.Validate, which drops the fractions of seconds. */
 function timeProblem({ nbf = 0, exp = 0, iat = 0 }: JWTPayload, nowSeconds: number): string | undefined {
-  if (nowSeconds + LEEWAY_SECONDS < Math.trunc(nbf)) return 'service account token is not valid yet';
-  if (nowSeconds - LEEWAY_SECONDS > Math.trunc(exp)) return 'service account token has expired';
-  if (nowSeconds + LEEWAY_SECONDS < Math.trunc(iat)) return 'service account token is issued in the future';
+  if (nowSeconds + LEEWAY_SECONDS < Math.trunc(nbf)) {
+    return 'service account token is not valid yet';
+  }
+  if (nowSeconds - LEEWAY_SECONDS > Math.trunc(exp)) {
+    return 'service account token has expired';
+  }
+  if (nowSeconds + LEEWAY_SECONDS < Math.trunc(iat)) {
+    return 'service account token is issued in the future';
+  }
   return undefined;
 }
 

@@ -27,8 +27,12 @@ export function readTokenFile(text: string, warn: Warn): ReadonlyMap<string, Use
       warn(`empty token has been found in entry ${index + 1}, which is ignored`);
       continue;
     }
-    if (users.has(fingerprint(token))) warn(`duplicate token has been found in entry ${index + 1}, which wins`);
-    if (line.length > 4) warn(`entry ${index + 1} has only its first group: put several groups in double quotes`);
+    if (users.has(fingerprint(token))) {
+      warn(`duplicate token has been found in entry ${index + 1}, which wins`);
+    }
+    if (line.length > 4) {
+      warn(`entry ${index + 1} has only its first group: put several groups in double quotes`);
+    }
     const userGroups = list === '' ? [] : list.split(',').map((group) => group.trim());
     users.set(fingerprint(token), authenticated({ name, uid, groups: userGroups, extra: {} }));
   }

@@ -160,7 +160,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
   });
   const rbac = new RbacAuthorizer(reader);
   const roleDelay = new RoleDelay(clock, parts.roleDelayMs, async (signal) => {
-    if (!platform.meter?.isLimited) return;
+    if (!platform.meter?.isLimited) {
+      return;
+    }
     await platform.meter.accept?.(signal);
     await platform.meter.serve(signal);
   });
@@ -270,7 +272,9 @@ export function assemble(options: ApiserverOptions): Apiserver {
   const onUnauthenticated = (reason: string | undefined, elapsedMs: number): void => {
     authMetrics.authenticationFailed(reason !== undefined, elapsedMs);
     // The client gets only 401, so this is where an administrator finds the reason.
-    if (reason !== undefined) logger.warn({ err: { message: reason } }, 'Unable to authenticate the request');
+    if (reason !== undefined) {
+      logger.warn({ err: { message: reason } }, 'Unable to authenticate the request');
+    }
   };
   const handle = createHandler({
     authenticator: new Authenticator(

@@ -16,8 +16,9 @@ export function startAuditWebhook(
   const { clock, logger, scope } = host;
   const rate = flags['audit-webhook-batch-throttle-qps'];
   const throttle = { perSecond: Number(rate), burst: flags['audit-webhook-batch-throttle-burst'] };
-  if (flags['audit-webhook-batch-throttle-enable'] && !(throttle.perSecond > 0))
+  if (flags['audit-webhook-batch-throttle-enable'] && !(throttle.perSecond > 0)) {
     throw new Error(`invalid audit batch webhook throttle QPS ${rate}, must be a positive number`);
+  }
   const truncate = {
     eventBytesMax: flags['audit-webhook-truncate-max-event-size'],
     batchBytesMax: flags['audit-webhook-truncate-max-batch-size'],

@@ -19,17 +19,24 @@ export async function startAudit(
 ): Promise<Auditor | undefined> {
   const { 'audit-policy-file': file, 'audit-log-path': path, 'audit-webhook-config-file': kubeconfig } = flags;
   const { clock, logger, metrics, scope } = host;
-  if (file === undefined && kubeconfig) logger.warn({}, 'without --audit-policy-file the audit webhook gets no events');
-  if (file === undefined && path)
+  if (file === undefined && kubeconfig) {
+    logger.warn({}, 'without --audit-policy-file the audit webhook gets no events');
+  }
+  if (file === undefined && path) {
     logger.warn({}, 'No audit policy file provided, no events will be recorded for log backend');
-  if (file === undefined) return undefined;
+  }
+  if (file === undefined) {
+    return undefined;
+  }
   const warn = (problem: string): void =>
     fileWarnings(logger, file)(`Audit policy contains errors, falling back to lenient decoding: ${problem}`);
   const policy = await platform
     .readFile(file)
     .then((source) => parseAuditPolicy(source, warn))
     .catch(explained(`loading audit policy file: ${file}`));
-  if (path === undefined && !kubeconfig) return undefined;
+  if (path === undefined && !kubeconfig) {
+    return undefined;
+  }
   const events = metrics.counter(
     'apiserver_audit_event_total',
     'Counter of audit events generated and sent to the audit backend.',
@@ -74,7 +81,9 @@ export async function startAudit(
     write: (event) => {
       events.inc();
       const lostBefore = lostEvents;
-      if (log !== undefined) writeToLog(log, event);
+      if (log !== undefined) {
+        writeToLog(log, event);
+      }
       const delivery = webhook?.write(event);
       const isRefused = lostEvents > lostBefore && flags['audit-log-mode'] === 'blocking-strict';
       return isRefused ? Promise.resolve(false) : delivery;

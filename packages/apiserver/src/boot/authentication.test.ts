@@ -9,7 +9,9 @@ import { startLoginSite } from '../testing/login-server.ts';
 let serve = (_request, response) => response.end();
 let keyFetches = 0;
 const site = await startLoginSite((request, response) => {
-  if (request.url === '/jwks') keyFetches++;
+  if (request.url === '/jwks') {
+    keyFetches++;
+  }
   void serve(request, response);
 });
 afterAll(site.close);
@@ -27,7 +29,9 @@ function provider(kid) {
     serve: real.callback(),
     async issue(claims = {}, { client = 'kubernetes', expiresAt } = {}) {
       const token = new real.IdToken({}, { client: await real.Client.find(client) });
-      for (const [name, value] of Object.entries({ sub: 'jane', ...claims })) token.set(name, value);
+      for (const [name, value] of Object.entries({ sub: 'jane', ...claims })) {
+        token.set(name, value);
+      }
       return token.issue({ use: 'idtoken', expiresAt });
     },
   };
@@ -106,8 +110,9 @@ describe('--oidc-*', () => {
     expect((await reviewed({ iat: 4e9 })).authenticated).toBe(true);
     expect((await reviewed({ iat: '4000000000' })).authenticated).toBe(true);
     expect((await reviewed({}, wide)).error).toContain('failed to verify id token signature');
-    for (const change of [{ iat: 'now' }, { iat: null }, { aud: ['kubernetes', 1] }, { at_hash: 1 }])
+    for (const change of [{ iat: 'now' }, { iat: null }, { aud: ['kubernetes', 1] }, { at_hash: 1 }]) {
       expect((await reviewed(change)).error).toContain(`cannot unmarshal the claim "${Object.keys(change)[0]}"`);
+    }
   });
 
   test("tells when an issuer's keys were fetched, and the hash of what it sent", async () => {
@@ -235,8 +240,9 @@ test.each([
 ])('--anonymous-auth=%s', async (value, statuses) => {
   await using api = await site.apiserver([`--anonymous-auth=${value}`]);
   expect([await anonymously(api, '/version'), await anonymously(api, '/api/v1/pods')]).toEqual(statuses);
-  for (const authorization of ['Basic YTpi', 'Bearer '])
+  for (const authorization of ['Basic YTpi', 'Bearer ']) {
     expect((await api.request('GET', '/version', { user: null, headers: { authorization } })).status).toBe(statuses[0]);
+  }
 });
 
 test('the token webhook is asked once for each answer until that expires, and errors are not kept', async () => {
@@ -244,9 +250,12 @@ test('the token webhook is asked once for each answer until that expires, and er
   serve = async (request, response) => {
     const { apiVersion, spec } = await json(request);
     seen.push([apiVersion, request.headers.authorization, spec.token]);
-    if (spec.token === 's3cret') return response.writeHead(403).end(`what is ${spec.token}?`);
-    if (spec.token === 'newer')
+    if (spec.token === 's3cret') {
+      return response.writeHead(403).end(`what is ${spec.token}?`);
+    }
+    if (spec.token === 'newer') {
       return response.end(JSON.stringify({ apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', status: {} }));
+    }
     response.end(
       JSON.stringify({ status: { authenticated: spec.token === 'good', user: { username: 'joe', groups: ['qa'] } } }),
     );
@@ -258,7 +267,9 @@ test('the token webhook is asked once for each answer until that expires, and er
     groups: ['qa', 'system:authenticated'],
   });
   expect(seen).toEqual([['authentication.k8s.io/v1beta1', 'Bearer of-the-api-server', 'good']]);
-  for (const token of ['bad', 'bad', 's3cret', 's3cret']) expect((await whoami(api, token)).status).toBe(401);
+  for (const token of ['bad', 'bad', 's3cret', 's3cret']) {
+    expect((await whoami(api, token)).status).toBe(401);
+  }
   await whoami(api, 'good');
   expect(seen.map(([, , token]) => token)).toEqual(['good', 'bad', 's3cret', 's3cret']);
   expect(api.logs.join()).toContain('what is [token]?');

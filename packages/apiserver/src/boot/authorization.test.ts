@@ -9,8 +9,11 @@ const site = await startLoginSite(async (request, response) => {
   const body = await json(request);
   seen.push(body);
   const status = await answer(body.spec);
-  if (typeof status === 'number') response.writeHead(status).end();
-  else response.end(JSON.stringify({ ...status.type, status }));
+  if (typeof status === 'number') {
+    response.writeHead(status).end();
+  } else {
+    response.end(JSON.stringify({ ...status.type, status }));
+  }
 });
 afterAll(site.close);
 beforeEach(() => {
@@ -45,8 +48,9 @@ describe('authorization webhooks', () => {
       `--authorization-webhook-config-file=${site.kubeconfig}`,
     ]);
     const query = '?labelSelector=a%3Db&fieldSelector=metadata.name!%3Dx';
-    for (const path of ['/api', maps + query, maps + query])
+    for (const path of ['/api', maps + query, maps + query]) {
       expect((await api.request('GET', path, { user })).status).toBe(200);
+    }
     expect(seen).toMatchObject([
       { apiVersion: 'authorization.k8s.io/v1beta1', spec: { user: 'jane', group: ['dev', 'system:authenticated'] } },
     ]);
@@ -95,8 +99,9 @@ describe('authorization webhooks', () => {
     /** The status without the last verb, and with it. */
     const needs = async (all, method, path, options) => {
       const statuses = [];
-      for (verbs of [all.slice(0, -1), all])
+      for (verbs of [all.slice(0, -1), all]) {
         statuses.push((await api.request(method, path, { user, ...options })).status);
+      }
       return statuses;
     };
     const headers = { 'impersonate-user': 'joe', 'impersonate-group': 'qa' };
@@ -177,9 +182,13 @@ describe('the audit webhook', async () => {
     answer = () => held.promise;
     {
       await using api = await start('batch-max-size=2', 'batch-buffer-size=3', 'batch-max-wait=1h');
-      for (const name of 'ab') await api.request('GET', `${maps}/${name}`);
+      for (const name of 'ab') {
+        await api.request('GET', `${maps}/${name}`);
+      }
       await expect.poll(batches).toEqual(['ab']);
-      for (const name of 'cdefg') await api.request('GET', `${maps}/${name}`);
+      for (const name of 'cdefg') {
+        await api.request('GET', `${maps}/${name}`);
+      }
       expect(await api.metrics.registry.metrics()).toContain('apiserver_audit_error_total{plugin="buffered"} 2');
       held.resolve(200);
       await expect.poll(batches).toEqual(['ab', 'cd']);

@@ -26,8 +26,9 @@ export async function startAuthorization(flags: ApiserverFlags, host: LoginHost)
       chain.configure(entries);
       file?.follow((next) => {
         // The default bindings depend on them, and are written at the start.
-        if (builtInModes(next).join() !== modes.join())
+        if (builtInModes(next).join() !== modes.join()) {
           throw new Error(`non-webhook authorizer types must stay [${modes.join(' ')}] until a restart`);
+        }
         chain.configure(next);
       });
       return chain;
@@ -36,7 +37,9 @@ export async function startAuthorization(flags: ApiserverFlags, host: LoginHost)
 }
 
 function entryOfMode(mode: string, flags: ApiserverFlags): AuthorizerEntry {
-  if (mode !== 'Webhook') return mode;
+  if (mode !== 'Webhook') {
+    return mode;
+  }
   return {
     kubeconfig: flags['authorization-webhook-config-file'] ?? '',
     namedBy: '--authorization-webhook-config-file',

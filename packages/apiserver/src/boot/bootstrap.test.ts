@@ -60,7 +60,9 @@ test('servers that bootstrap a cluster concurrently do not fail on each other’
     const servers = await Promise.all([1, 2, 3].map(() => startTestServer({ storage })));
     const [first] = servers;
     expect((await first?.request('GET', target))?.json.spec?.['clusterIP']).toBe('10.96.0.1');
-    for (const server of servers) await server[Symbol.asyncDispose]();
+    for (const server of servers) {
+      await server[Symbol.asyncDispose]();
+    }
     await storage.close();
   }
 });

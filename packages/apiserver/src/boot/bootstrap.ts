@@ -185,7 +185,9 @@ async function createService(server: Apiserver, desired: Service): Promise<boole
     try {
       return await createIfMissing(registry, kinds, '', 'services', desired);
     } catch (error) {
-      if (!isInvalid(error)) throw error;
+      if (!isInvalid(error)) {
+        throw error;
+      }
       if (clock.monotonicMs() >= endMs) {
         await releaseOwnAddress(server, desired);
         throw error;
@@ -226,8 +228,9 @@ function ensureServiceCidr(server: Apiserver, desired: ServiceCIDR): Promise<voi
   const { registry, kinds } = server;
   const cidrs = desired.spec?.cidrs ?? [];
   const stored = registry.reader.read(resources.servicecidrs, '', 'kubernetes');
-  if (stored !== undefined && stored.spec?.cidrs?.join() !== cidrs[0])
+  if (stored !== undefined && stored.spec?.cidrs?.join() !== cidrs[0]) {
     return warnOfOtherServiceCidr(server, stored, cidrs);
+  }
   return createOrChange(registry, kinds, 'networking.k8s.io', 'servicecidrs', desired, (existing) => {
     const [first, ...others] = (existing as ServiceCIDR).spec?.cidrs ?? [];
     const lacksSecond = cidrs.length === 2 && others.length === 0 && first === cidrs[0];

@@ -82,7 +82,9 @@ export function openConfiguration<T>(
       reported = undefined;
     };
     const report = (error: unknown): void => {
-      if (!hasBackoff && latest !== undefined && reported?.equals(latest)) return;
+      if (!hasBackoff && latest !== undefined && reported?.equals(latest)) {
+        return;
+      }
       reported = latest;
       record('failure');
       logger.warn({ err: error }, `${latest === undefined ? unreadable : invalid}; the previous one stays in force`);

@@ -78,9 +78,13 @@ async function kubeletOptions(
   host: CredentialsHost,
 ): Promise<KubeletOptions | undefined> {
   const { 'kubelet-client-certificate': cert, 'kubelet-client-key': key, 'kubelet-certificate-authority': ca } = flags;
-  if (cert === undefined || key === undefined) return undefined;
+  if (cert === undefined || key === undefined) {
+    return undefined;
+  }
   const authority = ca === undefined ? undefined : String(await platform.readFile(ca));
-  if (authority && platform.certificates) explaining(String(ca), () => parseBundle(authority));
+  if (authority && platform.certificates) {
+    explaining(String(ca), () => parseBundle(authority));
+  }
   return {
     credentials: platform.openCredentials({ 'client-certificate': cert, 'client-key': key }, '', host),
     authority,
@@ -99,7 +103,9 @@ async function admissionConfiguration(
   host: CredentialsHost,
 ): Promise<AdmissionConfiguration> {
   const path = flags['admission-control-config-file'];
-  if (!path) return defaultConfiguration;
+  if (!path) {
+    return defaultConfiguration;
+  }
   const { 'enable-admission-plugins': enable, 'disable-admission-plugins': disable } = flags;
   return readAdmissionFile(path, {
     enable,
@@ -122,7 +128,9 @@ function frontProxyOf(
   authority: string | undefined,
 ): FrontProxy | undefined {
   checkRequestHeaderFlags(flags);
-  if (authority === undefined) return undefined;
+  if (authority === undefined) {
+    return undefined;
+  }
   const allowedNames = flags['requestheader-allowed-names'];
   const ofClients = certificatesOf(clientAuthority);
   const overlaps = certificatesOf(authority).some((certificate) => ofClients.includes(certificate));

@@ -20,29 +20,36 @@ export async function loginFromFlags(
       ([name, flag]) => name.startsWith(prefix) && ![flag.default, ''].includes(flags[name as keyof ApiserverFlags]),
     );
   const modes = flags['authorization-mode'];
-  if (isSet('authentication-config') && isSet('oidc-'))
+  if (isSet('authentication-config') && isSet('oidc-')) {
     throw new Error('authentication-config file and oidc-* flags are mutually exclusive');
-  if (isSet('oidc-') && !(flags['oidc-issuer-url'] && flags['oidc-client-id']))
+  }
+  if (isSet('oidc-') && !(flags['oidc-issuer-url'] && flags['oidc-client-id'])) {
     throw new Error('oidc-issuer-url and oidc-client-id must be specified together when any oidc-* flags are set');
-  if (isSet('authorization-config') && (isSet('authorization-mode') || isSet('authorization-webhook-')))
+  }
+  if (isSet('authorization-config') && (isSet('authorization-mode') || isSet('authorization-webhook-'))) {
     throw new Error(
       '--authorization-config can not be specified when --authorization-mode or --authorization-webhook-* flags are defined',
     );
-  if (new Set(modes).size < modes.length)
+  }
+  if (new Set(modes).size < modes.length) {
     throw new Error(
       `authorization-mode [${modes.map((mode) => quote(mode)).join(' ')}] has mode specified more than once`,
     );
-  if (modes.includes('Webhook') !== isSet('authorization-webhook-config-file'))
+  }
+  if (modes.includes('Webhook') !== isSet('authorization-webhook-config-file')) {
     throw new Error(
       modes.includes('Webhook')
         ? "authorization-mode Webhook's authorization config file not passed"
         : 'cannot specify --authorization-webhook-config-file without mode Webhook',
     );
+  }
   const policyPath = flags['authorization-policy-file'];
-  if (modes.includes('ABAC') && !policyPath)
+  if (modes.includes('ABAC') && !policyPath) {
     throw new Error("authorization-mode ABAC's authorization policy file not passed");
-  if (policyPath && !modes.includes('ABAC'))
+  }
+  if (policyPath && !modes.includes('ABAC')) {
     throw new Error('cannot specify --authorization-policy-file without mode ABAC');
+  }
   const allowsAnonymous = flags['anonymous-auth'] ?? (flags['anonymous-by-default'] ? true : undefined);
   let login: Login = { anonymous: anonymousPaths(allowsAnonymous), authorizationModes: modes };
   if (policyPath) {
@@ -57,7 +64,9 @@ export async function loginFromFlags(
     const { startAuthorization } = await load.authorization();
     login = { ...login, ...(await startAuthorization(flags, host)) };
   }
-  if (!modes.includes('AlwaysAllow') || login.anonymous !== 'all') return login;
+  if (!modes.includes('AlwaysAllow') || login.anonymous !== 'all') {
+    return login;
+  }
   host.logger.warn(
     {},
     'AnonymousAuth is not allowed with the AlwaysAllow authorizer. Resetting AnonymousAuth to false',
@@ -67,6 +76,8 @@ export async function loginFromFlags(
 
 /** @param isAllowed --anonymous-auth, if it is given */
 function anonymousPaths(isAllowed: boolean | undefined): Login['anonymous'] {
-  if (isAllowed === undefined) return undefined;
+  if (isAllowed === undefined) {
+    return undefined;
+  }
   return isAllowed ? 'all' : [];
 }

@@ -70,6 +70,8 @@ export function failurePartsOf(
 
 /** @param watchGraceMs --shutdown-watch-termination-grace-period, if it is given */
 export function shutdownOf(host: Mitigated, watchGraceMs: number | undefined): Shutdown {
-  if (watchGraceMs === undefined && isMitigated(host, 'quick-shutdown')) return quickShutdown;
+  if (watchGraceMs === undefined && isMitigated(host, 'quick-shutdown')) {
+    return quickShutdown;
+  }
   return gracefulShutdown(watchGraceMs ?? 0);
 }

@@ -54,7 +54,11 @@ export function nodePlatform({ faults }: Pick<Host, 'faults'>): ApiserverPlatfor
 /** @throws Error that names the file which cannot be used */
 function checkedStoreTls(tls: StoreTls, caPath: string | undefined): StoreTls {
   const { ca, cert = '', key = '', paths } = tls;
-  if (paths !== undefined) explaining(`${paths.cert}, ${paths.key}`, () => loadKeyPair(cert, key));
-  if (ca === undefined) return tls;
+  if (paths !== undefined) {
+    explaining(`${paths.cert}, ${paths.key}`, () => loadKeyPair(cert, key));
+  }
+  if (ca === undefined) {
+    return tls;
+  }
   return { ...tls, ca: explaining(String(caPath), () => readEtcdBundle(ca)) };
 }

@@ -44,7 +44,9 @@ test('a server reports unavailable APIServices, and how often they became so', a
       body: { status: { conditions: [{ type: 'Available', status, reason: 'ServiceNotFound' }] } },
       contentType: 'application/merge-patch+json',
     });
-  for (const status of ['False', 'True', 'False']) await say(status);
+  for (const status of ['False', 'True', 'False']) {
+    await say(status);
+  }
   expect(await metric(`aggregator_unavailable_apiservice{name="${name}"}`)).toBe(1);
   const losses = `aggregator_unavailable_apiservice_total{name="${name}",reason="ServiceNotFound"}`;
   expect(await metric(losses)).toBe(2);
@@ -91,7 +93,7 @@ test('a server reports authentication attempts and watch events', async () => {
   const sent = 'apiserver_watch_events_total{group="",version="v1",resource="configmaps"}';
   const before = (await metric(sent)) ?? 0;
   const watch = await api.watch(`${configMaps}?watch=1`);
-  while ((await watch.next())?.object.metadata?.name !== 'a');
+  while ((await watch.next())?.object.metadata?.name !== 'a') {}
   expect(await metric(sent)).toBeGreaterThan(before);
   watch.close();
   const refused = 'authentication_attempts{result="failure"}';

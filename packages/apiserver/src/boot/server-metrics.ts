@@ -28,7 +28,9 @@ function registerDecodeErrors(metrics: Metrics, kinds: KindTable): void {
       for (const { group, resource, cache } of new Set(
         [...kinds.all()].flatMap(({ storedKind }) => storedKind ?? []),
       )) {
-        if (cache.decodeErrors > 0) errors.inc({ group, resource }, cache.decodeErrors);
+        if (cache.decodeErrors > 0) {
+          errors.inc({ group, resource }, cache.decodeErrors);
+        }
       }
     },
   });
@@ -48,9 +50,13 @@ function registerObjectCounts(metrics: Metrics, kinds: KindTable): void {
   Object.assign(legacy, {
     collect: () => {
       // Drops the series of deleted CustomResourceDefinitions.
-      for (const gauge of [legacy, objects, sizes]) gauge.reset();
+      for (const gauge of [legacy, objects, sizes]) {
+        gauge.reset();
+      }
       for (const { storedKind } of kinds.all()) {
-        if (storedKind === undefined) continue;
+        if (storedKind === undefined) {
+          continue;
+        }
         const { group, resource, cache } = storedKind;
         legacy.set({ resource: group === '' ? resource : `${resource}.${group}` }, cache.count);
         objects.set({ group, resource }, cache.count);
@@ -81,7 +87,9 @@ function registerApiServices(metrics: Metrics, reader: ObjectReader): void {
   });
   reader.onChange(resources.apiservices, ({ current, previous }) => {
     const now = availability(current?.object());
-    if (now?.status !== 'False' || availability(previous?.object())?.status === 'False') return;
+    if (now?.status !== 'False' || availability(previous?.object())?.status === 'False') {
+      return;
+    }
     outages.inc({ name: current?.name ?? '', reason: now.reason ?? '' });
   });
 }

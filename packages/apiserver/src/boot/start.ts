@@ -60,7 +60,9 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   try {
     files = await readFiles(flags, platform, host);
   } catch (error) {
-    if (!((error as Error).cause instanceof UnreadablePluginFile)) throw error;
+    if (!((error as Error).cause instanceof UnreadablePluginFile)) {
+      throw error;
+    }
     host.exit(FATAL_EXIT_CODE, messageOf(error));
     return health;
   }
@@ -82,13 +84,17 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const login = await loginFromFlags(flags, host, platform);
   const admission = await admissionFromFlags(options, files);
   const server = assembleFromFlags(options, files, { ...login, parts, health, admission, ...(auditor && { auditor }) });
-  if (flags['encryption-provider-config-automatic-reload']) encryption?.reloadAutomatically(server.watchCache);
+  if (flags['encryption-provider-config-automatic-reload']) {
+    encryption?.reloadAutomatically(server.watchCache);
+  }
   addHealthChecks(health, options, () => parts.cacheReadiness.unsynced(server.watchCache, server.registry.reader));
   let shutdown = shutdownOf(host, flags['shutdown-watch-termination-grace-period']);
   let delayMs = flags['shutdown-delay-duration'];
   scope.shutdownMsMax = delayMs + shutdown.graceMs + CLEANUP_MS_MAX;
   const giveUp = (error: unknown): void => {
-    if (!(error instanceof StartupFailure)) throw error;
+    if (!(error instanceof StartupFailure)) {
+      throw error;
+    }
     shutdown = abruptShutdown;
     delayMs = 0;
     host.exit(FATAL_EXIT_CODE, error.message);
@@ -114,7 +120,9 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   }
   scope.onClose(async () => {
     logWaitFromNow(host.logger, { ...SHUTDOWN_DELAY, ms: delayMs });
-    if (delayMs > 0) await host.clock.sleep(delayMs);
+    if (delayMs > 0) {
+      await host.clock.sleep(delayMs);
+    }
     await http.close(shutdown);
   });
   const { port } = http.address;
@@ -258,8 +266,12 @@ async function admissionFromFlags(
 
 async function encryptionFromFlags({ flags, host, storage, platform }: StartOptions): Promise<Encryption | undefined> {
   const path = flags['encryption-provider-config'];
-  if (path) return (await platform.load.encryption()).startEncryption(path, storage, flags['etcd-prefix'], host);
-  if (!flags['encryption-provider-config-automatic-reload']) return undefined;
+  if (path) {
+    return (await platform.load.encryption()).startEncryption(path, storage, flags['etcd-prefix'], host);
+  }
+  if (!flags['encryption-provider-config-automatic-reload']) {
+    return undefined;
+  }
   throw new Error('--encryption-provider-config-automatic-reload must be set with --encryption-provider-config');
 }
 
@@ -267,7 +279,9 @@ async function encryptionFromFlags({ flags, host, storage, platform }: StartOpti
 function checkFamilies(flags: ApiserverFlags): void {
   const address = flags['advertise-address'];
   const [range] = parseServiceRanges(flags['service-cluster-ip-range']);
-  if (parseIp(address) === undefined || isIpv6(address) === (range.family === 'IPv6')) return;
+  if (parseIp(address) === undefined || isIpv6(address) === (range.family === 'IPv6')) {
+    return;
+  }
   throw new Error(`service IP family "${range.cidr}" must match public address family "${address}"`);
 }
 
@@ -276,7 +290,9 @@ function checkNodePort({
   'service-node-port-range': range,
 }: ApiserverFlags): void {
   const { from, to } = parsePortRange(range);
-  if (port === 0 || (port >= from && port <= to)) return;
+  if (port === 0 || (port >= from && port <= to)) {
+    return;
+  }
   throw new Error(`kubernetes service node port range ${from}-${to} doesn't contain ${port}`);
 }
 

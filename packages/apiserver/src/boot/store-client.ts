@@ -27,7 +27,9 @@ export async function connectStorage(flags: ApiserverFlags, host: Host, platform
   const files = { ca: flags['etcd-cafile'], cert: flags['etcd-certfile'], key: flags['etcd-keyfile'] };
   const tls: Record<string, string> = {};
   for (const [name, path] of Object.entries(files)) {
-    if (path !== undefined) tls[name] = String(await platform.readFile(path));
+    if (path !== undefined) {
+      tls[name] = String(await platform.readFile(path));
+    }
   }
   if (tls['ca'] !== undefined && platform.certificates && decodePem(tls['ca']).length === 0) {
     logger.warn({ path: files.ca }, 'the file of --etcd-cafile has no certificate, so no store is trusted');

@@ -22,7 +22,9 @@ export class StoreHealth {
 
   /** For `/readyz`. A success is cached for a second; a failure is not. */
   async ready(timeoutMs: number): Promise<string | undefined> {
-    if (this.#clock.monotonicMs() - this.#succeededAtMs < SUCCESS_TTL_MS) return undefined;
+    if (this.#clock.monotonicMs() - this.#succeededAtMs < SUCCESS_TTL_MS) {
+      return undefined;
+    }
     this.#pendingCheck ??= this.#check(timeoutMs || TIMEOUT_MS_DEFAULT);
     await this.#pendingCheck;
     return this.#problem;

@@ -65,7 +65,9 @@ export class ChangeEvent {
   /** The encoded watch event. Until `dropFrames` it is encoded once per type and encoder. */
   frame(type: EventType, encoder: WatchEncoder): Buffer {
     const shared = this.#frames?.find((frame) => frame.type === type && frame.encoder === encoder.name);
-    if (shared !== undefined) return shared.bytes;
+    if (shared !== undefined) {
+      return shared.bytes;
+    }
     const bytes = encoder.frame(type, this.entryFor(type));
     this.#frames &&= [...this.#frames, { type, encoder: encoder.name, bytes }];
     return bytes;
@@ -86,7 +88,9 @@ export class ChangeEvent {
  * GC.
  */
 function unpooled(bytes: Buffer): Buffer {
-  if (bytes.length === bytes.buffer.byteLength) return bytes;
+  if (bytes.length === bytes.buffer.byteLength) {
+    return bytes;
+  }
   const copy = Buffer.allocUnsafeSlow(bytes.length);
   copy.set(bytes);
   return copy;

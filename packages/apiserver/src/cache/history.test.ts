@@ -47,9 +47,13 @@ describe('History', () => {
     });
     const seen = ({ revision, current, previous }: ChangeEvent) =>
       [current, previous].map((one) => one && { ...one, at: revision, bytes: one.bytes.toString() });
-    for (const event of events.slice(0, 400)) history.append(event, 0);
+    for (const event of events.slice(0, 400)) {
+      history.append(event, 0);
+    }
     history.sweep(HISTORY_KEPT_MS + 1);
-    for (const event of events.slice(400)) history.append(event, HISTORY_KEPT_MS + 1);
+    for (const event of events.slice(400)) {
+      history.append(event, HISTORY_KEPT_MS + 1);
+    }
     const kept = events.slice(300).map((_, at) => history.at(300 + at) as ChangeEvent);
     expect(kept.map(seen)).toEqual(events.slice(300).map(seen));
     expect([kept[0] === events[300], kept.at(-1) === events.at(-1), history.at(299)]).toEqual([false, true, undefined]);
@@ -84,7 +88,9 @@ describe('History', () => {
 
   it('drops an old burst of events, even if no event follows it', () => {
     const history = new History(0, retentionByAge, zstd);
-    for (let revision = 1; revision <= 1_000; revision += 1) history.append(change(revision), 0);
+    for (let revision = 1; revision <= 1_000; revision += 1) {
+      history.append(change(revision), 0);
+    }
     history.sweep(HISTORY_KEPT_MS);
     expect(history.oldestRevision).toBe(0);
     history.sweep(HISTORY_KEPT_MS + 1, 500);
@@ -107,7 +113,9 @@ describe('History', () => {
   it('keeps recent events beyond its limit, up to a maximum', () => {
     const history = new History(0, retentionByAge, zstd);
     const appendAll = (from: number, to: number, nowMs: number) => {
-      for (let revision = from; revision <= to; revision += 1) history.append(change(revision), nowMs);
+      for (let revision = from; revision <= to; revision += 1) {
+        history.append(change(revision), nowMs);
+      }
     };
     appendAll(1, HISTORY_MAX.events, 0);
     expect(history.oldestRevision).toBe(0);
@@ -122,7 +130,9 @@ it("with upstream's ring, keeps 100 events for ever, and more only while they ar
   const history = new History(0, new RingRetention());
   let revision = 0;
   const keptAfter = (count: number, nowMs: number) => {
-    for (let left = count; left > 0; left -= 1) history.append(change(++revision), nowMs);
+    for (let left = count; left > 0; left -= 1) {
+      history.append(change(++revision), nowMs);
+    }
     return revision - history.oldestRevision;
   };
   expect(keptAfter(100, 0)).toBe(100);

@@ -47,7 +47,9 @@ export class History {
     this.#kept.sizeBytes += event.sizeBytes;
     this.#unpackedBytes += event.sizeBytes;
     const olderUnpackedBytes = this.#unpackedBytes - event.sizeBytes;
-    if (this.#compression && olderUnpackedBytes > UNPACKED_BYTES_MAX) this.#pack(this.#compression);
+    if (this.#compression && olderUnpackedBytes > UNPACKED_BYTES_MAX) {
+      this.#pack(this.#compression);
+    }
     this.#drop(this.#retention.afterAppend(this.#kept, nowMs, pinnedAfter));
   }
 
@@ -70,7 +72,9 @@ export class History {
   }
 
   #drop(count: number): void {
-    if (count === 0) return;
+    if (count === 0) {
+      return;
+    }
     for (const { revision, sizeBytes } of this.#events.splice(0, count)) {
       this.#droppedRevision = revision;
       this.#kept.sizeBytes -= sizeBytes;

@@ -12,14 +12,20 @@ async function deliveries(faultMs) {
   const startMs = clock.monotonicMs();
   const nowMs = () => clock.monotonicMs() - startMs;
   async function* source() {
-    for (const item of 'abc') yield await clock.sleep(100).then(() => item);
+    for (const item of 'abc') {
+      yield await clock.sleep(100).then(() => item);
+    }
   }
   const faults = new FaultRegistry(clock, seededRandom(1));
   // The shorter lag must not hide the longer one.
-  for (const lagMs of [1, 1000]) faults.add({ kind: 'cache', lagMs }, 'a test', faultMs);
+  for (const lagMs of [1, 1000]) {
+    faults.add({ kind: 'cache', lagMs }, 'a test', faultMs);
+  }
   const late = lagging(source(), faults, clock, new AbortController().signal);
   const delivered = Array.fromAsync(late, (item) => `${item} ${nowMs()}`);
-  while (nowMs() < 4000) await setImmediate().then(() => clock.advance(100));
+  while (nowMs() < 4000) {
+    await setImmediate().then(() => clock.advance(100));
+  }
   return delivered;
 }
 

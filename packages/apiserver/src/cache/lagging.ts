@@ -17,8 +17,12 @@ export async function* lagging<T>(
   for await (const { item, arrivedMs } of readAhead(source, clock, countHit)) {
     while (lagMs() > 0) {
       const leftMs = arrivedMs + lagMs() - clock.monotonicMs();
-      if (leftMs <= 0) break;
-      if (!(await pause(clock, Math.min(leftMs, RECHECK_MS), signal))) return;
+      if (leftMs <= 0) {
+        break;
+      }
+      if (!(await pause(clock, Math.min(leftMs, RECHECK_MS), signal))) {
+        return;
+      }
     }
     faults.logDelay({ ms: lagMs() });
     yield item;
@@ -46,8 +50,12 @@ async function* readAhead<T>(
         onArrival();
         held.push({ item, arrivedMs: clock.monotonicMs() });
         wake();
-        if (held.length >= HELD_MAX && !isOver) await woken();
-        if (isOver) break;
+        if (held.length >= HELD_MAX && !isOver) {
+          await woken();
+        }
+        if (isOver) {
+          break;
+        }
       }
     } catch (error) {
       failure = { error };
@@ -60,10 +68,15 @@ async function* readAhead<T>(
     while (failure === undefined && (held.length > 0 || !isOver)) {
       const oldest = held.shift();
       wake();
-      if (oldest === undefined) await woken();
-      else yield oldest;
+      if (oldest === undefined) {
+        await woken();
+      } else {
+        yield oldest;
+      }
     }
-    if (failure !== undefined) throw failure.error;
+    if (failure !== undefined) {
+      throw failure.error;
+    }
   } finally {
     isOver = true;
     wake();

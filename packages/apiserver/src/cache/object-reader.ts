@@ -58,7 +58,9 @@ export class ObjectReader {
    */
   async readExisting<T extends ApiObject>(resource: Resource<T>, namespace: string, name: string): Promise<Stored<T>> {
     const found = await this.readFresh(resource, namespace, name);
-    if (found === undefined) throw notFound(resource, name);
+    if (found === undefined) {
+      throw notFound(resource, name);
+    }
     return found;
   }
 

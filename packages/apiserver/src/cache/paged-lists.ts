@@ -38,13 +38,17 @@ export class PagedLists {
   /** The oldest revision of a list in progress, from which its client will watch; Infinity when there is none. */
   get oldestRevision(): number {
     let oldest = Number.POSITIVE_INFINITY;
-    for (const { revision } of this.#snapshots.values()) oldest = Math.min(oldest, revision);
+    for (const { revision } of this.#snapshots.values()) {
+      oldest = Math.min(oldest, revision);
+    }
     return oldest;
   }
 
   expire(): void {
     for (const [key, { untilMs }] of this.#snapshots) {
-      if (this.#clock.monotonicMs() < untilMs) return;
+      if (this.#clock.monotonicMs() < untilMs) {
+        return;
+      }
       this.#snapshots.delete(key);
     }
   }

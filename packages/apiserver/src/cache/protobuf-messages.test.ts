@@ -41,7 +41,9 @@ describe('ProtobufMessages', () => {
     const messages = new ProtobufMessages();
     const { entries } = fill(messages, 1);
     const [entry] = entries;
-    if (entry === undefined) throw new Error('no entry');
+    if (entry === undefined) {
+      throw new Error('no entry');
+    }
     expect([messages.sizeBytes, messages.sizeOf(entry)]).toEqual([0, undefined]);
     const made = messages.of(entry);
     expect(messages.of(entry)).toBe(made);
@@ -56,7 +58,9 @@ describe('ProtobufMessages', () => {
     expect(messages.sizeBytes).toBeGreaterThan(3_000);
     expect(entries.map((entry) => messages.sizeOf(entry))).toEqual(made.map(({ length }) => length));
     const [first] = entries;
-    if (first === undefined) throw new Error('no entry');
+    if (first === undefined) {
+      throw new Error('no entry');
+    }
     expect(first.protobuf?.bytes).toBeUndefined();
     expect(messages.of(first).equals(made[0] ?? Buffer.alloc(0))).toBe(true);
   });
@@ -64,7 +68,9 @@ describe('ProtobufMessages', () => {
   it('drops revisions that are replaced or deleted', () => {
     const messages = new ProtobufMessages();
     const { cache, entries } = fill(messages, 3);
-    for (const entry of entries) messages.of(entry);
+    for (const entry of entries) {
+      messages.of(entry);
+    }
     const whole = messages.sizeBytes;
     cache.apply({ kind: 'put', ...stored('n0', 4) });
     cache.apply({ kind: 'delete', key: '/registry/configmaps/d/n1', value: Buffer.alloc(0), revision: 5 });

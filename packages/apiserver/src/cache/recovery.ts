@@ -54,7 +54,9 @@ export class RetryThenReinitialize implements Recovery {
   #lastErrorMs = Number.NEGATIVE_INFINITY;
 
   after(error: unknown, nowMs: number): RecoveryStep {
-    if (nowMs - this.#lastErrorMs >= RESET_AFTER_MS) this.firstErrorMs = nowMs;
+    if (nowMs - this.#lastErrorMs >= RESET_AFTER_MS) {
+      this.firstErrorMs = nowMs;
+    }
     const mayRetry = !isStorageError(error, 'compacted') && nowMs - this.firstErrorMs <= WATCH_RETRIES.ms;
     this.#lastErrorMs = mayRetry ? nowMs : Number.NEGATIVE_INFINITY;
     return mayRetry ? 'resume' : 'reinitialize';

@@ -185,9 +185,13 @@ export class ResourceCache {
     for (const item of items) {
       assert(item.revision <= revision, () => `The list at revision ${revision} has ${item.key} of ${item.revision}`);
       const read = this.#tryDecode(item);
-      if ('problem' in read) unreadable.push(read);
+      if ('problem' in read) {
+        unreadable.push(read);
+      }
       const entry = 'problem' in read ? previousEntries.get(item.key) : read;
-      if (entry === undefined) continue;
+      if (entry === undefined) {
+        continue;
+      }
       this.#store(entry);
       this.#notify(new ChangeEvent(item.revision, entry, undefined));
     }
@@ -210,10 +214,16 @@ export class ResourceCache {
     const wasUnreadable = this.unreadable.has(event.key);
     const change = event.kind === 'delete' ? this.#applyDelete(event) : this.#applyPut(event, isBeforeStart);
     // The history lacks the unreadable versions, which a client may have got from another server.
-    if (wasUnreadable && !this.unreadable.has(event.key)) this.#forgetHistory(event.revision);
-    if (change === undefined) return;
+    if (wasUnreadable && !this.unreadable.has(event.key)) {
+      this.#forgetHistory(event.revision);
+    }
+    if (change === undefined) {
+      return;
+    }
     this.pagedLists.expire();
-    if (!wasUnreadable) this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
+    if (!wasUnreadable) {
+      this.history.append(change, this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
+    }
     this.#unsent.push(change);
     this.#notify(change);
   }
@@ -231,13 +241,19 @@ export class ResourceCache {
       this.unreadable.delete(event.key);
       return new ChangeEvent(event.revision, read, this.#store(read));
     }
-    if (this.unreadable.find() === undefined) this.#listFailsAtMs = this.#clock.monotonicMs() + WATCH_RETRIES.ms;
+    if (this.unreadable.find() === undefined) {
+      this.#listFailsAtMs = this.#clock.monotonicMs() + WATCH_RETRIES.ms;
+    }
     // Unlike a damaged value, one whose encryption key is lost was in force until this start.
     this.unreadable.add(read, isBeforeStart && read.failedStep === 'decryption');
-    if (!isBeforeStart) this.#logUnreadable(read, 'failed to prepare current and previous objects');
+    if (!isBeforeStart) {
+      this.#logUnreadable(read, 'failed to prepare current and previous objects');
+    }
     // No watch event can describe such a change, so the watchers that it concerns must list again.
     for (const watcher of [...this.watchers]) {
-      if (isWithin(read, watcher.scope.namespace, watcher.scope.name)) watcher.cutOff();
+      if (isWithin(read, watcher.scope.namespace, watcher.scope.name)) {
+        watcher.cutOff();
+      }
     }
     return undefined;
   }
@@ -245,7 +261,9 @@ export class ResourceCache {
   /** The object for which upstream's cache could not be filled now, and for how long that has been so. */
   get listFailure(): { readonly cause: UnreadableObject; readonly forMs: number } | undefined {
     const cause = this.unreadable.find();
-    if (cause === undefined) return undefined;
+    if (cause === undefined) {
+      return undefined;
+    }
     const forMs = this.#clock.monotonicMs() - this.#listFailsAtMs;
     return forMs < 0 ? undefined : { cause, forMs };
   }
@@ -262,7 +280,9 @@ export class ResourceCache {
   }
 
   #forgetHistory(revision: number): void {
-    for (const watcher of [...this.watchers]) watcher.cutOff();
+    for (const watcher of [...this.watchers]) {
+      watcher.cutOff();
+    }
     this.#changedAt = revision;
     this.history = this.#newHistory(revision);
     this.pagedLists.clear();
@@ -270,14 +290,17 @@ export class ResourceCache {
 
   /** Ends all watches without an error. Their clients try to resume. */
   terminateWatchers(): void {
-    for (const watcher of [...this.watchers]) watcher.terminate('reinitializing');
+    for (const watcher of [...this.watchers]) {
+      watcher.terminate('reinitializing');
+    }
   }
 
   /** Drops expired history and list snapshots, also when no events arrive, and reminds of an unreadable object. */
   sweep(): void {
     const unreadable = this.unreadable.find();
-    if (unreadable !== undefined)
+    if (unreadable !== undefined) {
       this.#logUnreadable(unreadable, 'cacher: unexpected ListAndWatch error: failed to list');
+    }
     this.pagedLists.expire();
     this.history.sweep(this.#clock.monotonicMs(), this.pagedLists.oldestRevision);
   }
@@ -292,7 +315,9 @@ export class ResourceCache {
   /** Forgets a write that failed, or whose watch event has arrived. */
   forgetWrite(pending: PendingWrite): void {
     const cell = this.#pendingWrites.get(pending.key);
-    if (cell?.write !== pending) return;
+    if (cell?.write !== pending) {
+      return;
+    }
     cell.write = undefined;
     this.#pendingWrites.delete(pending.key);
   }
@@ -309,7 +334,9 @@ export class ResourceCache {
    */
   decode(item: StoredValue, request: 'object' | 'list' = 'object'): Entry {
     const read = this.#tryDecode(item);
-    if ('problem' in read) throw unreadableError(read, request);
+    if ('problem' in read) {
+      throw unreadableError(read, request);
+    }
     return read;
   }
 
@@ -321,9 +348,13 @@ export class ResourceCache {
   #tryDecode(item: StoredValue, ownWrite?: PendingWrite): Entry | UnreadableObject {
     const { key, revision } = item;
     const problem = decryptionProblem(item);
-    if (problem !== undefined) return { ...this.#split(key), failedStep: 'decryption', problem };
+    if (problem !== undefined) {
+      return { ...this.#split(key), failedStep: 'decryption', problem };
+    }
     try {
-      if (ownWrite !== undefined) return this.commitWrite(ownWrite, revision);
+      if (ownWrite !== undefined) {
+        return this.commitWrite(ownWrite, revision);
+      }
       const { mediaType, json, object } = this.#read(item.value);
       checkIdentity(object, key.slice(this.resource.prefix.length), this.resource.namespaced);
       const isStale = item.isStale || mediaType !== (this.resource.mediaType ?? mediaType);
@@ -376,7 +407,9 @@ export class ResourceCache {
 
   #takeOwnWrite({ key, value }: StoredValue): PendingWrite | undefined {
     const pending = this.#pendingWrites.get(key)?.write;
-    if (!pending?.stored.equals(value)) return undefined;
+    if (!pending?.stored.equals(value)) {
+      return undefined;
+    }
     this.forgetWrite(pending);
     return pending;
   }
@@ -407,7 +440,9 @@ export class ResourceCache {
       this.#namespaceOrder = undefined;
     }
     const previous = entries.set(entry);
-    if (this.#newest.push(entry) > DECODED_MAX) this.#newest.shift()?.forgetObject();
+    if (this.#newest.push(entry) > DECODED_MAX) {
+      this.#newest.shift()?.forgetObject();
+    }
     this.#count += previous === undefined ? 1 : 0;
     this.#sizeBytes += entry.bytes.length;
     return this.#replaced(previous);
@@ -441,6 +476,8 @@ export class ResourceCache {
     for (const listener of this.#listeners) {
       listener(event);
     }
-    if (event.current !== undefined) event.previous?.forgetObject();
+    if (event.current !== undefined) {
+      event.previous?.forgetObject();
+    }
   }
 }

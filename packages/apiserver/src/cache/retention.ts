@@ -40,7 +40,9 @@ export class RingRetention implements Retention {
   capacity = HISTORY_MIN.events;
 
   afterAppend({ events, timesMs, sizeBytes }: Kept, nowMs: number): number {
-    if (events.length > this.capacity) this.#resize(timesMs, nowMs);
+    if (events.length > this.capacity) {
+      this.#resize(timesMs, nowMs);
+    }
     let drop = 0;
     let bytes = sizeBytes;
     while (events.length - drop > this.capacity || bytes > HISTORY_MAX.bytes) {
@@ -87,7 +89,9 @@ export const retentionByAge: Retention = {
 /** The limit that applies to the event at `index` and all later ones, by its age. */
 function capacityFor({ events, timesMs }: Kept, index: number, nowMs: number, pinnedAfter: number): Capacity {
   const ageMs = nowMs - (timesMs[index] ?? nowMs);
-  if (ageMs <= HISTORY_FRESH_MS || (events[index]?.revision ?? 0) > pinnedAfter) return HISTORY_MAX;
+  if (ageMs <= HISTORY_FRESH_MS || (events[index]?.revision ?? 0) > pinnedAfter) {
+    return HISTORY_MAX;
+  }
   return ageMs <= HISTORY_KEPT_MS ? HISTORY_KEPT : HISTORY_MIN;
 }
 

@@ -51,7 +51,9 @@ export class RevisionWaiters {
   /** Wakes the reads that wait for this revision or an earlier one. */
   wake(revision: number): void {
     for (const waiter of this.#waiters) {
-      if (waiter.revision <= revision) waiter.resolve(true);
+      if (waiter.revision <= revision) {
+        waiter.resolve(true);
+      }
     }
   }
 }

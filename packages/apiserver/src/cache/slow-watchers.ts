@@ -54,9 +54,13 @@ export class CloseSlowWatchers implements SlowWatchers {
   }
 
   check(cache: ResourceCache): void {
-    if (this.#budgets.get(cache)?.isWaiting) return;
+    if (this.#budgets.get(cache)?.isWaiting) {
+      return;
+    }
     const slow = [...cache.watchers].filter((watcher) => watcher.checkBacklog() === 'overflows');
-    if (slow.length > 0) this.#awaitOrClose(cache, slow);
+    if (slow.length > 0) {
+      this.#awaitOrClose(cache, slow);
+    }
   }
 
   #awaitOrClose(cache: ResourceCache, slow: readonly CacheWatcher[]): void {
@@ -68,9 +72,13 @@ export class CloseSlowWatchers implements SlowWatchers {
     this.#clock.setTimer(waitMs, () => {
       budget.isWaiting = false;
       const tooSlow = slow.filter((watcher) => watcher.checkBacklog() === 'overflows');
-      for (const watcher of tooSlow) watcher.terminate('tooSlow');
+      for (const watcher of tooSlow) {
+        watcher.terminate('tooSlow');
+      }
       // A watcher that catches up does so with the next drain of its connection, which has used little of the time.
-      if (tooSlow.length === 0) budget.leftMs = waitMs;
+      if (tooSlow.length === 0) {
+        budget.leftMs = waitMs;
+      }
       this.check(cache);
     });
   }

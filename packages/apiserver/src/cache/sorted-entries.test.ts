@@ -20,8 +20,9 @@ it('returns sorted snapshots that later changes do not affect', async () => {
     const first = Array.from({ length: 500 }, (_, index) => ['set', String(index)] as const);
     for (const [revision, [verb, name]] of [...first, ...steps].entries()) {
       const entry = entryOf(name, revision);
-      if (verb === 'lend') lent.push([entries.snapshot(), told(model.values()).sort()]);
-      else if (verb === 'delete') {
+      if (verb === 'lend') {
+        lent.push([entries.snapshot(), told(model.values()).sort()]);
+      } else if (verb === 'delete') {
         expect(entries.delete(name)).toBe(model.get(name));
         model.delete(name);
       } else {
@@ -29,7 +30,9 @@ it('returns sorted snapshots that later changes do not affect', async () => {
         model.set(name, entry);
       }
     }
-    for (const [array, expected] of lent) expect(told(array)).toEqual(expected);
+    for (const [array, expected] of lent) {
+      expect(told(array)).toEqual(expected);
+    }
   });
   await fc.assert(property, { numRuns: 30 });
 });

@@ -31,7 +31,9 @@ export class SortedEntries {
 
   /** The sorted entries. The array is never modified, so a list that is still being sent keeps its revision. */
   snapshot(): readonly Entry[] {
-    if (this.#added.length + this.#deleted > 0) this.#merge();
+    if (this.#added.length + this.#deleted > 0) {
+      this.#merge();
+    }
     this.#snapshot ??= this.#sorted.map(({ entry }) => entry as Entry);
     return this.#snapshot;
   }
@@ -39,7 +41,9 @@ export class SortedEntries {
   /** @returns the entry that it replaces */
   set(entry: Entry): Entry | undefined {
     const known = this.#byName.get(entry.name);
-    if (known !== undefined) return this.#replace(known, entry);
+    if (known !== undefined) {
+      return this.#replace(known, entry);
+    }
     const slot = { name: entry.name, entry };
     this.#byName.set(slot.name, slot);
     this.#added.push(slot);
@@ -49,7 +53,9 @@ export class SortedEntries {
 
   delete(name: string): Entry | undefined {
     const slot = this.#byName.get(name);
-    if (slot === undefined) return undefined;
+    if (slot === undefined) {
+      return undefined;
+    }
     const previous = this.#replace(slot, undefined);
     this.#byName.delete(name);
     this.#deleted++;
@@ -66,7 +72,9 @@ export class SortedEntries {
 
   #namesChanged(): void {
     this.#snapshot = undefined;
-    if (this.#added.length + this.#deleted > this.#sorted.length * PENDING_SHARE_MAX) this.#merge();
+    if (this.#added.length + this.#deleted > this.#sorted.length * PENDING_SHARE_MAX) {
+      this.#merge();
+    }
   }
 
   #merge(): void {
@@ -77,7 +85,9 @@ export class SortedEntries {
     let taken = 0;
     let length = 0;
     const takeUntil = (end: number): void => {
-      while (taken < end) merged[length++] = old[taken++] as Slot;
+      while (taken < end) {
+        merged[length++] = old[taken++] as Slot;
+      }
     };
     for (const slot of existing(this.#added).toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
       takeUntil(lowerBound(old, slot.name));

@@ -43,7 +43,9 @@ export function readStored(value: Buffer): StoredObject {
     return { mediaType: 'application/vnd.kubernetes.protobuf', object: decodeProtobuf(value) as ApiObject };
   }
   const text = value.toString();
-  if (/^\w+:\s/.test(text)) return { mediaType: 'application/yaml', object: parseStoredYaml(text) };
+  if (/^\w+:\s/.test(text)) {
+    return { mediaType: 'application/yaml', object: parseStoredYaml(text) };
+  }
   const object = parseStored(text);
   // In a watch, a line break ends an event.
   const json = text.includes('\n') ? Buffer.from(text.replaceAll('\n', '')) : value;
@@ -68,7 +70,9 @@ function parseStored(text: string): ApiObject {
     // The parser's own error quotes the text, which may be a Secret's.
     throw new Error(`couldn't get version/kind; json parse error: ${jsonSyntaxProblem(text) ?? 'invalid JSON'}`);
   }
-  if (jsonKind(object) !== 'object') throw new Error(`it is a JSON ${jsonKind(object)}, not an object`);
+  if (jsonKind(object) !== 'object') {
+    throw new Error(`it is a JSON ${jsonKind(object)}, not an object`);
+  }
   return object;
 }
 
@@ -78,9 +82,13 @@ function parseStored(text: string): ApiObject {
  */
 function checkFieldSets(object: ApiObject | null): void {
   const entries = object?.metadata?.managedFields;
-  if (!Array.isArray(entries)) return;
+  if (!Array.isArray(entries)) {
+    return;
+  }
   for (const entry of entries) {
-    if (entry?.fieldsV1 instanceof FieldsV1) JSON.parse(entry.fieldsV1.text);
+    if (entry?.fieldsV1 instanceof FieldsV1) {
+      JSON.parse(entry.fieldsV1.text);
+    }
   }
 }
 
@@ -91,6 +99,7 @@ function checkFieldSets(object: ApiObject | null): void {
 export function checkIdentity({ metadata }: ApiObject, path: string, isNamespaced: boolean): void {
   const parts = isNamespaced ? [metadata?.namespace, metadata?.name] : [metadata?.name];
   const named = parts.join('/');
-  if (named !== path || !parts.every(Boolean))
+  if (named !== path || !parts.every(Boolean)) {
     throw new Error(`its metadata names ${quote(named)}, not ${quote(path)}`);
+  }
 }

@@ -25,9 +25,13 @@ async function start(options = {}) {
   /** Deletes the key if there is no value. */
   async function put(key, value) {
     const old = await storage.get(key);
-    if (value === undefined) await storage.delete(key, old.revision);
-    else if (old === undefined) await storage.create(key, Buffer.from(value));
-    else await storage.update(key, Buffer.from(value), old.revision);
+    if (value === undefined) {
+      await storage.delete(key, old.revision);
+    } else if (old === undefined) {
+      await storage.create(key, Buffer.from(value));
+    } else {
+      await storage.update(key, Buffer.from(value), old.revision);
+    }
     await server.registry.objects.fresh();
   }
   const status = async (method, path, body) => (await api.request(method, path, { body })).status;
@@ -83,7 +87,9 @@ describe.each([
   it('a server starts although all of its own objects are damaged', async () => {
     const { storage, put } = await start();
     const { items } = await storage.list('/registry/', { revision: 0, limit: 0 });
-    for (const { key } of items) await put(key, GARBAGE);
+    for (const { key } of items) {
+      await put(key, GARBAGE);
+    }
     const { status } = await start({ storage, mitigations });
     expect(await status('GET', '/api/v1/pods')).toBe(200);
     expect(await status('GET', '/api/v1/namespaces')).toBe(mitigations === UPSTREAM ? 429 : 500);

@@ -19,7 +19,9 @@ export function unreadableError(
   { key, failedStep, problem }: Pick<UnreadableObject, 'key' | 'failedStep' | 'problem'>,
   request: 'object' | 'list',
 ): StatusError {
-  if (failedStep === 'decoding') return genericError(`Cannot read the value of ${key}: ${problem}`);
+  if (failedStep === 'decoding') {
+    return genericError(`Cannot read the value of ${key}: ${problem}`);
+  }
   return internalError(request === 'list' ? `unable to transform key ${quote(key)}: ${problem}` : problem);
 }
 
@@ -40,24 +42,32 @@ export class UnreadableObjects {
 
   add(object: UnreadableObject, isNeverRead = false): void {
     this.#byKey.set(object.key, object);
-    if (isNeverRead) this.#neverRead?.add(object.key);
+    if (isNeverRead) {
+      this.#neverRead?.add(object.key);
+    }
   }
 
   delete(key: string): void {
-    if (this.#byKey.delete(key)) this.#neverRead?.delete(key);
+    if (this.#byKey.delete(key)) {
+      this.#neverRead?.delete(key);
+    }
   }
 
   /** Takes the unreadable objects of a list of the whole resource. */
   replace(objects: readonly UnreadableObject[]): void {
     this.#byKey.clear();
-    for (const object of objects) this.add(object);
+    for (const object of objects) {
+      this.add(object);
+    }
     const candidates = [...(this.#neverRead ?? this.#byKey.keys())];
     this.#neverRead = new Set(candidates.filter((key) => this.has(key)));
   }
 
   find(namespace?: string, name?: string): UnreadableObject | undefined {
     for (const object of this.#byKey.values()) {
-      if (isWithin(object, namespace, name)) return object;
+      if (isWithin(object, namespace, name)) {
+        return object;
+      }
     }
     return undefined;
   }
@@ -65,7 +75,9 @@ export class UnreadableObjects {
   /** Finds one that was damaged before the server started, so that nothing is known of its contents. */
   findNeverRead(namespace?: string, name?: string): UnreadableObject | undefined {
     for (const object of this.#byKey.values()) {
-      if (this.#neverRead?.has(object.key) && isWithin(object, namespace, name)) return object;
+      if (this.#neverRead?.has(object.key) && isWithin(object, namespace, name)) {
+        return object;
+      }
     }
     return undefined;
   }
@@ -76,6 +88,8 @@ export class UnreadableObjects {
    */
   check(namespace?: string, name?: string): void {
     const found = this.find(namespace, name);
-    if (found !== undefined) throw unreadableError(found, name === undefined ? 'list' : 'object');
+    if (found !== undefined) {
+      throw unreadableError(found, name === undefined ? 'list' : 'object');
+    }
   }
 }

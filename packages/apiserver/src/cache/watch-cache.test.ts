@@ -86,12 +86,16 @@ const compacted = (): never => {
 it('retries when the store is unreachable during a reload', async () => {
   const storage = new EmptyStorage();
   storage.onWatch = () => {
-    if (storage.watchedFrom.length !== 1) return;
+    if (storage.watchedFrom.length !== 1) {
+      return;
+    }
     storage.revision = 30;
     compacted();
   };
   storage.onList = () => {
-    if (storage.listedAt.length === 2) throw new StorageError('unavailable', 'no leader', undefined);
+    if (storage.listedAt.length === 2) {
+      throw new StorageError('unavailable', 'no leader', undefined);
+    }
   };
   const { cache, scope } = await started(storage);
   await cache.reached(30, 5_000);
@@ -120,7 +124,9 @@ it('a server that starts after a compaction loads the latest revision', async ()
   const storage = new EmptyStorage();
   storage.revision = PAST_REVISIONS + 700;
   storage.onList = ({ revision }) => {
-    if (revision !== 0) compacted();
+    if (revision !== 0) {
+      compacted();
+    }
   };
   const { scope } = await started(storage);
   expect(storage.listedAt).toEqual([700, 0]);
@@ -157,7 +163,9 @@ describe('a faulty batch', () => {
     storage.watch = (_prefix, from) => ({
       requestProgress: () => undefined,
       async *[Symbol.asyncIterator]() {
-        if (++watches > 1) resumed.resolve(from);
+        if (++watches > 1) {
+          resumed.resolve(from);
+        }
         yield { revision: 10, events: [] };
         yield { revision: 20, events: events.filter(({ revision }) => revision >= from) };
       },

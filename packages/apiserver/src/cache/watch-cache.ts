@@ -145,13 +145,17 @@ export class WatchCache {
       const missed: StorageEvent[] = [];
       this.#missed.set(prefix, missed);
       const { items, revision } = await this.#listReached(prefix, signal);
-      if (reloads !== this.#reloads || missed.length > MISSED_MAX) continue;
+      if (reloads !== this.#reloads || missed.length > MISSED_MAX) {
+        continue;
+      }
       this.#missed.delete(prefix);
       const cache = this.#byPrefix.get(prefix) ?? this.#newCache(resource);
       // As upstream, the change of a CRD ends its watches without an error.
       cache.terminateWatchers();
       cache.reset(items, revision, resource);
-      for (const event of missed) cache.apply(event);
+      for (const event of missed) {
+        cache.apply(event);
+      }
       this.#byPrefix.set(prefix, cache);
       return cache;
     }
@@ -162,11 +166,15 @@ export class WatchCache {
     try {
       return await this.#list(prefix, this.#revision, signal);
     } catch (error) {
-      if (!isStorageError(error, 'compacted')) throw error;
+      if (!isStorageError(error, 'compacted')) {
+        throw error;
+      }
     }
     const newest = await this.#list(prefix, 0, signal);
     // No need to wait before the watch runs: the cache skips events that the list already includes.
-    while (this.#live && !(await this.reached(newest.revision, CATCH_UP_MS))) signal.throwIfAborted();
+    while (this.#live && !(await this.reached(newest.revision, CATCH_UP_MS))) {
+      signal.throwIfAborted();
+    }
     return newest;
   }
 
@@ -178,7 +186,11 @@ export class WatchCache {
 
   /** Has the caches of some prefixes filled from the store again, soon. Their watchers get 410. */
   refill(selects: (prefix: string) => boolean): void {
-    for (const [prefix, cache] of this.#byPrefix) if (selects(prefix)) this.#toRefill.add(cache);
+    for (const [prefix, cache] of this.#byPrefix) {
+      if (selects(prefix)) {
+        this.#toRefill.add(cache);
+      }
+    }
     this.#watch?.requestProgress();
   }
 
@@ -206,7 +218,9 @@ export class WatchCache {
   /** For how long the caches have been (re)initializing; undefined while they can serve. */
   get notReadyForMs(): number | undefined {
     const { clock } = this.#options;
-    if (!this.hasLoaded) return this.#loadingSinceMs === undefined ? 0 : clock.monotonicMs() - this.#loadingSinceMs;
+    if (!this.hasLoaded) {
+      return this.#loadingSinceMs === undefined ? 0 : clock.monotonicMs() - this.#loadingSinceMs;
+    }
     return this.#reinitializingSinceMs === undefined ? undefined : clock.monotonicMs() - this.#reinitializingSinceMs;
   }
 
@@ -237,12 +251,16 @@ export class WatchCache {
     this.#wakeWaiters();
     scope.run('watch cache', (signal) => this.#follow(signal));
     scope.run('watch cache sweeper', (signal) => this.#sweep(signal));
-    while (!(await this.reached(current, CATCH_UP_MS))) scope.signal.throwIfAborted();
+    while (!(await this.reached(current, CATCH_UP_MS))) {
+      scope.signal.throwIfAborted();
+    }
   }
 
   async #sweep(signal: AbortSignal): Promise<void> {
     while (await pause(this.#options.clock, SWEEP_MS, signal)) {
-      for (const cache of this.caches()) cache.sweep();
+      for (const cache of this.caches()) {
+        cache.sweep();
+      }
     }
   }
 
@@ -251,7 +269,9 @@ export class WatchCache {
       const past = Math.max(1, current - this.#options.rules.pastRevisions);
       await this.#load(signal, Math.min(current, past));
     } catch (error) {
-      if (!isStorageError(error, 'compacted')) throw error;
+      if (!isStorageError(error, 'compacted')) {
+        throw error;
+      }
       await this.#load(signal, 0);
     }
   }
@@ -262,20 +282,30 @@ export class WatchCache {
     while (!signal.aborted) {
       try {
         if (step === 'reinitialize') {
-          for (const cache of this.caches()) cache.terminateWatchers();
+          for (const cache of this.caches()) {
+            cache.terminateWatchers();
+          }
         }
         // Inside the try, because the store may be unreachable for the list too.
-        if (step !== 'resume') await this.#load(signal, 0);
-        if (step === 'reinitialize') this.#reinitializingSinceMs = undefined;
+        if (step !== 'resume') {
+          await this.#load(signal, 0);
+        }
+        if (step === 'reinitialize') {
+          this.#reinitializingSinceMs = undefined;
+        }
 
         step = 'resume';
         await this.#watchStore(signal);
       } catch (error) {
         rethrowBrokenInvariant(error);
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
 
         this.#live = false;
-        if (step === 'resume') step = rules.recovery.after(error, clock.monotonicMs());
+        if (step === 'resume') {
+          step = rules.recovery.after(error, clock.monotonicMs());
+        }
         if (step === 'reinitialize' && this.#reinitializingSinceMs === undefined) {
           this.#reinitializingSinceMs = clock.monotonicMs();
           logger.warn({}, 'Terminating all watchers from cacher');
@@ -287,7 +317,9 @@ export class WatchCache {
           'watch chan error: the watch on the store ended',
         );
         const ms = step === 'reinitialize' ? RELIST_PAUSE.ms : RESTART_PAUSE_MS;
-        if (step === 'reinitialize') logWaitFromNow(logger, RELIST_PAUSE);
+        if (step === 'reinitialize') {
+          logWaitFromNow(logger, RELIST_PAUSE);
+        }
         await pause(clock, ms, signal);
       }
     }
@@ -322,7 +354,9 @@ export class WatchCache {
     for (;;) {
       const page = await this.#options.storage.list(prefix, { revision, from, limit: PAGE_KEYS, signal });
       revision = page.revision;
-      for (const item of page.items) items.push(item);
+      for (const item of page.items) {
+        items.push(item);
+      }
       const last = page.items.at(-1);
       if (last === undefined || page.remaining === 0) {
         return { items, revision };
@@ -339,13 +373,17 @@ export class WatchCache {
       cache.reset(items.get(cache) ?? [], revision);
     }
     this.#revision = revision;
-    for (const listener of this.#reloadListeners) listener();
+    for (const listener of this.#reloadListeners) {
+      listener();
+    }
     this.#wakeWaiters();
   }
 
   #apply(batch: StorageBatch): void {
     for (const event of batch.events) {
-      if (this.#missed.size > 0) this.#bufferMissed(event);
+      if (this.#missed.size > 0) {
+        this.#bufferMissed(event);
+      }
       const cache = this.#cacheOf(event.key);
       if (cache !== undefined) {
         cache.apply(event, event.revision <= this.#startRevision);
@@ -364,7 +402,9 @@ export class WatchCache {
 
   #bufferMissed(event: StorageEvent): void {
     for (const [prefix, missed] of this.#missed) {
-      if (event.key.startsWith(prefix) && missed.length <= MISSED_MAX) missed.push(event);
+      if (event.key.startsWith(prefix) && missed.length <= MISSED_MAX) {
+        missed.push(event);
+      }
     }
   }
 
@@ -381,7 +421,9 @@ export class WatchCache {
         this.#options.defer(wakeBatch);
         return;
       }
-      for (const event of events) event.dropFrames();
+      for (const event of events) {
+        event.dropFrames();
+      }
       this.slowWatchers.check(cache);
     };
     wakeBatch();
@@ -398,7 +440,9 @@ export class WatchCache {
   }
 
   #wakeWaiters(): void {
-    if (this.hasLoaded) this.#waiters.wake(this.#revision);
+    if (this.hasLoaded) {
+      this.#waiters.wake(this.#revision);
+    }
   }
 
   /**
@@ -430,7 +474,9 @@ export class WatchCache {
   async freshForList(cache: ResourceCache, timeoutMs: number, signal?: AbortSignal): Promise<boolean> {
     const { storage, clock, rules } = this.#options;
     const revision = await storage.currentRevision(signal, cache.resource.prefix);
-    if (!(await this.#catchUp(revision, timeoutMs))) return false;
+    if (!(await this.#catchUp(revision, timeoutMs))) {
+      return false;
+    }
     const progress =
       this.#progress.get(cache) ?? new WatchProgress(clock, rules.progressPeriodMs, () => this.#revision);
     this.#progress.set(cache, progress);
@@ -446,7 +492,9 @@ export class WatchCache {
   }
 
   async #catchUp(revision: number, timeoutMs: number): Promise<boolean> {
-    if (this.#includes(revision) || (await this.#waiters.wait(revision, timeoutMs))) return true;
+    if (this.#includes(revision) || (await this.#waiters.wait(revision, timeoutMs))) {
+      return true;
+    }
     this.#overdueRevision = Math.max(this.#overdueRevision, revision);
     return false;
   }

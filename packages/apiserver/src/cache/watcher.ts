@@ -92,7 +92,9 @@ export class Watcher implements CacheWatcher {
   }
 
   checkBacklog(): 'fits' | 'overflows' {
-    if (this.#canWrite || this.#ended) return 'fits';
+    if (this.#canWrite || this.#ended) {
+      return 'fits';
+    }
     this.#updateBacklog();
     return this.#backlog.length > this.#backlogMax ? 'overflows' : 'fits';
   }
@@ -104,7 +106,9 @@ export class Watcher implements CacheWatcher {
     this.#countedUpTo = Math.max(this.#countedUpTo, this.#position);
     while (this.#countedUpTo < history.end && this.#backlog.length <= this.#backlogMax) {
       const event = history.at(this.#countedUpTo);
-      if (event === undefined || this.#mayWant(event)) this.#backlog.push(this.#countedUpTo);
+      if (event === undefined || this.#mayWant(event)) {
+        this.#backlog.push(this.#countedUpTo);
+      }
       this.#countedUpTo += 1;
     }
   }

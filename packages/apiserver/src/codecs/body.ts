@@ -91,11 +91,15 @@ export function checkNesting(value: Json): void {
  * @throws StatusError BadRequest
  */
 export function checkObjectNesting(object: JsonObject): void {
-  if (!isNestedTooDeeply(object, NESTING_MAX)) return;
+  if (!isNestedTooDeeply(object, NESTING_MAX)) {
+    return;
+  }
   checkNesting(object);
   const { metadata } = object;
   const own = isObject(metadata) ? { ...object, metadata: omit(metadata, 'managedFields') } : object;
-  if (isNestedTooDeeply(own, NESTING_MAX)) throw badRequest(`the object is nested deeper than ${NESTING_MAX} levels`);
+  if (isNestedTooDeeply(own, NESTING_MAX)) {
+    throw badRequest(`the object is nested deeper than ${NESTING_MAX} levels`);
+  }
 }
 
 const parsers: Readonly<Record<BodyType, (bytes: Buffer, expected: BodyKind) => Body>> = {

@@ -10,7 +10,9 @@ const BLANKS_PER_CHARACTER_MAX = 16;
 export function yamlOf(value: object): string {
   // The JSON round trip expands managedFields that are held as text.
   const json = JSON.stringify(value);
-  if (fitsIndented(json, true)) return toYaml(parseJson(json));
+  if (fitsIndented(json, true)) {
+    return toYaml(parseJson(json));
+  }
   // YAML takes these characters only when they are escaped.
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return `${json.replace(/[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g, escaped)}\n`;
@@ -29,14 +31,23 @@ function fitsIndented(json: string, foldsStrings: boolean): boolean {
   let isInString = false;
   for (let at = 0; at < json.length && blanksLeft >= 0; at++) {
     const character = json[at];
-    if (character === '"') isInString = !isInString;
-    else if (isInString) {
-      if (character === '\\') at++;
-      if (foldsStrings && (character === '\\' || character === ' ')) blanksLeft -= indent;
+    if (character === '"') {
+      isInString = !isInString;
+    } else if (isInString) {
+      if (character === '\\') {
+        at++;
+      }
+      if (foldsStrings && (character === '\\' || character === ' ')) {
+        blanksLeft -= indent;
+      }
     } else {
-      if (character === '{' || character === '[') indent += 2;
-      else if (character === '}' || character === ']') indent -= 2;
-      else if (character !== ',') continue;
+      if (character === '{' || character === '[') {
+        indent += 2;
+      } else if (character === '}' || character === ']') {
+        indent -= 2;
+      } else if (character !== ',') {
+        continue;
+      }
       blanksLeft -= indent;
     }
   }

@@ -30,7 +30,9 @@ function encodeValue(value: object, representation: Representation): Buffer {
   if (representation.encoding === 'protobuf') {
     return encodeAsProtobuf(value);
   }
-  if (representation.encoding === 'yaml') return Buffer.from(yamlOf(value));
+  if (representation.encoding === 'yaml') {
+    return Buffer.from(yamlOf(value));
+  }
   return Buffer.from(representation.pretty ? indentedJson(value) : JSON.stringify(value));
 }
 
@@ -78,11 +80,15 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
   // Upstream counts code points. Each has at most two code units, so a much longer text need not be counted.
   const all = texts.join('');
   const fits = all.length <= 2 * WARNINGS_LENGTH_MAX && [...all].length <= WARNINGS_LENGTH_MAX;
-  if (fits) return texts.map(warningHeader);
+  if (fits) {
+    return texts.map(warningHeader);
+  }
   const headers: string[] = [];
   let length = 0;
   for (const text of texts) {
-    if (length >= WARNINGS_LENGTH_MAX) break;
+    if (length >= WARNINGS_LENGTH_MAX) {
+      break;
+    }
     const kept = [...text.slice(0, 2 * TRUNCATED_WARNING_LENGTH)].slice(0, TRUNCATED_WARNING_LENGTH);
     headers.push(warningHeader(kept.join('')));
     length += kept.length;
@@ -94,7 +100,9 @@ export function warningHeaders(warnings: readonly string[]): readonly string[] {
 function* distinct(texts: readonly string[]): Generator<string> {
   const seen = new Set(['']);
   for (const text of texts) {
-    if (!seen.has(text)) yield text;
+    if (!seen.has(text)) {
+      yield text;
+    }
     seen.add(text);
   }
 }

@@ -45,7 +45,9 @@ export async function runApiServiceController(
       await registration.sync();
       allAvailable = await checkAll(server, clock, signal);
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       logger.warn({ err: error }, 'cannot reconcile APIServices');
     }
     retryMs = allAvailable ? FIRST_RETRY_MS : Math.min(retryMs * 2, AVAILABILITY_CHECK.ms);
@@ -58,7 +60,9 @@ async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSi
   const { registry, aggregation } = server;
   const { servers, client, discovery } = aggregation;
   for (const service of [...registry.reader.all(resources.apiservices)]) {
-    if (service.spec?.service === undefined) await setAvailability(server, service, locallyAvailable, clock);
+    if (service.spec?.service === undefined) {
+      await setAvailability(server, service, locallyAvailable, clock);
+    }
   }
   const extensions = servers.list();
   client.forgetOthers(extensions);
@@ -68,7 +72,9 @@ async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSi
   };
   // Upstream refreshes discovery through its proxy, which refuses an APIService until a check has made it available.
   for (const { isAvailable } of extensions) {
-    if (!isAvailable) aggregation.onDiscoveryRefused?.();
+    if (!isAvailable) {
+      aggregation.onDiscoveryRefused?.();
+    }
   }
   // Controllers take a current list without resources to mean that there is nothing to delete.
   const isCurrent = (extension: ExtensionServer): boolean =>
@@ -81,8 +87,9 @@ async function checkAll(server: ControllerContext, clock: Clock, signal: AbortSi
   discovery.setRemote(
     checked.map(({ extension, remote }) => ({ ...lastKnown(extension, remote === undefined), ...remote })),
   );
-  for (const { extension, availability } of checked)
+  for (const { extension, availability } of checked) {
     await setAvailability(server, extension.object, availability, clock);
+  }
   return checked.every(({ availability }) => availability.status === 'True');
 }
 
@@ -114,9 +121,13 @@ async function setAvailability(
     const err = { message: `${service.metadata.name} failed with: ${availability.message}` };
     server.registry.logger.warn({ err }, 'Unhandled Error');
   }
-  if (!isNew) return;
+  if (!isNew) {
+    return;
+  }
   await changeIfPresent(server, resources.apiservices, service.metadata.name, (existing) => {
-    if (hasCondition(existing, availability)) return undefined;
+    if (hasCondition(existing, availability)) {
+      return undefined;
+    }
     const before = getCondition(existing.status?.conditions, 'Available');
     const lastTransitionTime =
       before?.status === availability.status ? before.lastTransitionTime : rfc3339(clock.now());

@@ -25,10 +25,14 @@ test('the label decides whether an APIService without a local group is deleted',
   const { api, create, sync } = await startServer();
   await using _ = api;
   const labels = ['true', 'onstart', 'false', 'True', '', undefined];
-  for (const [index, label] of labels.entries()) await create(`before-${index}.test`, label);
+  for (const [index, label] of labels.entries()) {
+    await create(`before-${index}.test`, label);
+  }
   await api.server.registry.objects.fresh();
   const registration = new AutoRegistration(api.server);
-  for (const [index, label] of labels.entries()) await create(`after-${index}.test`, label);
+  for (const [index, label] of labels.entries()) {
+    await create(`after-${index}.test`, label);
+  }
   await sync(registration);
   const { items } = (await api.request('GET', PATH)).json;
   expect(items.map(({ spec }) => spec.group).filter((group) => group?.endsWith('.test'))).toEqual([
@@ -46,7 +50,9 @@ test('that of a built-in group is created and corrected only at a start, and onl
   await sync(registration);
   expect([await priorityOf('apps'), await priorityOf('batch'), await priorityOf('policy')]).toEqual([15, 7, 15]);
 
-  for (const group of ['apps', 'policy']) await api.request('DELETE', `${PATH}/v1.${group}`);
+  for (const group of ['apps', 'policy']) {
+    await api.request('DELETE', `${PATH}/v1.${group}`);
+  }
   await create('apps', 'true');
   await sync(registration);
   expect([await priorityOf('apps'), await priorityOf('policy')]).toEqual([7, undefined]);

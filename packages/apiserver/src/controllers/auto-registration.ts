@@ -30,17 +30,25 @@ export class AutoRegistration {
   async #syncOne(name: string, desired: APIService | undefined): Promise<void> {
     const { registry, kinds } = this.#server;
     const isFirst = this.#unsynced.has(name);
-    if (desired !== undefined && labelOf(desired) === 'onstart' && !isFirst) return;
+    if (desired !== undefined && labelOf(desired) === 'onstart' && !isFirst) {
+      return;
+    }
     const change = (current: APIService): APIService | 'remove' | undefined => {
       const isManaged = labelOf(current) === 'true' || (labelOf(current) === 'onstart' && isFirst);
-      if (!isManaged) return undefined;
-      if (desired?.spec === undefined) return 'remove';
+      if (!isManaged) {
+        return undefined;
+      }
+      if (desired?.spec === undefined) {
+        return 'remove';
+      }
       return hasSpecOf(current, desired) ? undefined : { ...current, spec: desired.spec };
     };
 
     const cached = registry.reader.read(resources.apiservices, '', name);
     if (cached !== undefined) {
-      if (change(cached) !== undefined) await changeIfPresent(this.#server, resources.apiservices, name, change);
+      if (change(cached) !== undefined) {
+        await changeIfPresent(this.#server, resources.apiservices, name, change);
+      }
     } else if (desired !== undefined) {
       await createIfMissing(registry, kinds, resources.apiservices.group, 'apiservices', desired);
     }

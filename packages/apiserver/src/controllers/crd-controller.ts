@@ -67,12 +67,16 @@ export async function runCrdController(
       }
       try {
         const isSettled = await reconcile(server, definition, rfc3339(clock.now()));
-        if (isSettled) continue;
+        if (isSettled) {
+          continue;
+        }
         const ms = lengthOf(POLL);
         polls.set(uid, clock.monotonicMs() + ms);
         logWaitFromNow(logger, { ...POLL, ms, controller: 'crd-finalizer', key: name });
       } catch (error) {
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
         isDone = false;
         logger.warn({ err: error, name: definition.metadata?.name }, 'cannot reconcile a CustomResourceDefinition');
       }
@@ -128,7 +132,9 @@ async function finalize(server: ControllerContext, definition: Crd, now: string)
     const storedKind = server.customKinds.storedKindOf(definition.metadata?.name ?? '');
     const failure = storedKind === undefined ? undefined : await removeAll(server, storedKind);
     condition = failure ?? notTerminating('InstanceDeletionCompleted', 'removed all instances');
-    if (failure === undefined && storedKind !== undefined && storedKind.cache.count > 0) return false;
+    if (failure === undefined && storedKind !== undefined && storedKind.cache.count > 0) {
+      return false;
+    }
   }
   await updateCrd(server, definition, (current) => {
     const next = withCondition(current, condition, now);
@@ -156,8 +162,9 @@ function notTerminating(reason: string, message: string): CrdCondition {
 /** Returns a condition on failure. Objects with finalizers may remain after success. */
 async function removeAll({ registry }: ControllerContext, storedKind: StoredKind): Promise<CrdCondition | undefined> {
   const unreadable = storedKind.cache.unreadable.find();
-  if (unreadable !== undefined)
+  if (unreadable !== undefined) {
     return deletionFailed(`could not list instances: ${unreadableError(unreadable, 'list').message}`);
+  }
   const remaining = [...storedKind.cache.entries()].filter(
     (entry) => entry.object().metadata?.deletionTimestamp === undefined,
   );
@@ -166,11 +173,17 @@ async function removeAll({ registry }: ControllerContext, storedKind: StoredKind
     try {
       await removeObject({ registry, storedKind }, entry.namespace, entry.name, { dryRun: false });
     } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
-      if (!isNotFound(error)) problems.add(error.message);
+      if (!(error instanceof StatusError)) {
+        throw error;
+      }
+      if (!isNotFound(error)) {
+        problems.add(error.message);
+      }
     }
   });
-  if (problems.size === 0) return undefined;
+  if (problems.size === 0) {
+    return undefined;
+  }
   return deletionFailed(`could not issue all deletes: ${aggregated([...problems])}`);
 }
 

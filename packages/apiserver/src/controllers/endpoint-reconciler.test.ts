@@ -30,7 +30,9 @@ test('the endpoints are reset only when the servers change, and that is logged',
   const publish = (address) => new EndpointReconciler(api.server, stallFreeClock, address, 6443).publish();
   await publish('192.0.2.1');
   info.mockClear();
-  for (const address of ['192.0.2.1', '192.0.2.2', '192.0.2.1']) await publish(address);
+  for (const address of ['192.0.2.1', '192.0.2.2', '192.0.2.1']) {
+    await publish(address);
+  }
   expect(info.mock.calls).toEqual([
     [{ addresses: ['192.0.2.1', '192.0.2.2'] }, expect.stringContaining('Resetting endpoints for master service')],
   ]);

@@ -44,7 +44,9 @@ export class EndpointReconciler {
     do {
       try {
         const hasChanged = await this.publish();
-        if (hasChanged && !isFirst) logWait(logger, { ...NEXT_CHECK, key: 'default/kubernetes' });
+        if (hasChanged && !isFirst) {
+          logWait(logger, { ...NEXT_CHECK, key: 'default/kubernetes' });
+        }
       } catch (error) {
         logger.warn({ err: `unable to sync kubernetes service: ${describeError(error)}` }, 'Unhandled Error');
       }
@@ -103,7 +105,9 @@ export class EndpointReconciler {
   }
 
   async #write(addresses: readonly string[]): Promise<boolean> {
-    if (addresses.some((address) => address.startsWith('127.'))) await this.#createEmpty();
+    if (addresses.some((address) => address.startsWith('127.'))) {
+      await this.#createEmpty();
+    }
     const hasChanged = await this.#ensure('', 'endpoints', endpoints(addresses, this.#port));
     if (hasChanged) {
       this.#server.registry.logger.info(
@@ -126,7 +130,9 @@ export class EndpointReconciler {
       await createIfMissing(registry, kinds, '', 'endpoints', noEndpoints),
       await createIfMissing(registry, kinds, 'discovery.k8s.io', 'endpointslices', noSlice),
     ];
-    if (created.includes(true)) await registry.objects.fresh();
+    if (created.includes(true)) {
+      await registry.objects.fresh();
+    }
   }
 
   /** @returns whether the object had another content */
@@ -137,7 +143,9 @@ export class EndpointReconciler {
     await createOrChange(registry, kinds, group, resource, desired, (existing) => {
       const { metadata: _existing, ...existingContent } = existing;
       // `addressType` is immutable.
-      if ((existing as EndpointSlice).addressType !== (desired as EndpointSlice).addressType) return 'recreate';
+      if ((existing as EndpointSlice).addressType !== (desired as EndpointSlice).addressType) {
+        return 'recreate';
+      }
       differs = !jsonEqual(existingContent, content);
       return differs ? { ...existing, ...content } : undefined;
     });

@@ -39,9 +39,13 @@ export async function runFlowControlController(
     try {
       if (clock.monotonicMs() >= maintainAtMs) {
         maintainAtMs = clock.monotonicMs() + EVERY_MS;
-        for (const step of flowControlSteps(server)) await step();
+        for (const step of flowControlSteps(server)) {
+          await step();
+        }
       }
-      for (const schema of [...reader.all(resources.flowschemas)]) await setDangling(server, schema, clock);
+      for (const schema of [...reader.all(resources.flowschemas)]) {
+        await setDangling(server, schema, clock);
+      }
       retryMs = RETRY_MS;
     } catch (error) {
       logger.warn({ err: error }, 'cannot reconcile the flow control objects');
@@ -67,7 +71,9 @@ function maintain({ registry, kinds }: ControllerContext, desired: Configured, i
   return createOrChange(registry, kinds, GROUP, resource, desired as ApiObject, (object) => {
     const existing = object as Configured;
     const isAutoUpdated = isMandatory || existing.metadata?.annotations?.[AUTO_UPDATE] === 'true';
-    if (!isAutoUpdated || jsonEqual(existing.spec, desired.spec)) return undefined;
+    if (!isAutoUpdated || jsonEqual(existing.spec, desired.spec)) {
+      return undefined;
+    }
     const generation = (existing.metadata?.generation ?? 0) + 1;
     return { ...existing, metadata: { ...existing.metadata, generation }, spec: desired.spec } as Configured;
   });
@@ -88,9 +94,13 @@ async function setDangling(server: ControllerContext, schema: Stored<FlowSchema>
     const current = existing.status?.conditions?.find(({ type }) => type === condition.type);
     return current?.status === condition.status && current.message === condition.message;
   };
-  if (hasCondition(schema)) return;
+  if (hasCondition(schema)) {
+    return;
+  }
   await changeIfPresent(server, resources.flowschemas, schema.metadata.name, (existing) => {
-    if (hasCondition(existing)) return undefined;
+    if (hasCondition(existing)) {
+      return undefined;
+    }
     const others = (existing.status?.conditions ?? []).filter(({ type }) => type !== condition.type);
     const conditions = [...others, { ...condition, lastTransitionTime: rfc3339(clock.now()) }];
     return { ...existing, status: { ...existing.status, conditions } };

@@ -75,7 +75,9 @@ test('refused renewals are logged as kube-apiserver 1.34.3 logs them with a full
   const stop = new AbortController();
   const log = (_, message) => {
     lines.push(message);
-    if (message === 'Will retry updating lease') stop.abort();
+    if (message === 'Will retry updating lease') {
+      stop.abort();
+    }
   };
   await using api = await startTestServer({ logger: { ...silentLogger, warn: log, info: log } });
   const server = serverOn(api, 'vm');

@@ -71,10 +71,14 @@ export class IdentityLease {
   async #sync(signal: AbortSignal): Promise<void> {
     const { logger } = this.#server.registry;
     const err = `failed ${UPDATES_MAX} attempts to update lease`;
-    if (await this.#update(signal)) return;
+    if (await this.#update(signal)) {
+      return;
+    }
     logger.info({ err }, 'failed to update lease using latest lease, fallback to ensure lease');
     await this.#read(signal);
-    if (await this.#update(signal)) return;
+    if (await this.#update(signal)) {
+      return;
+    }
     logger.warn({ err }, 'Will retry updating lease');
   }
 
@@ -107,7 +111,9 @@ export class IdentityLease {
   async #within(ms: number, request: Promise<unknown>, signal: AbortSignal): Promise<void> {
     const answered = new AbortController();
     const overdue = pause(this.#clock, ms, AbortSignal.any([signal, answered.signal])).then((isOver) => {
-      if (isOver) throw timeout('request did not complete within the allotted timeout');
+      if (isOver) {
+        throw timeout('request did not complete within the allotted timeout');
+      }
     });
     await Promise.race([request, overdue]).finally(() => answered.abort());
   }
@@ -153,7 +159,9 @@ export class IdentityLease {
         isDue(lease) ? 'remove' : undefined,
       );
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isNotFound(error)) {
+        throw error;
+      }
     }
   }
 }

@@ -87,12 +87,16 @@ export async function changeExisting(
 ): Promise<void> {
   const storedKind = kinds.storedKind(group, resource);
   // The cache has logged it. An error here would keep the server from starting, or from reconciling other objects.
-  if (storedKind.cache.unreadable.has(storedKind.cache.key(namespace, name))) return;
+  if (storedKind.cache.unreadable.has(storedKind.cache.key(namespace, name))) {
+    return;
+  }
   const write = { kind: kinds.storedVersion(group, resource), storedKind, namespace, name };
   const update = registry.objects.update(storedKind, namespace, name, { dryRun: false }, async (current) => {
     const old = current.object();
     const next = change(old);
-    if (next === undefined) return { kind: 'keep' };
+    if (next === undefined) {
+      return { kind: 'keep' };
+    }
     if (next === 'remove') {
       await registry.ownWrites.remove(registry, write, old);
       return { kind: 'remove' };
@@ -113,6 +117,8 @@ export async function changeIfPresent<T extends ApiObject>(
   try {
     await changeExisting(registry, kinds, group, resource, '', name, (object) => change(object as T));
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
   }
 }

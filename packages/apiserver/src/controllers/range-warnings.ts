@@ -14,7 +14,9 @@ export async function warnOfOtherServiceCidr(
 ): Promise<void> {
   const ofObject = stored.spec?.cidrs?.join(' ');
   const ofFlag = cidrs.join(' ');
-  if (ofObject === ofFlag) return;
+  if (ofObject === ofFlag) {
+    return;
+  }
   server.registry.logger.warn(
     { ofFlag, ofObject },
     'Inconsistent ServiceCIDR status: change --service-cluster-ip-range back, or delete the ServiceCIDR',
@@ -63,8 +65,9 @@ async function recordWarning(
     count: 1,
   };
   try {
-    if (await createIfMissing(registry, kinds, '', 'events', event))
+    if (await createIfMissing(registry, kinds, '', 'events', event)) {
       registry.logger.warn({ namespace, name, message }, reason);
+    }
   } catch (error) {
     registry.logger.warn({ err: error, reason, message }, 'Unable to write event');
   }

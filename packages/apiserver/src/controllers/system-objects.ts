@@ -27,17 +27,23 @@ export async function restoreSystemObjects(
   const wakeups = new Wakeups(clock);
   if (isWatched) {
     registry.reader.onChange(resource, ({ current }) => {
-      if (current === undefined) wakeups.wake();
+      if (current === undefined) {
+        wakeups.wake();
+      }
     });
   }
   for (;;) {
     await wakeups.next(everyMs, signal);
-    if (signal.aborted) return;
+    if (signal.aborted) {
+      return;
+    }
     for (const object of objects()) {
       const subject = { resource: resource.resource, name: object.metadata?.name };
       try {
         const isCreated = await createIfMissing(registry, kinds, resource.group, resource.resource, object);
-        if (isCreated) logger.info(subject, 'created a missing system object');
+        if (isCreated) {
+          logger.info(subject, 'created a missing system object');
+        }
       } catch (error) {
         logger.warn({ ...subject, err: error }, 'cannot create a missing system object');
       }

@@ -136,7 +136,9 @@ function resourceList(name: string, resources: readonly ServedResource[], stored
 
 /** The storageVersionHash, which changes when stored objects need migrating. */
 function storageVersion(apiVersion: string | undefined, kind: string): { readonly storageVersionHash?: string } {
-  if (apiVersion === undefined) return {};
+  if (apiVersion === undefined) {
+    return {};
+  }
   const group = apiVersion.includes('/') ? '' : '/';
   const hash = sha256(`${group}${apiVersion}/${kind}`);
   return { storageVersionHash: hash.subarray(0, 8).toString('base64') };

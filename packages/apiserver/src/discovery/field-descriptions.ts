@@ -30,7 +30,9 @@ export function withDescriptions(document: Readonly<Record<string, unknown>>): R
 }
 
 function described(schema: Schema, description: string | undefined): Schema {
-  if (description === undefined) return schema;
+  if (description === undefined) {
+    return schema;
+  }
   // OpenAPI v3 ignores the siblings of a reference.
   return schema.$ref === undefined ? { ...schema, description } : { allOf: [schema], description };
 }

@@ -13,7 +13,9 @@ function fieldsOf(bytes: Buffer): ReadonlyMap<number, readonly Buffer[]> {
     for (let factor = 1; ; factor *= 0x80) {
       const byte = bytes[at++] ?? 0;
       value += (byte & 0x7f) * factor;
-      if (byte < 0x80) return value;
+      if (byte < 0x80) {
+        return value;
+      }
     }
   };
   while (at < bytes.length) {
@@ -22,7 +24,9 @@ function fieldsOf(bytes: Buffer): ReadonlyMap<number, readonly Buffer[]> {
     const size = varint();
     const isBytes = tag % 8 === 2;
     const content = isBytes ? bytes.subarray(at, at + size) : Buffer.of(size);
-    if (isBytes) at += size;
+    if (isBytes) {
+      at += size;
+    }
     fields.set(number, [...(fields.get(number) ?? []), content]);
   }
   return fields;

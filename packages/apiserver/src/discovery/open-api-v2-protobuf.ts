@@ -149,7 +149,9 @@ function encodeAny(value: Json): Buffer {
 
 function encodeParameter(value: Json): Buffer {
   const location = (value as JsonObject)['in'];
-  if (location === 'body') return bytesField(1, bytesField(1, encodeMessage(value, bodyParameter)));
+  if (location === 'body') {
+    return bytesField(1, bytesField(1, encodeMessage(value, bodyParameter)));
+  }
   const [number, shape] = location === 'path' ? ([4, pathParameter] as const) : ([3, queryParameter] as const);
   return bytesField(1, bytesField(2, bytesField(number, encodeMessage(value, shape))));
 }

@@ -75,7 +75,9 @@ export class OpenApi {
   #v2(request: ApiRequest): ApiResponse {
     const accept = request.header('accept') ?? '';
     const isProtobuf = protobufAccepted.some((name) => accept.includes(name));
-    if (!isProtobuf) negotiate(accept === '' ? undefined : accept, false, ['object'], { encodings: ['json'] });
+    if (!isProtobuf) {
+      negotiate(accept === '' ? undefined : accept, false, ['object'], { encodings: ['json'] });
+    }
     const kinds = this.#kinds.custom();
     const found = isProtobuf
       ? getOrInsert(this.#custom, 'v2 protobuf', () => documentOf(this.#version2.protobuf(kinds)))
@@ -85,14 +87,18 @@ export class OpenApi {
 
   async #v3(path: string): Promise<Document | undefined> {
     const known = this.#builtIn.get(path) ?? this.#custom.get(path);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const builtIn = this.#servesBuiltIn(path) ? openApiV3Document(path) : undefined;
     if (builtIn !== undefined) {
       const { withDescriptions } = await this.#loaded(import('./field-descriptions.ts'));
       return getOrInsert(this.#builtIn, path, () => document(withDescriptions(builtIn)));
     }
     const kinds = this.#kinds.custom().filter((kind) => pathOf(kind) === path);
-    if (kinds.length === 0) return undefined;
+    if (kinds.length === 0) {
+      return undefined;
+    }
     return getOrInsert(this.#custom, path, () => document(customOpenApiV3Document(kinds)));
   }
 

@@ -49,7 +49,9 @@ export function providersOf(
   rules: EncryptionRules,
   { group, resource }: GroupResource,
 ): readonly Provider[] | undefined {
-  if (resource === '') return undefined;
+  if (resource === '') {
+    return undefined;
+  }
   return rules.get(`${resource}.${group}`) ?? rules.get(`*.${group}`) ?? rules.get('*.*');
 }
 
@@ -67,14 +69,20 @@ export function readEncryptionConfiguration(source: Source, warn: Warn): Encrypt
     const providers = atLeastOne(entry.providers, `${path}.providers`, errors);
     return { names, providers: providers.flatMap(([provider, at]) => readProvider(provider, at, errors) ?? []) };
   });
-  if (errors.length > 0) throw new Error(aggregateText(errors));
+  if (errors.length > 0) {
+    throw new Error(aggregateText(errors));
+  }
   const rules = new Map<string, readonly Provider[]>();
   for (const { names, providers } of entries) {
     for (const name of names) {
       const { group, resource } = parseResource(name);
-      if (!canExist(group, resource)) warn(`resource ${quote(name)} does not exist, so nothing is encrypted for it`);
+      if (!canExist(group, resource)) {
+        warn(`resource ${quote(name)} does not exist, so nothing is encrypted for it`);
+      }
       const mask = [`*.${group}`, '*.*'].find((pattern) => rules.has(pattern));
-      if (mask !== undefined) throw new Error(`resource ${quote(name)} is masked by earlier rule ${quote(mask)}`);
+      if (mask !== undefined) {
+        throw new Error(`resource ${quote(name)} is masked by earlier rule ${quote(mask)}`);
+      }
       rules.set(`${resource}.${group}`, [...(rules.get(`${resource}.${group}`) ?? []), ...providers]);
     }
   }
@@ -83,7 +91,9 @@ export function readEncryptionConfiguration(source: Source, warn: Warn): Encrypt
 
 /** The group of a custom resource has a dot. */
 function canExist(group: string, resource: string): boolean {
-  if (group === '*' || group.includes('.')) return true;
+  if (group === '*' || group.includes('.')) {
+    return true;
+  }
   return resourceTable.some((known) => known.group === group && (resource === '*' || known.resource === resource));
 }
 
@@ -110,12 +120,21 @@ function resourceErrors(names: readonly string[], path: string): readonly FieldE
 
 function nameProblem(name: string): string | undefined {
   const { group, resource } = parseResource(name);
-  if (name !== name.toLowerCase()) return 'resource name should not contain capital letters';
-  if (WITHOUT_REST_API.includes(name)) return 'resources which do not have REST API/s cannot be encrypted';
-  if (name === '*') return `use '*.' to encrypt all the resources from core API group or *.* to encrypt all resources`;
-  if (group === 'events.k8s.io')
+  if (name !== name.toLowerCase()) {
+    return 'resource name should not contain capital letters';
+  }
+  if (WITHOUT_REST_API.includes(name)) {
+    return 'resources which do not have REST API/s cannot be encrypted';
+  }
+  if (name === '*') {
+    return `use '*.' to encrypt all the resources from core API group or *.* to encrypt all resources`;
+  }
+  if (group === 'events.k8s.io') {
     return `'*.events.k8s.io' objects are stored using the 'events' API group in etcd. Use 'events' instead in the config file`;
-  if (group === 'extensions') return `'extensions' group has been removed and cannot be used for encryption`;
+  }
+  if (group === 'extensions') {
+    return `'extensions' group has been removed and cannot be used for encryption`;
+  }
   return group === '*' && resource !== '*' ? 'encrypting the same resource across groups is not supported' : undefined;
 }
 
@@ -124,12 +143,18 @@ function readProvider(all: Decoded<typeof providerShape>, path: string, errors: 
   const refuse = (problem: string): undefined => {
     errors.push(invalidValue(path, Object.keys(all), problem));
   };
-  if (name === undefined)
+  if (name === undefined) {
     return refuse('provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity');
-  if (another !== undefined)
+  }
+  if (another !== undefined) {
     return refuse('more than one provider specified in a single element, should split into different list elements');
-  if (name === 'kms') return refuse('Wherry has no KMS provider: use secretbox, aescbc or aesgcm');
-  if (name === 'identity') return { kind: name };
+  }
+  if (name === 'kms') {
+    return refuse('Wherry has no KMS provider: use secretbox, aescbc or aesgcm');
+  }
+  if (name === 'identity') {
+    return { kind: name };
+  }
   const listed = atLeastOne(all[name]?.keys, `${path}.${name}.keys`, errors, 'keys');
   return { kind: name, keys: listed.map(([key, at]) => readKey(key, at, ciphers[name].secretBytes, errors)) };
 }
@@ -140,16 +165,23 @@ function readKey(key: Decoded<typeof keyShape>, path: string, sizes: readonly nu
   const encoded = (key.secret ?? '').replace(/[\r\n]/g, '');
   const secret = Buffer.from(encoded, 'base64');
   const refuse = (problem: string) => errors.push(invalidValue(`${path}.secret`, 'REDACTED', problem));
-  if (name === '') errors.push(required(`${path}.name`, 'name is a mandatory field for a key'));
-  if (encoded === '') errors.push(required(`${path}.secret`, 'secret is a mandatory field for a key'));
-  else if (!isBase64(encoded)) refuse('secrets must be base64 encoded');
-  else if (!sizes.includes(secret.length))
+  if (name === '') {
+    errors.push(required(`${path}.name`, 'name is a mandatory field for a key'));
+  }
+  if (encoded === '') {
+    errors.push(required(`${path}.secret`, 'secret is a mandatory field for a key'));
+  } else if (!isBase64(encoded)) {
+    refuse('secrets must be base64 encoded');
+  } else if (!sizes.includes(secret.length)) {
     refuse(`secret is not of the expected length, got ${secret.length}, expected one of [${sizes.join(' ')}]`);
+  }
   return { name, secret };
 }
 
 /** The items of a list, each with its path. */
 function atLeastOne<T>(list: readonly T[] | undefined, path: string, errors: FieldError[], what = path): [T, string][] {
-  if (!list?.length) errors.push(required(path, `at least one ${what} is required`));
+  if (!list?.length) {
+    errors.push(required(path, `at least one ${what} is required`));
+  }
   return (list ?? []).map((item, index) => [item, `${path}[${index}]`]);
 }

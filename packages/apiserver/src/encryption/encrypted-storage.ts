@@ -20,12 +20,16 @@ export function encryptedStorage(
 ): Storage {
   function sealed(key: string, value: Uint8Array): Uint8Array {
     const providers = providersOf(rules(), resourceAt(key));
-    if (providers !== undefined) count?.(key, 'to_storage', false);
+    if (providers !== undefined) {
+      count?.(key, 'to_storage', false);
+    }
     return encrypt(providers ?? [], keys.inStore(key), value, random);
   }
   function opened<T extends StoredValue>(item: T): T {
     const providers = providersOf(rules(), resourceAt(item.key));
-    if (providers === undefined) return item;
+    if (providers === undefined) {
+      return item;
+    }
     const decrypted = decrypt(providers, keys.inStore(item.key), item.value);
     count?.(item.key, 'from_storage', decrypted.problem !== undefined);
     return { ...item, ...decrypted };
@@ -44,8 +48,9 @@ export function encryptedStorage(
       return {
         requestProgress: () => watch.requestProgress(),
         async *[Symbol.asyncIterator]() {
-          for await (const { revision, events } of watch)
+          for await (const { revision, events } of watch) {
             yield { revision, events: events.map((event) => (event.kind === 'put' ? opened(event) : event)) };
+          }
         },
       };
     },

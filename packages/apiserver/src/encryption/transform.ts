@@ -12,7 +12,9 @@ const prefixOf = (kind: string, keyName?: string): Buffer =>
 /** The stored form, `k8s:enc:<provider>:v1:<key name>:<nonce><ciphertext>`, by the first key of the first provider. */
 export function encrypt([first]: readonly Provider[], storeKey: string, plain: Uint8Array, random: Random): Uint8Array {
   const key = first?.kind === 'identity' ? undefined : first?.keys[0];
-  if (first === undefined || first.kind === 'identity' || key === undefined) return plain;
+  if (first === undefined || first.kind === 'identity' || key === undefined) {
+    return plain;
+  }
   const cipher: Cipher = ciphers[first.kind];
   const nonce = random.bytes(cipher.nonceBytes);
   return Buffer.concat([prefixOf(first.kind, key.name), nonce, ...cipher.seal(plain, { ...key, nonce, storeKey })]);
@@ -27,13 +29,17 @@ export function decrypt(
   let problem = 'no matching prefix found';
   for (const provider of providers) {
     if (provider.kind === 'identity') {
-      if (!isEncrypted(value)) return { value, isStale: provider !== providers[0] };
+      if (!isEncrypted(value)) {
+        return { value, isStale: provider !== providers[0] };
+      }
     } else if (startsWith(value, prefixOf(provider.kind))) {
       const cipher: Cipher = ciphers[provider.kind];
       problem = `no matching key was found for the provided ${cipher.family} transformer`;
       for (const key of provider.keys) {
         const prefix = prefixOf(provider.kind, key.name);
-        if (!startsWith(value, prefix)) continue;
+        if (!startsWith(value, prefix)) {
+          continue;
+        }
         const end = prefix.length + cipher.nonceBytes;
         try {
           const parameters = { ...key, nonce: value.subarray(prefix.length, end), storeKey };

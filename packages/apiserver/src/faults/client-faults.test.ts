@@ -107,8 +107,9 @@ it('keeps that history expired for its client and resource, who can watch from a
   registry.clear(id);
   const resume = async (who, path = configMaps) =>
     (await api.watch(`${path}?watch=true&resourceVersion=${resourceVersion}`, who)).next();
-  for (const _ of [1, 2])
+  for (const _ of [1, 2]) {
     expect(await resume(operator)).toMatchObject({ type: 'ERROR', object: { code: 410, reason: 'Expired' } });
+  }
   expect((await resume({})).object.metadata.name).toBe('dropped');
   expect((await resume(operator, secrets)).object.metadata.name).toBe('kept');
 

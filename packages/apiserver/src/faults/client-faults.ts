@@ -36,7 +36,9 @@ export class ClientFaults {
    * @throws StatusError if one refuses it, or loses its response
    */
   serve(client: Client, info: RequestInfo, signal: AbortSignal, next: Next): Promise<ApiResponse> {
-    if (this.#faultsOf(client).length === 0 || healthPaths.test(info.path)) return next();
+    if (this.#faultsOf(client).length === 0 || healthPaths.test(info.path)) {
+      return next();
+    }
     return this.#serve(client, info, signal, next);
   }
 
@@ -81,7 +83,9 @@ export class ClientFaults {
       }
       held.delayBy(Math.max(0, ...holding.map((fault) => this.#watchDelayMs(fault, info))));
     };
-    if (closed.aborted) return output;
+    if (closed.aborted) {
+      return output;
+    }
     this.#watches.add(update);
     closed.addEventListener('abort', close, { once: true });
     update();
@@ -91,7 +95,9 @@ export class ClientFaults {
   async #serve(client: Client, info: RequestInfo, signal: AbortSignal, next: Next): Promise<ApiResponse> {
     const matching = () => this.#faultsOf(client).filter((fault) => matchesRequest(fault, info));
     for (const fault of matching()) {
-      if (fault.effect !== 'delay') continue;
+      if (fault.effect !== 'delay') {
+        continue;
+      }
       this.#hit(fault, client, info);
       await this.#delay(fault, fault.delayMs, signal);
       if (!signal.aborted && matching().includes(fault)) {
@@ -104,7 +110,9 @@ export class ClientFaults {
       throw faultError(SERVICE_UNAVAILABLE, 'an injected fault has cut this client off');
     }
     for (const fault of matching()) {
-      if (fault.effect !== 'refuse' || !this.#hasTimesLeft(fault.times, fault)) continue;
+      if (fault.effect !== 'refuse' || !this.#hasTimesLeft(fault.times, fault)) {
+        continue;
+      }
       this.#count(fault, 1);
       this.#hit(fault, client, info);
       throw faultError(fault.status, 'an injected fault refuses this request');
@@ -116,16 +124,22 @@ export class ClientFaults {
   async #write(faults: readonly ClientFault[], client: Client, info: RequestInfo, next: Next): Promise<ApiResponse> {
     // Counted in advance, so that no concurrent write gets past the last one.
     const counting = faults.filter(({ effect }) => effect === 'cut-off');
-    for (const fault of counting) this.#count(fault, 1);
+    for (const fault of counting) {
+      this.#count(fault, 1);
+    }
     let isWritten = false;
     try {
       const response = await next();
       isWritten = response.status < 300;
-      if (isWritten) this.#loseResponse(faults, client, info);
+      if (isWritten) {
+        this.#loseResponse(faults, client, info);
+      }
       return response;
     } finally {
       if (!isWritten) {
-        for (const fault of counting) this.#count(fault, -1);
+        for (const fault of counting) {
+          this.#count(fault, -1);
+        }
       }
     }
   }
@@ -133,7 +147,9 @@ export class ClientFaults {
   /** @throws StatusError if one of the faults loses this response */
   #loseResponse(faults: readonly ClientFault[], client: Client, info: RequestInfo): void {
     for (const fault of faults) {
-      if (fault.effect !== 'lose-response' || !this.#hasTimesLeft(fault.times, fault)) continue;
+      if (fault.effect !== 'lose-response' || !this.#hasTimesLeft(fault.times, fault)) {
+        continue;
+      }
       this.#count(fault, 1);
       this.#hit(fault, client, info);
       throw faultError(fault.status, 'an injected fault has lost the response to this request');
@@ -151,7 +167,9 @@ export class ClientFaults {
       };
       const timer: Timer = this.#clock.setTimer(ms, end);
       const unsubscribe = this.#registry.onChange(() => {
-        if (!this.#registry.all('client').includes(fault)) end();
+        if (!this.#registry.all('client').includes(fault)) {
+          end();
+        }
       });
       signal.addEventListener('abort', end);
     });
@@ -162,9 +180,15 @@ export class ClientFaults {
   }
 
   #watchDelayMs(fault: ClientFault, info: RequestInfo): number {
-    if (this.#hasCutOff(fault)) return Number.POSITIVE_INFINITY;
-    if (!matchesRequest(fault, info)) return 0;
-    if (fault.effect === 'stall-watch') return Number.POSITIVE_INFINITY;
+    if (this.#hasCutOff(fault)) {
+      return Number.POSITIVE_INFINITY;
+    }
+    if (!matchesRequest(fault, info)) {
+      return 0;
+    }
+    if (fault.effect === 'stall-watch') {
+      return Number.POSITIVE_INFINITY;
+    }
     return fault.effect === 'lag-watch' ? fault.delayMs : 0;
   }
 
@@ -178,17 +202,23 @@ export class ClientFaults {
 
   #count(fault: ClientFault, change: number): void {
     this.#registry.countRequests(fault, change);
-    if (fault.effect === 'cut-off') this.#updateWatches();
+    if (fault.effect === 'cut-off') {
+      this.#updateWatches();
+    }
   }
 
   #updateWatches(): void {
-    for (const update of [...this.#watches]) update();
+    for (const update of [...this.#watches]) {
+      update();
+    }
   }
 
   /** Counts a request or a watch. The first is logged, since a client's name is easy to get wrong. */
   #hit(fault: ClientFault, { user, agent }: Client, { verb, path }: RequestInfo): void {
     this.#registry.countHit(fault);
-    if (this.#logged.has(fault)) return;
+    if (this.#logged.has(fault)) {
+      return;
+    }
     this.#logged.add(fault);
     this.#logger.warn({ effect: fault.effect, user, agent, verb, path }, 'fault hits a client');
   }

@@ -18,7 +18,9 @@ export class ExpiredHistory {
       const before = active;
       active = expiring();
       for (const fault of before) {
-        if (!active.includes(fault)) this.#add(fault, revision());
+        if (!active.includes(fault)) {
+          this.#add(fault, revision());
+        }
       }
     });
   }
@@ -27,7 +29,9 @@ export class ExpiredHistory {
   oldestRevision(client: Client, info: RequestInfo): number {
     let oldest = 0;
     for (const { fault, revision } of this.#expiries.values()) {
-      if (matchesClient(fault, client) && matchesRequest(fault, info)) oldest = Math.max(oldest, revision);
+      if (matchesClient(fault, client) && matchesRequest(fault, info)) {
+        oldest = Math.max(oldest, revision);
+      }
     }
     return oldest;
   }
@@ -37,6 +41,8 @@ export class ExpiredHistory {
     this.#expiries.delete(key);
     this.#expiries.set(key, { fault, revision });
     const [first] = this.#expiries.keys();
-    if (this.#expiries.size > EXPIRIES_MAX && first !== undefined) this.#expiries.delete(first);
+    if (this.#expiries.size > EXPIRIES_MAX && first !== undefined) {
+      this.#expiries.delete(first);
+    }
   }
 }

@@ -37,17 +37,26 @@ export class HeldOutput implements StreamOutput {
   }
 
   write(chunk: Uint8Array): boolean {
-    if (this.#isClosed) return true;
-    if (this.#delayMs === 0) return this.#output.write(chunk);
+    if (this.#isClosed) {
+      return true;
+    }
+    if (this.#delayMs === 0) {
+      return this.#output.write(chunk);
+    }
     this.#hold(chunk);
     this.#isWriterWaiting = this.#heldBytes >= HELD_BYTES_MAX;
     return !this.#isWriterWaiting;
   }
 
   end(): void {
-    if (this.#isClosed) return;
-    if (this.#delayMs === 0) this.#output.end();
-    else this.#hold(undefined);
+    if (this.#isClosed) {
+      return;
+    }
+    if (this.#delayMs === 0) {
+      this.#output.end();
+    } else {
+      this.#hold(undefined);
+    }
   }
 
   onDrain(listener: () => void): void {
@@ -65,7 +74,9 @@ export class HeldOutput implements StreamOutput {
   #hold(chunk: Uint8Array | undefined): void {
     this.#held.push({ writtenMs: this.#clock.monotonicMs(), chunk });
     this.#heldBytes += chunk?.length ?? 0;
-    if (this.#held.length === 1) this.#setTimer();
+    if (this.#held.length === 1) {
+      this.#setTimer();
+    }
   }
 
   #release(): void {
@@ -77,11 +88,16 @@ export class HeldOutput implements StreamOutput {
     }
     for (const { chunk } of due) {
       this.#heldBytes -= chunk?.length ?? 0;
-      if (chunk === undefined) this.#output.end();
-      else this.#output.write(chunk);
+      if (chunk === undefined) {
+        this.#output.end();
+      } else {
+        this.#output.write(chunk);
+      }
     }
     this.#setTimer();
-    if (!this.#isWriterWaiting || this.#heldBytes >= HELD_BYTES_MAX) return;
+    if (!this.#isWriterWaiting || this.#heldBytes >= HELD_BYTES_MAX) {
+      return;
+    }
     this.#isWriterWaiting = false;
     this.#onDrain();
   }
@@ -89,7 +105,9 @@ export class HeldOutput implements StreamOutput {
   #setTimer(): void {
     this.#timer?.cancel();
     const [oldest] = this.#held;
-    if (oldest === undefined || this.#delayMs === Number.POSITIVE_INFINITY) return;
+    if (oldest === undefined || this.#delayMs === Number.POSITIVE_INFINITY) {
+      return;
+    }
     const waitMs = oldest.writtenMs + this.#delayMs - this.#clock.monotonicMs();
     this.#timer = this.#clock.setTimer(waitMs, () => this.#release());
   }

@@ -19,8 +19,12 @@ export function matchesClient(fault: ClientFault, { user, agent }: Client): bool
 
 /** A resource without a group matches in every group, and without a subresource it matches those too. */
 export function matchesRequest(fault: ClientFault, info: RequestInfo): boolean {
-  if (fault.verb !== undefined && fault.verb !== info.verb) return false;
-  if (fault.resource === undefined) return true;
+  if (fault.verb !== undefined && fault.verb !== info.verb) {
+    return false;
+  }
+  if (fault.resource === undefined) {
+    return true;
+  }
   const [qualified, subresource = info.subresource] = fault.resource.split('/');
   const isResource = qualified === info.resource || qualified === `${info.resource}.${info.group}`;
   return isResource && subresource === info.subresource;

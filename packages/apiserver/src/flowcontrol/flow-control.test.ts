@@ -70,7 +70,9 @@ describe('priority and fairness', () => {
     const { enter } = controlOf(test);
     const first = await enter(noxu);
     expect([first.admitted, (await enter(noxu)).admitted]).toEqual([true, false]);
-    for (let i = 0; i < 5; i++) expect((await enter(admin)).admitted).toBe(true);
+    for (let i = 0; i < 5; i++) {
+      expect((await enter(admin)).admitted).toBe(true);
+    }
     first.leave();
     expect((await enter(noxu)).admitted).toBe(true);
   });
@@ -137,7 +139,9 @@ describe('priority and fairness', () => {
 
   it('keeps the seats of a write with ten watchers for 5 ms after its response', async () => {
     await using test = await startTestServer();
-    for (let count = 0; count < 10; count += 1) await test.watch('/api/v1/configmaps?watch=true');
+    for (let count = 0; count < 10; count += 1) {
+      await test.watch('/api/v1/configmaps?watch=true');
+    }
     const { clock, control } = controlOf(test);
     const info = parseRequestInfo('POST', '/api/v1/namespaces/default/configmaps', new URLSearchParams());
     const permit = await control.enter(noxu, info, new URLSearchParams(), new AbortController().signal, 60_000);

@@ -74,7 +74,9 @@ export class FlowControl implements RequestLimiter {
 
   /** The levels of the current configuration. */
   get levels(): Levels {
-    if (this.#isStale) this.#reconfigure();
+    if (this.#isStale) {
+      this.#reconfigure();
+    }
     return this.#levels;
   }
 
@@ -89,7 +91,9 @@ export class FlowControl implements RequestLimiter {
     const schema = schemaFor(schemas, user, info);
     const level = byName.get(schema?.spec?.priorityLevelConfiguration.name ?? '');
     // The mandatory catch-all schema matches every user that authentication can produce.
-    if (schema === undefined || level === undefined) return unlimited;
+    if (schema === undefined || level === undefined) {
+      return unlimited;
+    }
     const headers = headersOf(schema, level);
     const { queues } = level;
     const count = this.#metrics.of(schema, level);
@@ -121,7 +125,9 @@ export class FlowControl implements RequestLimiter {
       const retryAfterSeconds = retryAfter.reject(this.#now());
       return { ...unlimited, headers, admitted: false, retryAfterSeconds };
     };
-    if (outcome === 'refused') return reject(hasQueues(level) ? 'queue-full' : 'concurrency-limit');
+    if (outcome === 'refused') {
+      return reject(hasQueues(level) ? 'queue-full' : 'concurrency-limit');
+    }
     if (outcome === 'runs') {
       count.started(work, 0);
       return { headers, admitted: true, leave };
@@ -157,7 +163,9 @@ export class FlowControl implements RequestLimiter {
 
   /** Redistributes seats periodically, until the signal aborts. */
   async run(signal: AbortSignal): Promise<void> {
-    while (await pause(this.#options.clock, LENDING.ms, signal)) lend(this.levels, this.#now());
+    while (await pause(this.#options.clock, LENDING.ms, signal)) {
+      lend(this.levels, this.#now());
+    }
   }
 
   /** Removes a queued request when it times out or its client disconnects. */
@@ -184,20 +192,28 @@ export class FlowControl implements RequestLimiter {
   }
 
   #estimate(info: RequestInfo, query: URLSearchParams, level: Level): WorkEstimate {
-    if (!writeVerbs.has(info.verb)) return { seats: this.#seatsOfRead(info, query, level), lingerMs: 0 };
+    if (!writeVerbs.has(info.verb)) {
+      return { seats: this.#seatsOfRead(info, query, level), lingerMs: 0 };
+    }
     return this.#options.estimateWrite(info, () => this.#options.reader.find(info)?.watchers ?? [], level);
   }
 
   #seatsOfRead({ verb, group, resource, name }: RequestInfo, query: URLSearchParams, { seats }: Level): number {
-    if (name !== '') return 1;
+    if (name !== '') {
+      return 1;
+    }
     const resumes = verb === 'watch' && (query.get('resourceVersion') ?? '0') !== '0';
-    if ((verb !== 'list' && verb !== 'watch') || (resumes && query.get('sendInitialEvents') !== 'true')) return 1;
+    if ((verb !== 'list' && verb !== 'watch') || (resumes && query.get('sendInitialEvents') !== 'true')) {
+      return 1;
+    }
     const cache = this.#options.reader.find({ group, resource });
     return cache === undefined ? 1 : listSeats(cache, Number(query.get('limit') ?? 0), seats.nominal);
   }
 
   #recordDemand({ queues, demand }: Level): void {
-    if (queues !== undefined) demand.set(queues.seatsInUse + queues.seatsWaiting, this.#now());
+    if (queues !== undefined) {
+      demand.set(queues.seatsInUse + queues.seatsWaiting, this.#now());
+    }
   }
 
   #reconfigure(): void {

@@ -84,7 +84,9 @@ export class FlowMetrics {
       Object.assign(gauge, {
         collect: () => {
           gauge.reset();
-          for (const [level, state] of levels().byName) gauge.labels(level).set(value(state));
+          for (const [level, state] of levels().byName) {
+            gauge.labels(level).set(value(state));
+          }
         },
       });
     }

@@ -63,7 +63,9 @@ export class MaxInFlight implements RequestLimiter {
       return unlimited;
     }
     const kind = isMutating(info.verb) ? 'mutating' : 'readOnly';
-    if (this.#limits[kind] > 0 && this.#inFlight[kind] >= this.#limits[kind]) return rejected;
+    if (this.#limits[kind] > 0 && this.#inFlight[kind] >= this.#limits[kind]) {
+      return rejected;
+    }
     this.#inFlight[kind]++;
     return this.#permits[kind];
   }

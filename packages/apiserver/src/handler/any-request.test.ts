@@ -29,7 +29,9 @@ it('no generated request causes an internal error', async () => {
         return;
       }
       const text = response.kind === 'bytes' ? Buffer.from(response.body).toString() : '';
-      if (!UPSTREAM_500.some((words) => text.includes(words))) expect(response.status, text).not.toBe(500);
+      if (!UPSTREAM_500.some((words) => text.includes(words))) {
+        expect(response.status, text).not.toBe(500);
+      }
       if (response.kind === 'bytes' && response.headers['content-type'] === 'application/json') {
         JSON.parse(text);
       }

@@ -71,11 +71,15 @@ export class Dispatcher {
     const position = context.warnings.push(warning) - 1;
     context.audit?.annotate('k8s.io/deprecated', 'true');
     const release = removedRelease(warning);
-    if (release !== '') context.audit?.annotate('k8s.io/removed-release', release);
+    if (release !== '') {
+      context.audit?.annotate('k8s.io/removed-release', release);
+    }
     try {
       return await this.#route(context);
     } catch (error) {
-      if (isFromRouter(error)) context.warnings.splice(position, 1);
+      if (isFromRouter(error)) {
+        context.warnings.splice(position, 1);
+      }
       throw error;
     }
   }
@@ -85,7 +89,9 @@ export class Dispatcher {
     if (connectSubresources.has(info.subresource)) {
       this.#checkSubresource(context);
       // Below /watch and /proxy they would be authorized for those verbs.
-      if (info.verb === 'watch' || info.verb === 'proxy') throw pageNotFound();
+      if (info.verb === 'watch' || info.verb === 'proxy') {
+        throw pageNotFound();
+      }
       return info.subresource === 'log' ? this.#options.nodes.connect(context) : this.#connect(context);
     }
 
@@ -103,8 +109,12 @@ export class Dispatcher {
   async #connect(context: RequestContext): Promise<ApiResponse> {
     const { info, request } = context;
     const isStream = info.subresource !== 'proxy';
-    if (isStream && request.method !== 'GET' && request.method !== 'POST') throw notAllowed();
-    if (context.query.has('dryRun')) throw badRequest('dryRun is not supported');
+    if (isStream && request.method !== 'GET' && request.method !== 'POST') {
+      throw notAllowed();
+    }
+    if (context.query.has('dryRun')) {
+      throw badRequest('dryRun is not supported');
+    }
     const object = connectOptions(context);
     const attributes = { ...requestAttributes(context, false), operation: 'CONNECT', object } as const;
     await context.registry.admission.admitUnstored(attributes, object);

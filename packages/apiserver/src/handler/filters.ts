@@ -32,7 +32,9 @@ export const withMetrics: Filter = async ({ clock, metrics, kinds }, { request, 
 
 export const withCompression: Filter = async ({ compress, gates }, { request }, next) => {
   const response = await next();
-  if (compress === undefined || !isGateOn({ gates }, 'APIResponseCompression')) return response;
+  if (compress === undefined || !isGateOn({ gates }, 'APIResponseCompression')) {
+    return response;
+  }
   return compress(request, response);
 };
 
@@ -41,8 +43,12 @@ export const withResponseHeaders: Filter = async ({ transportSecurity }, { heade
   const response = await next();
   Object.assign(response.headers, headers);
   response.headers['cache-control'] ??= 'no-cache, private';
-  if (transportSecurity) response.headers['strict-transport-security'] = transportSecurity;
-  if (warnings.length > 0) response.headers['warning'] = warningHeaders(warnings);
+  if (transportSecurity) {
+    response.headers['strict-transport-security'] = transportSecurity;
+  }
+  if (warnings.length > 0) {
+    response.headers['warning'] = warningHeaders(warnings);
+  }
   return response;
 };
 
@@ -56,7 +62,9 @@ export const withAuditOfResponse: Filter = async (_server, { audit, signal }, ne
 
 export const withRequestDeadline: Filter = ({ requestMsMax }, call, next) => {
   const { verb, subresource } = call.info;
-  if (!isLongRunning(verb, subresource)) call.timeoutMs = deadlineMs(call.query, verb, requestMsMax);
+  if (!isLongRunning(verb, subresource)) {
+    call.timeoutMs = deadlineMs(call.query, verb, requestMsMax);
+  }
   return next();
 };
 
@@ -71,7 +79,9 @@ export const withAuthentication: Filter = async ({ authenticator, authMetrics, c
     call.user = await authenticator.authenticate(call.request);
     isKnown = call.user.name !== anonymous.name;
   } finally {
-    if (!isKnown && isGateOn({ gates }, 'UnauthenticatedHTTP2DOSMitigation')) call.request.closeConnection?.();
+    if (!isKnown && isGateOn({ gates }, 'UnauthenticatedHTTP2DOSMitigation')) {
+      call.request.closeConnection?.();
+    }
   }
   authMetrics.authenticated(call.request.peer, clock.now(), clock.monotonicMs() - startedMs);
   return next();
@@ -80,9 +90,13 @@ export const withAuthentication: Filter = async ({ authenticator, authMetrics, c
 /** With `--audit-webhook-mode blocking-strict`, a request that cannot be recorded is not served. */
 export const withAuditOfRequest: Filter = async (_server, call, next) => {
   const { audit } = call;
-  if (audit === undefined) return next();
+  if (audit === undefined) {
+    return next();
+  }
   call.request = audit.setCaller(call.user);
-  if (await audit.flushed()) return next();
+  if (await audit.flushed()) {
+    return next();
+  }
   audit.abandon();
   throw new FilterError('failed to store audit event');
 };
@@ -98,7 +112,9 @@ export const withImpersonation: Filter = async ({ authorizer, impersonation }, c
 /** Does nothing without --enable-fault-injection. */
 export const withClientFaults: Filter = ({ registry }, { request, user, info, signal }, next) => {
   const { clientFaults } = registry;
-  if (clientFaults === undefined) return next();
+  if (clientFaults === undefined) {
+    return next();
+  }
   return clientFaults.serve(clientOf(request, user.name), info, signal, next);
 };
 
@@ -143,7 +159,9 @@ export const withFlowControl: Filter = async ({ limits, metrics, kinds, clock, r
 
 /** Does nothing outside a simulation, where it makes a request take the time that its work would take. */
 export const withMeter: Filter = ({ meter, clock }, call, next) => {
-  if (!meter?.isLimited) return next();
+  if (!meter?.isLimited) {
+    return next();
+  }
   return metered(meter, clock, call, next);
 };
 
@@ -158,8 +176,12 @@ export const withAuthorization: Filter = async (
   const decision = await retryUntilWebhooksAnswer(authorizer, () => authorizer.authorize(attributes));
   authMetrics.decided(decision, clock.monotonicMs() - startedMs);
   audit?.setDecision(decision);
-  if (decision.error !== undefined) throw new FilterError(decision.error);
-  if (decision.kind === 'allow') return next();
+  if (decision.error !== undefined) {
+    throw new FilterError(decision.error);
+  }
+  if (decision.kind === 'allow') {
+    return next();
+  }
   const groupResource = info.isResourceRequest ? { group: info.group, resource: info.resource } : undefined;
   throw forbidden(groupResource, info.name, forbiddenText(attributes, decision.reason));
 };

@@ -58,7 +58,9 @@ it('a suspended Job that has started may change its resources and its node selec
     { containers: [{ name: 'c', image: 'other' }] },
   ];
   const answers = [];
-  for (const spec of changes) answers.push((await patch(`${jobs}/held`, { spec: { template: { spec } } })).status);
+  for (const spec of changes) {
+    answers.push((await patch(`${jobs}/held`, { spec: { template: { spec } } })).status);
+  }
   expect(answers).toEqual([200, 200, 422]);
 });
 

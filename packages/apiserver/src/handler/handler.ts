@@ -69,7 +69,9 @@ export function createHandler(server: HandlerOptions): Handle {
     try {
       info = parseRequestInfo(request.method, request.path, query);
     } catch (error) {
-      if (!(error instanceof MalformedPath)) throw error;
+      if (!(error instanceof MalformedPath)) {
+        throw error;
+      }
       const response = statusResponse(badRequest(error.message, { cause: error }), errorRepresentation(request, query));
       response.headers['audit-id'] = auditId;
       return response;

@@ -32,7 +32,9 @@ export class InFlightWatermark {
 
   #endPeriods(): void {
     const period = Math.floor(this.#clock.monotonicMs() / PERIOD_MS);
-    if (period === this.#period) return;
+    if (period === this.#period) {
+      return;
+    }
     this.#highestBefore = period === this.#period + 1 ? this.#highest : 0;
     this.#highest = 0;
     this.#period = period;

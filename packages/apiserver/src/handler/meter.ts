@@ -28,13 +28,19 @@ export async function metered(
   const onGone = () => over.abort(badRequest('the connection was closed'));
   const onTimeout = () => over.abort(timeout('request did not complete within the allotted timeout'));
   const timer = Number.isFinite(timeoutMs) ? clock.setTimer(timeoutMs, onTimeout) : undefined;
-  if (signal.aborted) onGone();
+  if (signal.aborted) {
+    onGone();
+  }
   signal.addEventListener('abort', onGone);
   try {
     await meter.serve(over.signal);
     const response = await next();
-    if (isStreamedList(response)) await meter.send(response.listed(), over.signal);
-    if (response.kind === 'bytes') await meter.send({ objects: 0, sizeBytes: response.body.length }, over.signal);
+    if (isStreamedList(response)) {
+      await meter.send(response.listed(), over.signal);
+    }
+    if (response.kind === 'bytes') {
+      await meter.send({ objects: 0, sizeBytes: response.body.length }, over.signal);
+    }
     return response;
   } finally {
     timer?.cancel();

@@ -106,7 +106,9 @@ export class Routes {
       case 'statusz':
         return this.#zPage(request);
       case 'debug':
-        if (second === 'pprof') return this.#profile(request.path, query);
+        if (second === 'pprof') {
+          return this.#profile(request.path, query);
+        }
         return second === 'api_priority_and_fairness' && rest.length === 0
           ? this.#flowDump(third ?? '', query)
           : undefined;
@@ -133,7 +135,9 @@ export class Routes {
       return this.#aggregated(request, group === '' ? aggregatedCore : aggregatedGroups, encoding);
     }
     const found = this.#document(request, group, version);
-    if (found === undefined) return undefined;
+    if (found === undefined) {
+      return undefined;
+    }
     return jsonBytesResponse(
       200,
       found.bytes,
@@ -144,11 +148,17 @@ export class Routes {
   /** @throws StatusError NotFound for a version that a known group does not have */
   #document(request: ApiRequest, group: string | undefined, version: string | undefined): Document | undefined {
     const discovery = this.#discovery;
-    if (group === undefined) return discovery.groups;
+    if (group === undefined) {
+      return discovery.groups;
+    }
     const ofGroup = group === '' ? this.#core(request) : discovery.group.get(group);
-    if (ofGroup === undefined || version === undefined) return ofGroup;
+    if (ofGroup === undefined || version === undefined) {
+      return ofGroup;
+    }
     const found = discovery.resources.get(groupVersion({ group, version }));
-    if (found === undefined) throw pageNotFound();
+    if (found === undefined) {
+      throw pageNotFound();
+    }
     return found;
   }
 
@@ -194,9 +204,13 @@ export class Routes {
   }
 
   async #metrics(part: string | undefined): Promise<ApiResponse | undefined> {
-    if (part !== undefined && part !== 'slis') return undefined;
+    if (part !== undefined && part !== 'slis') {
+      return undefined;
+    }
     const { health, metrics, beforeScrape } = this.#options;
-    if (part === undefined) beforeScrape();
+    if (part === undefined) {
+      beforeScrape();
+    }
     const text = part === 'slis' ? health.slis() : await metrics.registry.metrics();
     return bytesResponse(200, { 'content-type': metrics.registry.contentType }, Buffer.from(text));
   }

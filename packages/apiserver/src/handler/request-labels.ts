@@ -29,9 +29,15 @@ const methods = new Set(['GET', 'HEAD', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIO
 const reportedVerbs: Readonly<Record<string, string>> = { create: 'POST', update: 'PUT', deletecollection: 'DELETE' };
 
 function verbOf({ isResourceRequest, verb, subresource }: RequestInfo, request: ApiRequest): string {
-  if (!isResourceRequest) return methods.has(request.method) ? request.method : 'other';
-  if (connectSubresources.has(subresource)) return 'CONNECT';
-  if (verb === 'patch' && request.header('content-type') === 'application/apply-patch+yaml') return 'APPLY';
+  if (!isResourceRequest) {
+    return methods.has(request.method) ? request.method : 'other';
+  }
+  if (connectSubresources.has(subresource)) {
+    return 'CONNECT';
+  }
+  if (verb === 'patch' && request.header('content-type') === 'application/apply-patch+yaml') {
+    return 'APPLY';
+  }
   return ownValue(reportedVerbs, verb) ?? verb.toUpperCase();
 }
 
@@ -43,8 +49,12 @@ const collectionVerbs = new Set(['list', 'watch', 'deletecollection']);
 
 /** A collection request has namespace or cluster scope even when it selects a single name. */
 function scopeOf({ isResourceRequest, namespace, name, verb }: RequestInfo): string {
-  if (!isResourceRequest) return '';
-  if (!collectionVerbs.has(verb) && (name !== '' || verb === 'create')) return 'resource';
+  if (!isResourceRequest) {
+    return '';
+  }
+  if (!collectionVerbs.has(verb) && (name !== '' || verb === 'create')) {
+    return 'resource';
+  }
   return namespace === '' ? 'cluster' : 'namespace';
 }
 

@@ -94,7 +94,9 @@ it('a watch runs until its connection is closed, and counts then', async () => {
     connection.signal,
   );
   const output: StreamOutput = { write: (chunk) => written.push(chunk.length) > 0, end: () => {}, onDrain: () => {} };
-  if (answer.kind === 'stream') answer.run(output, connection.signal);
+  if (answer.kind === 'stream') {
+    answer.run(output, connection.signal);
+  }
   expect(written).toEqual([70]);
   const running = { labels: { ...ofPods, verb: 'WATCH', scope: 'namespace' }, value: 1 };
   expect(await read(metrics, 'apiserver_longrunning_requests')).toEqual([running]);
@@ -111,7 +113,9 @@ it('reports the most requests that were in flight during the last second', async
   const requests = new RequestMetrics(metrics, clock);
   const ends = [true, true, true, false].map((isMutating) => requests.begin(isMutating));
   await clock.advance(10);
-  for (const end of ends) end();
+  for (const end of ends) {
+    end();
+  }
   const inFlightAfter = async (ms: number) => {
     await clock.advance(ms);
     const samples = await scrape(metrics);

@@ -126,9 +126,13 @@ export class RequestMetrics {
     );
     onSeriesRemoval(registry, (isGone) => {
       for (const [key, { labels, deprecated }] of this.#series) {
-        if (!isGone(labels, 'apiserver_request_total')) continue;
+        if (!isGone(labels, 'apiserver_request_total')) {
+          continue;
+        }
         this.#series.delete(key);
-        if (deprecated !== undefined) this.#deprecated.remove(deprecated);
+        if (deprecated !== undefined) {
+          this.#deprecated.remove(deprecated);
+        }
       }
     });
     const current = metrics.gauge(
@@ -160,7 +164,9 @@ export class RequestMetrics {
    */
   observe(observed: ObservedRequest, response: ApiResponse, signal: AbortSignal): ApiResponse {
     const series = this.#seriesOf(observed);
-    if (series === undefined) return response;
+    if (series === undefined) {
+      return response;
+    }
     const sent = counted(response);
     if (response.kind === 'bytes' || signal.aborted) {
       this.#count(series, observed, sent);
@@ -177,7 +183,9 @@ export class RequestMetrics {
   }
 
   #running({ labels }: Series, { verb, subresource, name }: RequestInfo) {
-    if (!isLongRunning(verb, subresource)) return undefined;
+    if (!isLongRunning(verb, subresource)) {
+      return undefined;
+    }
     // In this metric, a watch on one name has resource scope.
     return this.#longRunning.labels(name === '' ? labels : { ...labels, scope: 'resource' });
   }
@@ -194,14 +202,18 @@ export class RequestMetrics {
   /** Upstream's filter calls every end `ok` but a panic. Only the handler of a write tells a failure. */
   endedAfterTimeout(isWrite: boolean, hasFailed: boolean): void {
     this.#lateEnds.inc({ source: 'timeout-handler', status: 'ok' });
-    if (isWrite) this.#lateEnds.inc({ source: 'rest-handler', status: hasFailed ? 'error' : 'ok' });
+    if (isWrite) {
+      this.#lateEnds.inc({ source: 'rest-handler', status: hasFailed ? 'error' : 'ok' });
+    }
   }
 
   /** Counts a request for an APIService that is unavailable. Its resources are unknown here, so clients can invent some. */
   unavailable(info: RequestInfo, request: ApiRequest): void {
     const resource = `${info.resource}/${info.subresource}`;
     const known = this.#aggregatedResources;
-    if (known.size < AGGREGATED_RESOURCES_MAX && resource.length <= RESOURCE_CHARACTERS_MAX) known.add(resource);
+    if (known.size < AGGREGATED_RESOURCES_MAX && resource.length <= RESOURCE_CHARACTERS_MAX) {
+      known.add(resource);
+    }
     const shown = known.has(resource) ? info : { ...info, resource: '', subresource: '' };
     this.#terminations.inc({ ...labelsOf(shown, request), component: 'aggregator', code: 503 });
   }
@@ -236,12 +248,16 @@ export class RequestMetrics {
     const { verb, group, version, resource, subresource, scope } = labels;
     const key = `${verb} ${group} ${version} ${resource} ${subresource} ${scope}`;
     const cached = this.#series.get(key);
-    if (cached !== undefined || this.#series.size >= LABEL_SETS_MAX) return cached;
+    if (cached !== undefined || this.#series.size >= LABEL_SETS_MAX) {
+      return cached;
+    }
     const deprecated =
       deprecation === undefined
         ? undefined
         : { group, version, resource, subresource, removed_release: removedRelease(deprecation) };
-    if (deprecated !== undefined) this.#deprecated.set(deprecated, 1);
+    if (deprecated !== undefined) {
+      this.#deprecated.set(deprecated, 1);
+    }
     const created: Series = {
       labels,
       deprecated,

@@ -8,9 +8,13 @@ import type { ServedKind } from '../resources/served-kind.ts';
  */
 export function isPathOf({ resource, custom }: ServedKind, info: RequestInfo): boolean {
   // Upstream's handler of custom resources ignores what follows a subresource.
-  if (info.rest !== '' && info.subresource !== 'proxy' && custom === undefined) return false;
+  if (info.rest !== '' && info.subresource !== 'proxy' && custom === undefined) {
+    return false;
+  }
   // Bindings and reviews are only posted.
-  if (info.name !== '' && !resource.verbs.includes('get')) return false;
+  if (info.name !== '' && !resource.verbs.includes('get')) {
+    return false;
+  }
   if (resource.namespaced) {
     return info.namespace !== '' || acceptsAllNamespaces(info, custom !== undefined);
   }

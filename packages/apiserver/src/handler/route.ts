@@ -27,7 +27,9 @@ const objectOnly: readonly ObjectForm[] = ['object'];
 
 export function route(server: HandlerOptions, call: Call): Promise<ApiResponse> {
   const { watchCache } = server.registry;
-  if (watchCache.hasLoaded) return serve(server, call);
+  if (watchCache.hasLoaded) {
+    return serve(server, call);
+  }
   return serveWhileLoading(watchCache, call.info, () => serve(server, call));
 }
 
@@ -43,7 +45,9 @@ async function serve(server: HandlerOptions, call: Call): Promise<ApiResponse> {
     return answer ?? plainNotFound();
   }
   const response = serveResource(server, call);
-  if (timeoutMs === Number.POSITIVE_INFINITY) return response;
+  if (timeoutMs === Number.POSITIVE_INFINITY) {
+    return response;
+  }
   return inTime(server, call, response);
 }
 
@@ -62,9 +66,15 @@ async function serveResource(server: HandlerOptions, call: Call): Promise<ApiRes
   const { group, version, resource } = info;
   const endsAtMs = server.clock.monotonicMs() + call.timeoutMs;
   const kind = kinds.find(group, version, resource) ?? (await customKinds.find(group, version, resource));
-  if (kind === undefined) return unknownPath(call, kinds.hasGroup(group) && !kinds.isCustomGroup(group));
-  if (!isPathOf(kind, info)) return unknownPath(call, kind.custom === undefined);
-  if (info.verb === 'watch' && !isGateOn(server, 'WatchList')) refuseWatchList(query);
+  if (kind === undefined) {
+    return unknownPath(call, kinds.hasGroup(group) && !kinds.isCustomGroup(group));
+  }
+  if (!isPathOf(kind, info)) {
+    return unknownPath(call, kind.custom === undefined);
+  }
+  if (info.verb === 'watch' && !isGateOn(server, 'WatchList')) {
+    refuseWatchList(query);
+  }
   const representation = negotiateRepresentation(request, info, query, kind);
   return server.dispatcher.dispatch({
     request,

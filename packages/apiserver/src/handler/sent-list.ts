@@ -23,7 +23,9 @@ export interface Sending {
 export function untilSent(list: StreamedList, { clock, endsAtMs, signal, onEnd }: Sending): ChunksResponse {
   let hasEnded = false;
   const end = (): void => {
-    if (hasEnded) return;
+    if (hasEnded) {
+      return;
+    }
     hasEnded = true;
     signal.removeEventListener('abort', end);
     onEnd();
@@ -31,14 +33,19 @@ export function untilSent(list: StreamedList, { clock, endsAtMs, signal, onEnd }
   function* chunks(): Generator<Uint8Array> {
     try {
       for (const chunk of list.chunks) {
-        if (clock.monotonicMs() > endsAtMs) throw timeout('the list was not sent within the allotted timeout');
+        if (clock.monotonicMs() > endsAtMs) {
+          throw timeout('the list was not sent within the allotted timeout');
+        }
         yield chunk;
       }
     } finally {
       end();
     }
   }
-  if (signal.aborted) end();
-  else signal.addEventListener('abort', end);
+  if (signal.aborted) {
+    end();
+  } else {
+    signal.addEventListener('abort', end);
+  }
   return { ...list, chunks: chunks() };
 }

@@ -44,7 +44,9 @@ export function followDeletions(metrics: Metrics, kinds: KindTable, reader: Obje
   kinds.onChange(() => {
     const before = served;
     served = [...kinds.all()].length;
-    if (served < before) removeStale();
+    if (served < before) {
+      removeStale();
+    }
   });
   return removeStale;
 }
@@ -75,8 +77,12 @@ class NamedLabel {
       reader.onChange(resource, ({ previous, current }) => {
         const remaining = namesIn(resource, current?.object());
         const deleted = namesIn(resource, previous?.object()).filter((name) => !remaining.includes(name));
-        for (const name of deleted) setNewest(this.#deleted, name, true, DELETED_KEPT);
-        if (deleted.length > 0) onDeletion();
+        for (const name of deleted) {
+          setNewest(this.#deleted, name, true, DELETED_KEPT);
+        }
+        if (deleted.length > 0) {
+          onDeletion();
+        }
       });
     }
   }
@@ -86,7 +92,11 @@ class NamedLabel {
     const { label, metrics } = this.#named;
     const kept = new Set(this.#deleted.keys());
     for (const resource of this.#resources) {
-      for (const object of this.#reader.all(resource)) for (const name of namesIn(resource, object)) kept.add(name);
+      for (const object of this.#reader.all(resource)) {
+        for (const name of namesIn(resource, object)) {
+          kept.add(name);
+        }
+      }
     }
     return (series, metric) => {
       const name = series[label];
@@ -96,7 +106,11 @@ class NamedLabel {
 }
 
 function namesIn(resource: Resource, object: ApiObject | undefined): readonly string[] {
-  if (object === undefined) return [];
-  if (!resource.resource.endsWith('webhookconfigurations')) return [object.metadata?.name ?? ''];
+  if (object === undefined) {
+    return [];
+  }
+  if (!resource.resource.endsWith('webhookconfigurations')) {
+    return [object.metadata?.name ?? ''];
+  }
   return ((object as ValidatingWebhookConfiguration).webhooks ?? []).map(({ name }) => name);
 }

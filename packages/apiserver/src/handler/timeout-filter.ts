@@ -29,7 +29,9 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
       metrics.aborted(forMetrics(info, kinds).info, request);
       logger.warn({ method: request.method, URI: info.path }, 'Timeout or abort while handling');
     }
-    if (timedOutAtMs === undefined) return;
+    if (timedOutAtMs === undefined) {
+      return;
+    }
     metrics.endedAfterTimeout(isMutating(info.verb), hasFailed);
     const timeElapsed = formatDuration(clock.monotonicMs() - timedOutAtMs);
     logger.info({ timeElapsed, method: request.method, path: info.path }, 'Post-timeout activity');
@@ -43,7 +45,9 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
 
 /** A shorter timeout is the client's, which names its own wait. */
 function logTimeout({ logger, requestMsMax = REQUEST_TIMEOUT.ms }: HandlerOptions, ms: number): void {
-  if (ms !== requestMsMax && ms !== WRITE_MS_MAX) return;
+  if (ms !== requestMsMax && ms !== WRITE_MS_MAX) {
+    return;
+  }
   const setting = ms === requestMsMax ? '--request-timeout' : undefined;
   logWait(logger, { ...REQUEST_TIMEOUT, setting, ms });
 }

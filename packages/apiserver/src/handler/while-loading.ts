@@ -40,12 +40,16 @@ export async function serveWhileLoading(
 ): Promise<ApiResponse> {
   if (info.isResourceRequest && isMutating(info.verb)) {
     await withStatusErrors(watchCache.fresh(ADMISSION_WAIT.ms));
-    if (!watchCache.hasLoaded) throw forbidden(info, info.name, 'not yet ready to handle request');
+    if (!watchCache.hasLoaded) {
+      throw forbidden(info, info.name, 'not yet ready to handle request');
+    }
   } else if (info.path.startsWith('/api')) {
     await watchCache.reached(0, readWaitMs(watchCache));
   }
   const response = await serve();
-  if (response.status !== 404 || watchCache.hasLoaded) return response;
+  if (response.status !== 404 || watchCache.hasLoaded) {
+    return response;
+  }
   const { status } = serviceUnavailable(
     'the request has been made before all known HTTP paths have been installed, please try again',
   );

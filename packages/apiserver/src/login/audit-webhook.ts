@@ -47,10 +47,15 @@ export class AuditWebhook implements AuditSink {
   write(event: object): Promise<boolean> | undefined {
     const { mode, bufferEventsMax } = this.#options;
     const text = this.#encode(event);
-    if (text === undefined) return this.#lose('truncate', [event], 'event is too large even after truncating');
-    if (mode !== 'batch') return this.#post([text]).then((isSent) => isSent || mode !== 'blocking-strict');
-    if (this.#buffer.length >= bufferEventsMax || this.#characters + text.length > BUFFER_CHARACTERS_MAX)
+    if (text === undefined) {
+      return this.#lose('truncate', [event], 'event is too large even after truncating');
+    }
+    if (mode !== 'batch') {
+      return this.#post([text]).then((isSent) => isSent || mode !== 'blocking-strict');
+    }
+    if (this.#buffer.length >= bufferEventsMax || this.#characters + text.length > BUFFER_CHARACTERS_MAX) {
       return this.#lose('buffered', [event], 'audit buffer queue blocked');
+    }
     this.#buffer.push(text);
     this.#characters += text.length;
     this.#schedule();
@@ -74,12 +79,14 @@ export class AuditWebhook implements AuditSink {
   }
 
   #schedule(): void {
-    if (this.#hasBatch) this.#sending ??= this.#sendBatches();
-    else
+    if (this.#hasBatch) {
+      this.#sending ??= this.#sendBatches();
+    } else {
       this.#timer ??= this.#options.clock.setTimer(this.#options.waitMsMax, () => {
         this.#isDue = true;
         this.#schedule();
       });
+    }
   }
 
   async #sendBatches(): Promise<void> {
@@ -88,17 +95,23 @@ export class AuditWebhook implements AuditSink {
       await this.#post(this.#takeBatch());
     }
     this.#sending = undefined;
-    if (this.#buffer.length > 0) this.#schedule();
+    if (this.#buffer.length > 0) {
+      this.#schedule();
+    }
   }
 
   async #throttle(): Promise<void> {
     const { throttle, clock } = this.#options;
-    if (throttle === undefined || this.#closing.signal.aborted) return;
+    if (throttle === undefined || this.#closing.signal.aborted) {
+      return;
+    }
     const nowMs = clock.monotonicMs();
     const intervalMs = 1000 / throttle.perSecond;
     this.#restedAtMs = Math.max(this.#restedAtMs, nowMs) + intervalMs;
     const waitMs = this.#restedAtMs - throttle.burst * intervalMs - nowMs;
-    if (waitMs > 0) await clock.sleep(waitMs);
+    if (waitMs > 0) {
+      await clock.sleep(waitMs);
+    }
   }
 
   #takeBatch(): readonly string[] {
@@ -109,7 +122,9 @@ export class AuditWebhook implements AuditSink {
       return index >= batchEventsMax || (index > 0 && bytes > (truncate?.batchBytesMax ?? bytes));
     });
     const batch = this.#buffer.splice(0, end === -1 ? this.#buffer.length : end);
-    for (const text of batch) this.#characters -= text.length;
+    for (const text of batch) {
+      this.#characters -= text.length;
+    }
     if (this.#buffer.length === 0) {
       this.#timer?.cancel();
       this.#timer = undefined;

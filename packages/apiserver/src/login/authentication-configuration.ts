@@ -82,7 +82,9 @@ export function compileIssuers(
   disallowed: readonly string[],
   errors: FieldError[] = [],
 ): readonly JwtIssuer[] {
-  if (jwt.length > ISSUERS_MAX) errors.push(tooMany('jwt', jwt.length, ISSUERS_MAX));
+  if (jwt.length > ISSUERS_MAX) {
+    errors.push(tooMany('jwt', jwt.length, ISSUERS_MAX));
+  }
   const issuers = jwt.map((entry, index) => ({
     ...readIssuer(entry.issuer ?? {}, disallowed, `jwt[${index}].issuer`, errors),
     ...readClaimRules(entry, `jwt[${index}].claimValidationRules`, errors),
@@ -93,7 +95,9 @@ export function compileIssuers(
     const urls = jwt.map(({ issuer }) => issuer?.[field]);
     errors.push(...duplicates(urls, (index) => `jwt[${index}].issuer.${field}`));
   }
-  if (errors.length > 0) throw new Error(aggregateText(errors));
+  if (errors.length > 0) {
+    throw new Error(aggregateText(errors));
+  }
   return issuers;
 }
 
@@ -104,33 +108,50 @@ function readIssuer(issuer: IssuerEntry, disallowed: readonly string[], path: st
   const refuse = (field: string, value: string, detail: string) =>
     errors.push(invalidValue(`${path}.${field}`, value, detail));
   const trimmed = (text: string) => text.replace(/\/+$/, '');
-  if (url === '') errors.push(required(`${path}.url`));
-  if (disallowed.includes(url))
+  if (url === '') {
+    errors.push(required(`${path}.url`));
+  }
+  if (disallowed.includes(url)) {
     refuse('url', url, `URL must not overlap with disallowed issuers: [${disallowed.toSorted().join(' ')}]`);
-  for (const problem of urlProblems(url)) refuse('url', url, problem);
-  if (url !== '' && trimmed(url) === trimmed(discoveryURL))
+  }
+  for (const problem of urlProblems(url)) {
+    refuse('url', url, problem);
+  }
+  if (url !== '' && trimmed(url) === trimmed(discoveryURL)) {
     refuse('discoveryURL', discoveryURL, 'discoveryURL must be different from URL');
-  for (const problem of urlProblems(discoveryURL)) refuse('discoveryURL', discoveryURL, problem);
-  if (audiences.length === 0) errors.push(required(`${path}.audiences`, `at least one ${path}.audiences is required`));
-  if (audiences.includes('')) errors.push(required(`${path}.audiences[${audiences.indexOf('')}]`));
+  }
+  for (const problem of urlProblems(discoveryURL)) {
+    refuse('discoveryURL', discoveryURL, problem);
+  }
+  if (audiences.length === 0) {
+    errors.push(required(`${path}.audiences`, `at least one ${path}.audiences is required`));
+  }
+  if (audiences.includes('')) {
+    errors.push(required(`${path}.audiences[${audiences.indexOf('')}]`));
+  }
   errors.push(...duplicates(audiences, (index) => `${path}.audiences[${index}]`));
   if (audienceMatchPolicy !== 'MatchAny' && (audiences.length > 1 || audienceMatchPolicy !== '')) {
     const rule = audiences.length > 1 ? 'MatchAny for multiple audiences' : 'empty or MatchAny for single audience';
     refuse('audienceMatchPolicy', audienceMatchPolicy, `audienceMatchPolicy must be ${rule}`);
   }
   try {
-    if (certificateAuthority !== '') parseCertificates(certificateAuthority);
+    if (certificateAuthority !== '') {
+      parseCertificates(certificateAuthority);
+    }
   } catch (error) {
     refuse('certificateAuthority', '<omitted>', messageOf(error));
   }
-  if (issuer.egressSelectorType)
+  if (issuer.egressSelectorType) {
     errors.push(forbiddenField(`${path}.egressSelectorType`, 'Wherry has no egress selector'));
+  }
   const discoveryUrl = discoveryURL || `${trimmed(url)}/.well-known/openid-configuration`;
   return { url, discoveryUrl, authority: certificateAuthority, audiences };
 }
 
 function urlProblems(text: string): readonly string[] {
-  if (text === '') return [];
+  if (text === '') {
+    return [];
+  }
   const url = URL.parse(text);
   return [
     url?.protocol !== 'https:' && 'URL scheme must be https',
@@ -145,15 +166,21 @@ function readClaimRules({ claimValidationRules: rules = [] }: JwtEntry, path: st
   const claimRules: Rule[] = [];
   for (const [index, { claim, expression, requiredValue = '', message = '' }] of rules.entries()) {
     const at = `${path}[${index}]`;
-    if (claim && expression) errors.push(invalidValue(at, claim, "claim and expression can't both be set"));
-    else if (claim) {
-      if (message) errors.push(invalidValue(`${at}.message`, message, 'may not be specified when claim is set'));
+    if (claim && expression) {
+      errors.push(invalidValue(at, claim, "claim and expression can't both be set"));
+    } else if (claim) {
+      if (message) {
+        errors.push(invalidValue(`${at}.message`, message, 'may not be specified when claim is set'));
+      }
       requiredClaims.push([claim, requiredValue]);
     } else if (expression) {
-      if (requiredValue)
+      if (requiredValue) {
         errors.push(invalidValue(`${at}.requiredValue`, requiredValue, 'may not be specified when expression is set'));
+      }
       claimRules.push({ ...compileField(claimsEnvironment, expression, [BOOL], `${at}.expression`, errors), message });
-    } else errors.push(required(at, 'claim or expression is required'));
+    } else {
+      errors.push(required(at, 'claim or expression is required'));
+    }
   }
   for (const field of ['claim', 'expression'] as const) {
     const values = rules.map((rule) => rule[field]);
@@ -166,25 +193,35 @@ function readMappings({ claimMappings = {}, claimValidationRules = [] }: JwtEntr
   const mapping = (field: 'username' | 'groups' | 'uid'): Mapping | undefined => {
     const { claim, expression, prefix }: Decoded<typeof mappingShape> = claimMappings[field] ?? {};
     const at = `${path}.${field}`;
-    if (claim && expression) errors.push(invalidValue(at, '', "claim and expression can't both be set"));
-    else if (expression) {
-      if (prefix !== undefined)
+    if (claim && expression) {
+      errors.push(invalidValue(at, '', "claim and expression can't both be set"));
+    } else if (expression) {
+      if (prefix !== undefined) {
         errors.push(invalidValue(`${at}.prefix`, prefix, 'may not be specified when expression is set'));
+      }
       return compileField(claimsEnvironment, expression, [], `${at}.expression`, errors);
     } else if (claim) {
       const detail = 'prefix is required when claim is set. It can be set to an empty string to disable prefixing';
-      if (prefix === undefined && field !== 'uid') errors.push(required(`${at}.prefix`, detail));
+      if (prefix === undefined && field !== 'uid') {
+        errors.push(required(`${at}.prefix`, detail));
+      }
       return { claim, prefix: prefix ?? '' };
-    } else if (field === 'username') errors.push(required(at, 'claim or expression is required'));
+    } else if (field === 'username') {
+      errors.push(required(at, 'claim or expression is required'));
+    }
     return undefined;
   };
   const mappings = { username: mapping('username'), groups: mapping('groups'), uid: mapping('uid') };
   const extra = (claimMappings.extra ?? []).map(({ key = '', valueExpression }, index) => {
     const at = `${path}.extra[${index}]`;
     validateDomainPath(errors, key, `${at}.key`);
-    if (key !== key.toLowerCase()) errors.push(invalidValue(`${at}.key`, key, 'must be lowercase'));
+    if (key !== key.toLowerCase()) {
+      errors.push(invalidValue(`${at}.key`, key, 'must be lowercase'));
+    }
     const reserved = 'k8s.io, kubernetes.io and their subdomains are reserved for Kubernetes use';
-    if (/^([^/]*\.)?(k8s|kubernetes)\.io\//.test(key)) errors.push(invalidValue(`${at}.key`, key, reserved));
+    if (/^([^/]*\.)?(k8s|kubernetes)\.io\//.test(key)) {
+      errors.push(invalidValue(`${at}.key`, key, reserved));
+    }
     return [key, compileField(claimsEnvironment, valueExpression, [], `${at}.valueExpression`, errors)] as const;
   });
   const keys = extra.map(([key]) => key);

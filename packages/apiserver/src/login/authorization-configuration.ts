@@ -72,27 +72,39 @@ const environment = kubernetesEnvironment({
 export function readAuthorizationConfiguration(source: Source, file: string): readonly AuthorizerEntry[] {
   const { authorizers = [] } = decodeStrictFile(source, forms, fileShape);
   const errors: FieldError[] = [];
-  if (authorizers.length === 0) errors.push(required('authorizers', 'at least one authorization mode must be defined'));
+  if (authorizers.length === 0) {
+    errors.push(required('authorizers', 'at least one authorization mode must be defined'));
+  }
   const entries = authorizers.map(({ type = '', name = '', webhook }, index) => {
     const path = `authorizers[${index}]`;
     checkChoice(type, ['AlwaysAllow', 'AlwaysDeny', 'Node', 'RBAC', 'Webhook'], `${path}.type`, errors);
     const problems = dns1123Subdomain(name).join(', ');
-    if (name === '') errors.push(required(`${path}.name`));
-    else if (problems) errors.push(invalidValue(`${path}.name`, name, `authorizer name is invalid: ${problems}`));
-    if (type === 'Webhook' && webhook !== undefined) return { name, ...readWebhook(webhook, file, path, errors) };
-    if (type === 'Webhook') errors.push(required(`${path}.webhook`, 'required when type=Webhook'));
-    else if (webhook)
+    if (name === '') {
+      errors.push(required(`${path}.name`));
+    } else if (problems) {
+      errors.push(invalidValue(`${path}.name`, name, `authorizer name is invalid: ${problems}`));
+    }
+    if (type === 'Webhook' && webhook !== undefined) {
+      return { name, ...readWebhook(webhook, file, path, errors) };
+    }
+    if (type === 'Webhook') {
+      errors.push(required(`${path}.webhook`, 'required when type=Webhook'));
+    } else if (webhook) {
       errors.push(invalidValue(`${path}.webhook`, 'non-null', 'may only be specified when type=Webhook'));
+    }
     return type;
   });
   for (const field of ['type', 'name'] as const) {
     const values = authorizers.map((entry) => (entry[field] === 'Webhook' ? '' : entry[field]));
     errors.push(...duplicates(values, (index) => `authorizers[${index}].${field}`));
   }
-  if (errors.length > 0) throw new Error(aggregateText(errors));
+  if (errors.length > 0) {
+    throw new Error(aggregateText(errors));
+  }
   for (const { type = '', name } of authorizers) {
-    if (type !== 'Webhook' && name !== type.toLowerCase())
+    if (type !== 'Webhook' && name !== type.toLowerCase()) {
       throw new Error(`expected name ${type.toLowerCase()} for authorizer ${type} instead of ${name}`);
+    }
   }
   return entries;
 }
@@ -108,10 +120,13 @@ function readWebhook(
     const text = webhook[field] ?? '0';
     const at = `${path}.${field}`;
     const ms = parseDuration(text);
-    if (ms === undefined) errors.push(invalidValue(at, text, 'must be a duration such as 10s'));
-    else if (ms === 0 && defaultMs === 0) errors.push(required(at));
-    else if (ms < 0 || (field === 'timeout' && ms > TIMEOUT_MS_MAX))
+    if (ms === undefined) {
+      errors.push(invalidValue(at, text, 'must be a duration such as 10s'));
+    } else if (ms === 0 && defaultMs === 0) {
+      errors.push(required(at));
+    } else if (ms < 0 || (field === 'timeout' && ms > TIMEOUT_MS_MAX)) {
       errors.push(invalidValue(at, formatDuration(ms), `must be > 0s${field === 'timeout' ? ' and <= 30s' : ''}`));
+    }
     return ms || defaultMs;
   };
   const timeoutMs = duration('timeout', 0);
@@ -120,18 +135,26 @@ function readWebhook(
   checkChoice(version, ['v1', 'v1beta1'], `${path}.subjectAccessReviewVersion`, errors);
   const matchVersion = webhook.matchConditionSubjectAccessReviewVersion;
   const matchPath = `${path}.matchConditionSubjectAccessReviewVersion`;
-  if (matchVersion) checkChoice(matchVersion, ['v1'], matchPath, errors);
-  else if (matchConditions.length > 0) errors.push(required(matchPath, 'required if match conditions are specified'));
+  if (matchVersion) {
+    checkChoice(matchVersion, ['v1'], matchPath, errors);
+  } else if (matchConditions.length > 0) {
+    errors.push(required(matchPath, 'required if match conditions are specified'));
+  }
   checkChoice(webhook.failurePolicy, ['NoOpinion', 'Deny'], `${path}.failurePolicy`, errors);
   // As upstream's kube-apiserver, which does not accept InClusterConfig either.
   checkChoice(connectionInfo.type, ['KubeConfigFile'], `${path}.connectionInfo.type`, errors);
   const kubeconfig = connectionInfo.kubeConfigFile ?? '';
   const filePath = `${path}.connectionInfo.kubeConfigFile`;
-  if (kubeconfig === '') errors.push(required(filePath));
-  else if (!isAbsolute(kubeconfig)) errors.push(invalidValue(filePath, kubeconfig, 'must be an absolute path'));
+  if (kubeconfig === '') {
+    errors.push(required(filePath));
+  } else if (!isAbsolute(kubeconfig)) {
+    errors.push(invalidValue(filePath, kubeconfig, 'must be an absolute path'));
+  }
   const sources = matchConditions.map(({ expression }) => expression);
   const at = (index: number) => `${path}.matchConditions[${index}].expression`;
-  if (sources.length > CONDITIONS_MAX) errors.push(tooMany(`${path}.matchConditions`, sources.length, CONDITIONS_MAX));
+  if (sources.length > CONDITIONS_MAX) {
+    errors.push(tooMany(`${path}.matchConditions`, sources.length, CONDITIONS_MAX));
+  }
   errors.push(...duplicates(sources, at));
   return {
     kubeconfig,
@@ -149,6 +172,9 @@ function readWebhook(
 }
 
 function checkChoice(value: string | undefined, choices: readonly string[], path: string, errors: FieldError[]): void {
-  if (!value) errors.push(required(path));
-  else if (!choices.includes(value)) errors.push(notSupported(path, value, choices));
+  if (!value) {
+    errors.push(required(path));
+  } else if (!choices.includes(value)) {
+    errors.push(notSupported(path, value, choices));
+  }
 }

@@ -24,6 +24,8 @@ export function authorizerMetrics(metrics: Metrics): ObserveEvaluation {
     const labels = { name, result: hasFailed ? failure : 'success' };
     all.inc(labels);
     durations.observe(labels, elapsedMs / 1000);
-    if (hasFailed && onFailure === 'noOpinion') open.inc(labels);
+    if (hasFailed && onFailure === 'noOpinion') {
+      open.inc(labels);
+    }
   };
 }

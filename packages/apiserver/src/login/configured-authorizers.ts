@@ -68,7 +68,9 @@ export class ConfiguredAuthorizers implements Authorizer {
       try {
         return await this.#during(attempt, check);
       } catch (error) {
-        if (!(error instanceof Unanswered)) throw error;
+        if (!(error instanceof Unanswered)) {
+          throw error;
+        }
         await error.answered;
       }
     }
@@ -93,7 +95,9 @@ export class ConfiguredAuthorizers implements Authorizer {
         }
         const key = JSON.stringify([index, attributes]);
         const answer = answers.get(key) ?? ask(attributes);
-        if (answer instanceof Promise) throw new Unanswered(answer.then((decision) => answers.set(key, decision)));
+        if (answer instanceof Promise) {
+          throw new Unanswered(answer.then((decision) => answers.set(key, decision)));
+        }
         answers.set(key, answer);
         return answer;
       },

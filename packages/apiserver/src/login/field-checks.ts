@@ -17,7 +17,10 @@ export function compileField(
   errors: FieldError[],
 ): Expression {
   const compiled = compileTo(environment, source, types);
-  if (source.trim() === '') errors.push(required(path));
-  else if ('error' in compiled) errors.push(invalidValue(path, source, compiled.error));
+  if (source.trim() === '') {
+    errors.push(required(path));
+  } else if ('error' in compiled) {
+    errors.push(invalidValue(path, source, compiled.error));
+  }
   return { source, compiled };
 }

@@ -39,10 +39,16 @@ export class IssuerKeys {
 
   /** @throws Error with the reason, unless one of the keys signed the token */
   async verify(token: string, keyId: string | undefined, algorithm: string): Promise<void> {
-    if (await this.#isSigned(token, keyId, algorithm)) return;
+    if (await this.#isSigned(token, keyId, algorithm)) {
+      return;
+    }
     await this.refresh();
-    if (await this.#isSigned(token, keyId, algorithm)) return;
-    if (this.#keySet === undefined) throw new Error('oidc: authenticator not initialized');
+    if (await this.#isSigned(token, keyId, algorithm)) {
+      return;
+    }
+    if (this.#keySet === undefined) {
+      throw new Error('oidc: authenticator not initialized');
+    }
     const problem = this.#problem ? `fetching keys ${this.#problem}` : 'failed to verify id token signature';
     throw new Error(`oidc: verify token: failed to verify signature: ${problem}`);
   }
@@ -58,14 +64,18 @@ export class IssuerKeys {
   async #fetchWhenDue(): Promise<void> {
     const { clock, logger } = this.#host;
     const waitMs = this.#fetchedAtMs + FETCH_EVERY_MS - clock.monotonicMs();
-    if (waitMs > 0) await clock.sleep(waitMs);
+    if (waitMs > 0) {
+      await clock.sleep(waitMs);
+    }
     this.#fetchedAtMs = clock.monotonicMs();
     try {
       this.#keySet ??= await this.#discover();
       const { keys } = await this.#keySet.get(FETCH_TIMEOUT_MS, (text) => {
         this.fetches.hash = hashLabel(text);
       });
-      if (!Array.isArray(keys)) throw new Error('the key set has no list "keys"');
+      if (!Array.isArray(keys)) {
+        throw new Error('the key set has no list "keys"');
+      }
       this.#keys = keys.filter(isObject) as JWK[];
       this.#problem = undefined;
       this.fetches.lastAtMs.set('success', clock.now());
@@ -74,7 +84,9 @@ export class IssuerKeys {
       const step = this.#keySet === undefined ? 'initializing plugin' : "cannot fetch an issuer's keys";
       logger.warn({ issuer: this.#issuer.url, err: reason }, `oidc authenticator: ${step}`);
       this.#problem = reason;
-      if (this.#keySet !== undefined) this.fetches.lastAtMs.set('failure', clock.now());
+      if (this.#keySet !== undefined) {
+        this.fetches.lastAtMs.set('failure', clock.now());
+      }
     }
   }
 
@@ -84,7 +96,9 @@ export class IssuerKeys {
       const names = `expected ${quote(this.#issuer.url)} got ${quote(String(issuer))}`;
       throw new Error(`oidc: issuer did not match the issuer returned by provider, ${names}`);
     }
-    if (typeof uri !== 'string' || !uri.startsWith('https://')) throw new Error('jwks_uri is not an https URL');
+    if (typeof uri !== 'string' || !uri.startsWith('https://')) {
+      throw new Error('jwks_uri is not an https URL');
+    }
     return this.#endpoint(uri);
   }
 
@@ -97,7 +111,9 @@ export class IssuerKeys {
     const results = await Promise.allSettled(
       candidates.map(async (key) => {
         await compactVerify(token, key, { algorithms: [algorithm] });
-        if (key.kty === 'RSA') checkTokenKey(createPublicKey({ key: { ...key }, format: 'jwk' }));
+        if (key.kty === 'RSA') {
+          checkTokenKey(createPublicKey({ key: { ...key }, format: 'jwk' }));
+        }
       }),
     );
     return results.some(({ status }) => status === 'fulfilled');

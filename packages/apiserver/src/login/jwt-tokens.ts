@@ -54,7 +54,9 @@ export class JwtTokens {
   async #keepInitializing(signal: AbortSignal): Promise<void> {
     while (await pause(this.#host.clock, INITIALIZE_EVERY_MS, signal)) {
       for (const { keys } of this.#issuers.values()) {
-        if (!keys.isInitialized) void keys.refresh();
+        if (!keys.isInitialized) {
+          void keys.refresh();
+        }
       }
     }
   }
@@ -78,7 +80,9 @@ export class JwtTokens {
     const found = this.#issuers.get(issuerUrl);
     // The user is valid for this API server only, whatever the token's own audience.
     const audiences = wanted.filter((audience) => this.#apiAudiences.includes(audience));
-    if (found === undefined || audiences.length === 0) return { kind: 'foreign' };
+    if (found === undefined || audiences.length === 0) {
+      return { kind: 'foreign' };
+    }
     const { clock } = this.#host;
     const startMs = clock.monotonicMs();
     const checked = await this.#check(found, token, claims, audiences);
@@ -92,7 +96,9 @@ export class JwtTokens {
     try {
       const { alg = '', kid } = decodeProtectedHeader(token);
       const problem = formProblem(claims) ?? this.#problem(found.issuer, claims, String(alg));
-      if (problem !== undefined) return invalidToken(`oidc: verify token: oidc: ${problem}`);
+      if (problem !== undefined) {
+        return invalidToken(`oidc: verify token: oidc: ${problem}`);
+      }
       await found.keys.verify(token, kid, alg);
       return { kind: 'user', user: authenticated(userOfClaims(found.issuer, claims)), audiences };
     } catch (error) {
@@ -103,15 +109,22 @@ export class JwtTokens {
   /** The checks that need no key come first, so that such tokens cause no fetch. */
   #problem({ audiences }: JwtIssuer, { exp = 0, nbf = 0, aud = [] }: Claims, algorithm: string): string | undefined {
     const nowMs = this.#host.clock.now();
-    if (typeof exp !== 'number' || typeof nbf !== 'number')
+    if (typeof exp !== 'number' || typeof nbf !== 'number') {
       return 'failed to unmarshal claims: exp or nbf is no number';
-    if (Math.trunc(exp) * 1000 < nowMs) return `token is expired (Token Expiry: ${goTime(exp * 1000)})`;
-    if (nbf * 1000 > nowMs + NOT_BEFORE_LEEWAY_MS)
+    }
+    if (Math.trunc(exp) * 1000 < nowMs) {
+      return `token is expired (Token Expiry: ${goTime(exp * 1000)})`;
+    }
+    if (nbf * 1000 > nowMs + NOT_BEFORE_LEEWAY_MS) {
       return `current time ${goTime(nowMs)} before the nbf (not before) time: ${goTime(nbf * 1000)}`;
-    if (!this.#algorithms.includes(algorithm))
+    }
+    if (!this.#algorithms.includes(algorithm)) {
       return `id token signed with unsupported algorithm, expected ${goList(this.#algorithms)} got ${quote(algorithm)}`;
+    }
     const claimed: readonly unknown[] = [aud].flat();
-    if (audiences.some((audience) => claimed.includes(audience))) return undefined;
+    if (audiences.some((audience) => claimed.includes(audience))) {
+      return undefined;
+    }
     const expected = audiences.length === 1 ? quote(audiences[0] ?? '') : `in ${goList(audiences.toSorted())}`;
     return `expected audience ${expected} got ${goList(claimed)}`;
   }
@@ -120,11 +133,17 @@ export class JwtTokens {
 /** Unlike the time of a service account token, that of `iat` is not compared with the present. */
 function formProblem(claims: Claims): string | undefined {
   const mistyped = claimTypeProblem(claims, idTokenClaimTypes);
-  if (mistyped !== undefined) return `failed to unmarshal claims: ${mistyped}`;
+  if (mistyped !== undefined) {
+    return `failed to unmarshal claims: ${mistyped}`;
+  }
   const { _claim_names: names, _claim_sources: sources } = claims;
   for (const source of isObject(names) ? Object.values(names) : []) {
-    if (!source) return 'failed to obtain source from claim name';
-    if (!isObject(sources) || !Object.hasOwn(sources, String(source))) return 'source does not exist';
+    if (!source) {
+      return 'failed to obtain source from claim name';
+    }
+    if (!isObject(sources) || !Object.hasOwn(sources, String(source))) {
+      return 'source does not exist';
+    }
   }
   return undefined;
 }

@@ -15,6 +15,8 @@ export function tokenCacheMetrics(metrics: Metrics): ObserveLookup {
     const labels = { status: fetched === undefined ? 'hit' : 'miss' };
     requests.inc(labels);
     durations.observe(labels, elapsedMs / 1000);
-    if (fetched !== undefined) fetches.inc({ status: fetched });
+    if (fetched !== undefined) {
+      fetches.inc({ status: fetched });
+    }
   };
 }

@@ -43,8 +43,12 @@ export function tokenWebhook({
     const { status = {} } = decodeStruct(reviewOf(await endpoint.post(body), type), reviewShape);
     const validFor = status.audiences?.length ? status.audiences : apiAudiences;
     const audiences = wanted.filter((audience) => validFor.includes(audience));
-    if (audiences.length === 0) return { kind: 'foreign' };
-    if (!status.authenticated) return status.error ? invalidToken(status.error) : { kind: 'foreign' };
+    if (audiences.length === 0) {
+      return { kind: 'foreign' };
+    }
+    if (!status.authenticated) {
+      return status.error ? invalidToken(status.error) : { kind: 'foreign' };
+    }
     const { username: name = '', uid = '', groups = [], extra = {} } = status.user ?? {};
     return { kind: 'user', user: authenticated({ name, uid, groups, extra }), audiences };
   }

@@ -42,8 +42,9 @@ export function webhookAuthorizer(
     const type = { group: 'authorization.k8s.io', version, kind: 'SubjectAccessReview' };
     const { status = {} } = decodeStruct(reviewOf(await endpoint.post(body, { timeoutMs }), type), reviewShape);
     const { allowed, denied, reason = '' } = status;
-    if (allowed && denied)
+    if (allowed && denied) {
       return { kind: 'deny', reason, error: 'webhook subject access review returned both allow and deny response' };
+    }
     return { kind: denied ? 'deny' : allowed ? 'allow' : 'noOpinion', reason };
   }
 
@@ -63,8 +64,12 @@ export function webhookAuthorizer(
   return (attributes) => {
     const spec = specOf(attributes);
     const match = matchAll(conditions, { request: fromJson(spec) });
-    if ('failure' in match) return failed(`cel evaluation error: ${match.failure}`);
-    if (!match.matches) return { kind: 'noOpinion', reason: '' };
+    if ('failure' in match) {
+      return failed(`cel evaluation error: ${match.failure}`);
+    }
+    if (!match.matches) {
+      return { kind: 'noOpinion', reason: '' };
+    }
     const { groups, extra, ...rest } = spec;
     const sent = {
       ...rest,
@@ -87,7 +92,9 @@ export function webhookAuthorizer(
 function specOf(attributes: AuthorizationAttributes) {
   const { user, verb, path, namespace, group, version, resource, subresource, name } = attributes;
   const subject = { user: user.name, uid: user.uid, groups: user.groups, extra: user.extra };
-  if (!attributes.isResourceRequest) return { nonResourceAttributes: { path, verb }, ...subject };
+  if (!attributes.isResourceRequest) {
+    return { nonResourceAttributes: { path, verb }, ...subject };
+  }
   const selectors = SELECTING_VERBS.includes(verb) && {
     ...selector(
       'fieldSelector',
@@ -115,7 +122,9 @@ function labelRequirements(text: string): Requirements {
   try {
     return parseLabelSelector(text).requirements;
   } catch (error) {
-    if (error instanceof SelectorError) return [];
+    if (error instanceof SelectorError) {
+      return [];
+    }
     throw error;
   }
 }

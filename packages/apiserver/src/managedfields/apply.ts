@@ -45,7 +45,9 @@ const KUBECTL = 'kubectl';
 export function applyConfiguration(applyRequest: ApplyRequest): Applied {
   const { writer, config } = applyRequest;
   const prepared = { ...applyRequest, managers: managersBefore(applyRequest) };
-  if (writer.manager !== KUBECTL) return applyOnce(prepared);
+  if (writer.manager !== KUBECTL) {
+    return applyOnce(prepared);
+  }
   const applied = applyAsKubectl(prepared);
   return { ...applied, object: updatedLastApplied(applied.object, config) };
 }
@@ -54,7 +56,9 @@ type Prepared = ApplyRequest & { readonly managers: readonly Manager[] };
 
 function managersBefore({ kind, live, managed, writer }: ApplyRequest): readonly Manager[] {
   const managers = managersOf(managed);
-  if (managers.length > 0 || live === undefined) return managers;
+  if (managers.length > 0 || live === undefined) {
+    return managers;
+  }
   return managersOf(trackCreate(kind, withoutSentEmpty(live), undefined, { ...writer, manager: BEFORE_FIRST_APPLY }));
 }
 
@@ -65,11 +69,15 @@ function applyAsKubectl(applyRequest: Prepared): Applied {
   } catch (error) {
     const { kind, live } = applyRequest;
     const allowed = error instanceof ApplyConflicts && live !== undefined ? lastAppliedOf(kind, live) : undefined;
-    if (!(error instanceof ApplyConflicts) || allowed === undefined) throw error;
+    if (!(error instanceof ApplyConflicts) || allowed === undefined) {
+      throw error;
+    }
     const forbidden = error.taken
       .map(({ manager, fields }) => ({ manager, fields: difference(fields, allowed) }))
       .filter(({ fields }) => !isEmpty(fields));
-    if (forbidden.length > 0) throw new ApplyConflicts(forbidden);
+    if (forbidden.length > 0) {
+      throw new ApplyConflicts(forbidden);
+    }
     return applyOnce({ ...applyRequest, force: true });
   }
 }
@@ -87,7 +95,9 @@ function applyOnce({ kind, live, managers, config, writer, force }: Prepared): A
   const after = givesUpFields ? pruned(kind, merged, last, [...others, applier]) : merged;
   const change = new ObjectChange(kind, before, after, writer.filter);
   const taken = takenFields(others, change);
-  if (!force && taken.length > 0) throw new ApplyConflicts(taken);
+  if (!force && taken.length > 0) {
+    throw new ApplyConflicts(taken);
+  }
   // A no-op apply keeps the manager's timestamp.
   const unchanged = jsonEqual(before, after);
   const remaining = afterChange(others, change);
@@ -107,7 +117,9 @@ function withNullLists(shape: StructShape, live: Fields, config: Fields): Fields
     const stored = live[name];
     if (field?.shape.kind === 'struct' && isFields(stored) && isFields(applied)) {
       const inner = withNullLists(field.shape, stored, applied);
-      if (inner !== stored) result = { ...result, [name]: inner };
+      if (inner !== stored) {
+        result = { ...result, [name]: inner };
+      }
     } else if (field?.writesNull && jsonEqual(stored, []) && jsonEqual(applied, [])) {
       result = { ...result, [name]: null };
     }
@@ -122,7 +134,9 @@ function appliesAgain({ apiVersion, entry }: Manager, kind: TrackedKind, applied
 
 /** Removes the fields that the manager applied last time, unless any manager owns them now. */
 function pruned(kind: TrackedKind, merged: Fields, last: Manager, managers: readonly Manager[]): Fields {
-  if (last.apiVersion === kind.apiVersion) return prunedAt(kind, merged, last.fields, managers);
+  if (last.apiVersion === kind.apiVersion) {
+    return prunedAt(kind, merged, last.fields, managers);
+  }
   const other = kind.inVersion(last.apiVersion);
   return other === undefined
     ? merged
@@ -154,7 +168,9 @@ function withOwned(kind: TrackedKind, merged: Fields, without: Fields, managers:
       continue;
     }
     const other = kind.inVersion(version);
-    if (other === undefined) continue;
+    if (other === undefined) {
+      continue;
+    }
     kept = other.convertBack(withOwnedAt(other.kind, other.convert(merged), other.convert(kept), owned));
   }
   return kept;

@@ -61,9 +61,15 @@ class Changes {
   }
 
   below(element: string, change: Change | undefined): void {
-    if (change === undefined) return;
-    if (change.added !== undefined) this.added(element, change.added);
-    if (change.removed !== undefined) this.removed(element, change.removed);
+    if (change === undefined) {
+      return;
+    }
+    if (change.added !== undefined) {
+      this.added(element, change.added);
+    }
+    if (change.removed !== undefined) {
+      this.removed(element, change.removed);
+    }
     if (change.modified !== undefined) {
       this.#modified ??= [];
       this.#modified.push([element, change.modified]);
@@ -81,17 +87,25 @@ function asNode(children: readonly (readonly [string, FieldSet])[] | undefined):
 
 /** Compares two values that are both present. */
 function compareValues(shape: Shape, before: unknown, after: unknown): Change | undefined {
-  if (before === after) return undefined;
+  if (before === after) {
+    return undefined;
+  }
   switch (shape.kind) {
     case 'struct':
-      if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);
+      if (hasNoFields(before) && hasNoFields(after)) {
+        return compareWhole(before, after);
+      }
       return compareFields(shape, asFields(before), asFields(after), noneSkipped);
     case 'map':
-      if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);
+      if (hasNoFields(before) && hasNoFields(after)) {
+        return compareWhole(before, after);
+      }
       return compareEntries(shape.values, asFields(before), asFields(after));
     case 'list':
     case 'set':
-      if (isEmptyList(before) && isEmptyList(after)) return compareWhole(before, after);
+      if (isEmptyList(before) && isEmptyList(after)) {
+        return compareWhole(before, after);
+      }
       return compareItems(shape, before, after);
     case 'any':
       return compareSchemaless(before, after);
@@ -105,13 +119,17 @@ function compareValues(shape: Shape, before: unknown, after: unknown): Change | 
 
 /** Upstream compares the lists of an atomic value with `reflect.DeepEqual`, for which an empty field differs from none. */
 function hasListWithSentEmpty(value: unknown): boolean {
-  if (Array.isArray(value)) return holdsSentEmpty(value);
+  if (Array.isArray(value)) {
+    return holdsSentEmpty(value);
+  }
   return isFields(value) && Object.values(value).some(hasListWithSentEmpty);
 }
 
 /** A null counts as an object without fields. Any other value in the place of an object is a modification too. */
 function compareSchemaless(before: unknown, after: unknown): Change | undefined {
-  if (hasNoFields(before) && hasNoFields(after)) return compareWhole(before, after);
+  if (hasNoFields(before) && hasNoFields(after)) {
+    return compareWhole(before, after);
+  }
   const change = compareEntries(any, asFields(before), asFields(after));
   const areObjects = [before, after].every((value) => value === null || isFields(value));
   return areObjects ? change : { added: change?.added, modified: leaf, removed: change?.removed };
@@ -137,12 +155,18 @@ function compareFields(
   for (const name in after) {
     const old = ownValue(before, name);
     const next = after[name];
-    if (old === next) continue;
+    if (old === next) {
+      continue;
+    }
     const field = fieldOf(shape, name);
-    if (field === undefined || field.untracked || skipped.has(name)) continue;
+    if (field === undefined || field.untracked || skipped.has(name)) {
+      continue;
+    }
     if (field.writesNull) {
       const change = compareNullable(field.shape, old, next, sentEmptyFields(after).includes(name));
-      if (change === undefined) continue;
+      if (change === undefined) {
+        continue;
+      }
       changes ??= new Changes();
       changes.below(field.element, change);
     } else if (next === undefined) {
@@ -153,18 +177,27 @@ function compareFields(
       changes.added(field.element, subtreeOf(field.shape, next));
     } else {
       const change = compareValues(field.shape, old, next);
-      if (change === undefined) continue;
+      if (change === undefined) {
+        continue;
+      }
       changes ??= new Changes();
       changes.below(field.element, change);
     }
   }
   for (const name in before) {
-    if (before[name] === undefined || Object.hasOwn(after, name)) continue;
+    if (before[name] === undefined || Object.hasOwn(after, name)) {
+      continue;
+    }
     const field = fieldOf(shape, name);
-    if (field === undefined || field.untracked || skipped.has(name)) continue;
+    if (field === undefined || field.untracked || skipped.has(name)) {
+      continue;
+    }
     changes ??= new Changes();
-    if (field.writesNull) changes.below(field.element, compareNullable(field.shape, before[name], null, false));
-    else changes.removed(field.element, subtreeOf(field.shape, before[name]));
+    if (field.writesNull) {
+      changes.below(field.element, compareNullable(field.shape, before[name], null, false));
+    } else {
+      changes.removed(field.element, subtreeOf(field.shape, before[name]));
+    }
   }
   return changes?.all;
 }
@@ -172,8 +205,12 @@ function compareFields(
 /** Such a field is never added or removed. What is absent or `[]` in a stored object is null upstream. */
 function compareNullable(shape: Shape, before: unknown, after: unknown, isSentEmpty: boolean): Change | undefined {
   const wasEmpty = Array.isArray(before) && before.length === 0;
-  if (wasEmpty && isSentEmpty) return modified;
-  if (wasEmpty && (after ?? null) === null) return undefined;
+  if (wasEmpty && isSentEmpty) {
+    return modified;
+  }
+  if (wasEmpty && (after ?? null) === null) {
+    return undefined;
+  }
   return compareValues(shape, before ?? null, after ?? null);
 }
 
@@ -183,19 +220,28 @@ function compareEntries(values: Shape, before: Fields, after: Fields): Change | 
     // Map keys come from clients and may be names such as `constructor`.
     const old = ownValue(before, name);
     const next = after[name];
-    if (old === next) continue;
+    if (old === next) {
+      continue;
+    }
     changes ??= new Changes();
-    if (old === undefined) changes.added(fieldElement(name), subtreeOf(values, next));
-    else changes.below(fieldElement(name), compareValues(values, old, next));
+    if (old === undefined) {
+      changes.added(fieldElement(name), subtreeOf(values, next));
+    } else {
+      changes.below(fieldElement(name), compareValues(values, old, next));
+    }
   }
   // Null bytes are stored as empty ones, but differ from them until then.
   for (const name of sentEmptyFields(after)) {
-    if (ownValue(before, name) !== '' || after[name] !== '') continue;
+    if (ownValue(before, name) !== '' || after[name] !== '') {
+      continue;
+    }
     changes ??= new Changes();
     changes.below(fieldElement(name), modified);
   }
   for (const name in before) {
-    if (Object.hasOwn(after, name)) continue;
+    if (Object.hasOwn(after, name)) {
+      continue;
+    }
     changes ??= new Changes();
     changes.removed(fieldElement(name), subtreeOf(values, before[name]));
   }
@@ -234,15 +280,21 @@ function compareIndexed(
     } else if (newItems.length > 1 && oldItems.length > 1) {
       changes.below(element, compareWhole(oldItems, newItems));
     } else if (newItems.length > 1) {
-      if (oldItems.length === 1) changes.removed(element, subtreeOf(shape.items, oldItems[0]));
+      if (oldItems.length === 1) {
+        changes.removed(element, subtreeOf(shape.items, oldItems[0]));
+      }
       changes.added(element, leaf);
     } else {
       changes.added(element, subtreeOf(shape.items, newItems[0]));
-      if (oldItems.length > 1) changes.removed(element, leaf);
+      if (oldItems.length > 1) {
+        changes.removed(element, leaf);
+      }
     }
   }
   for (const [element, oldItems] of old) {
-    if (next.has(element)) continue;
+    if (next.has(element)) {
+      continue;
+    }
     changes.removed(element, oldItems.length === 1 ? subtreeOf(shape.items, oldItems[0]) : leaf);
   }
   const { added, modified: changed, removed } = changes.all;

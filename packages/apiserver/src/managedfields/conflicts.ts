@@ -38,7 +38,9 @@ export class ApplyConflicts extends Error {
 function* conflictsOf(taken: readonly Taken[]): Generator<Conflict> {
   const sorted = taken.toSorted((left, right) => compareText(managerId(left.manager), managerId(right.manager)));
   for (const { manager, fields } of sorted) {
-    for (const path of pathsOf(fields)) yield { manager, path };
+    for (const path of pathsOf(fields)) {
+      yield { manager, path };
+    }
   }
 }
 
@@ -51,7 +53,9 @@ function conflictText(conflicts: readonly Conflict[], count: number): string {
   let last = '';
   for (const { manager, path } of conflicts) {
     const id = managerId(manager);
-    if (id !== last) lines.push(`conflicts with ${managerText(manager)}:`);
+    if (id !== last) {
+      lines.push(`conflicts with ${managerText(manager)}:`);
+    }
     last = id;
     lines.push(`- ${pathText(path)}`);
   }

@@ -5,14 +5,18 @@ import { FieldsV1 } from './fields-v1.ts';
 
 export function entriesJson(entries: readonly ManagedFieldsEntry[]): string {
   let text = '[';
-  for (const entry of entries) text += `${text.length > 1 ? ',' : ''}${entryText(entry)}`;
+  for (const entry of entries) {
+    text += `${text.length > 1 ? ',' : ''}${entryText(entry)}`;
+  }
   return `${text}]`;
 }
 
 function entryText(entry: ManagedFieldsEntry): string {
   const { fieldsV1, ...others } = entry;
   const fields: unknown = fieldsV1;
-  if (fields === undefined) return JSON.stringify(entry);
+  if (fields === undefined) {
+    return JSON.stringify(entry);
+  }
   const rest = JSON.stringify(others);
   const text = fields instanceof FieldsV1 ? fields.text : JSON.stringify(fields);
   return `${rest.slice(0, -1)}${rest === '{}' ? '' : ','}"fieldsV1":${text}}`;
@@ -30,7 +34,9 @@ const oneEntry = /(\{(?:"\w+":"[^"\\]*",)*)"fieldsV1":(\{(?:"[^"\\]*(?:\\"[^"\\]
  */
 export function parseWithEntries(text: string): ApiObject {
   const start = objectStart.exec(text)?.[0];
-  if (start === undefined) return parseJson(text) as ApiObject;
+  if (start === undefined) {
+    return parseJson(text) as ApiObject;
+  }
   const entries: ManagedFieldsEntry[] = [];
   oneEntry.lastIndex = start.length;
   for (let found = oneEntry.exec(text); found !== null; found = oneEntry.exec(text)) {
@@ -38,7 +44,9 @@ export function parseWithEntries(text: string): ApiObject {
     const entry = JSON.parse(`${strings}"fieldsV1":null}`);
     entry.fieldsV1 = new FieldsV1(fields);
     entries.push(entry);
-    if (next === ',') continue;
+    if (next === ',') {
+      continue;
+    }
     const object = parseJson(`${start}]${text.slice(oneEntry.lastIndex)}`) as { metadata: { managedFields: unknown } };
     object.metadata.managedFields = entries;
     return object as ApiObject;

@@ -29,7 +29,9 @@ function specified(shape: Shape, value: unknown): FieldSet | undefined {
     case 'map':
       return isFields(value) ? specifiedEntries(shape.values, value) : undefined;
     case 'any':
-      if (isFields(value)) return specifiedEntries(any, value);
+      if (isFields(value)) {
+        return specifiedEntries(any, value);
+      }
       return leaf;
     case 'list':
     case 'set':
@@ -45,10 +47,14 @@ function specifiedFields(shape: StructShape, value: Fields): FieldSet | undefine
   const node: Record<string, FieldSet> = {};
   for (const { name, element, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];
-    if (fieldValue === undefined || untracked) continue;
+    if (fieldValue === undefined || untracked) {
+      continue;
+    }
     const child =
       fieldValue === null || (isFields(fieldValue) && hasNoFields(fieldValue)) ? leaf : specified(inner, fieldValue);
-    if (child === undefined) continue;
+    if (child === undefined) {
+      continue;
+    }
     // A preserved unknown field is owned like the entry of a map, so that it goes when it is no longer applied.
     node[element] = shape.isOpen && !shape.fields.has(name) ? withSelf(child) : child;
   }
@@ -93,11 +99,15 @@ export function subtreeOf(shape: Shape, value: unknown): FieldSet {
 }
 
 function subtreeOfStruct(shape: StructShape, value: unknown): FieldSet {
-  if (!isFields(value) || hasNoFields(value)) return leaf;
+  if (!isFields(value) || hasNoFields(value)) {
+    return leaf;
+  }
   const node: Record<string, FieldSet> = { [SELF]: leaf };
   for (const { name, element, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];
-    if (fieldValue !== undefined && !untracked) node[element] = subtreeOf(inner, fieldValue);
+    if (fieldValue !== undefined && !untracked) {
+      node[element] = subtreeOf(inner, fieldValue);
+    }
   }
   return node;
 }
@@ -105,8 +115,12 @@ function subtreeOfStruct(shape: StructShape, value: unknown): FieldSet {
 function subtreeOfMap(shape: MapShape, value: Fields): FieldSet {
   const node: Record<string, FieldSet> = { [SELF]: leaf };
   const names = Object.keys(value);
-  if (names.length > 1) names.sort(compareText);
-  for (const name of names) node[fieldElement(name)] = subtreeOf(shape.values, value[name]);
+  if (names.length > 1) {
+    names.sort(compareText);
+  }
+  for (const name of names) {
+    node[fieldElement(name)] = subtreeOf(shape.values, value[name]);
+  }
   return node;
 }
 

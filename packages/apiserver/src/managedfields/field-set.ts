@@ -16,7 +16,9 @@ type Draft = Record<string, FieldSet>;
 export const leaf: FieldSet = Object.freeze({});
 
 export function isEmpty(node: FieldSet): boolean {
-  for (const _element in node) return false;
+  for (const _element in node) {
+    return false;
+  }
   return true;
 }
 
@@ -32,8 +34,12 @@ export function withSelf(node: FieldSet): FieldSet {
 export function nodeOf(children: readonly (readonly [string, FieldSet])[], member: boolean): FieldSet {
   const sorted = children.length > 1 ? [...children].sort(([left], [right]) => compareElements(left, right)) : children;
   const node: Draft = {};
-  if (member && sorted.length > 0) node[SELF] = leaf;
-  for (const [element, child] of sorted) node[element] = child;
+  if (member && sorted.length > 0) {
+    node[SELF] = leaf;
+  }
+  for (const [element, child] of sorted) {
+    node[element] = child;
+  }
   return node;
 }
 
@@ -47,7 +53,9 @@ function pathSet(path: readonly string[]): FieldSet {
 
 export function has(set: FieldSet, path: readonly string[]): boolean {
   let node: FieldSet | undefined = set;
-  for (const element of path) node = node?.[element];
+  for (const element of path) {
+    node = node?.[element];
+  }
   return path.length > 0 && node !== undefined && isMember(node);
 }
 
@@ -57,19 +65,29 @@ export function below(set: FieldSet, element: string): FieldSet {
 }
 
 export function hasChildren(node: FieldSet): boolean {
-  for (const element in node) if (element !== SELF) return true;
+  for (const element in node) {
+    if (element !== SELF) {
+      return true;
+    }
+  }
   return false;
 }
 
 /** Returns `left` itself if `right` adds nothing. */
 export function union(left: FieldSet, right: FieldSet): FieldSet {
-  if (isEmpty(left)) return right;
+  if (isEmpty(left)) {
+    return right;
+  }
   return isEmpty(right) || left === right ? left : mergeNodes(left, right);
 }
 
 function unionNodes(left: FieldSet, right: FieldSet): FieldSet {
-  if (left === right) return left;
-  if (isEmpty(right)) return withSelf(left);
+  if (left === right) {
+    return left;
+  }
+  if (isEmpty(right)) {
+    return withSelf(left);
+  }
   return isEmpty(left) ? withSelf(right) : mergeNodes(left, right);
 }
 
@@ -86,13 +104,17 @@ function mergeNodes(left: FieldSet, right: FieldSet): FieldSet {
       added ||= leftChild === undefined;
     }
   }
-  if (changed === undefined) return left;
+  if (changed === undefined) {
+    return left;
+  }
   return added ? sorted({ ...left, ...changed }) : { ...left, ...changed };
 }
 
 function sorted(node: Draft): FieldSet {
   const ordered: Draft = {};
-  for (const element of Object.keys(node).sort(compareElements)) ordered[element] = node[element] as FieldSet;
+  for (const element of Object.keys(node).sort(compareElements)) {
+    ordered[element] = node[element] as FieldSet;
+  }
   return ordered;
 }
 
@@ -114,16 +136,24 @@ function subtract(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet
   let changed: Map<string, FieldSet | undefined> | undefined;
   for (const element in right) {
     const leftChild = left[element];
-    if (leftChild === undefined || element === SELF) continue;
+    if (leftChild === undefined || element === SELF) {
+      continue;
+    }
     const kept = subtractNodes(leftChild, right[element] as FieldSet, recursive);
-    if (kept !== leftChild) changed = (changed ?? new Map<string, FieldSet | undefined>()).set(element, kept);
+    if (kept !== leftChild) {
+      changed = (changed ?? new Map<string, FieldSet | undefined>()).set(element, kept);
+    }
   }
-  if (changed === undefined) return left;
+  if (changed === undefined) {
+    return left;
+  }
   const node: Draft = {};
   let children = false;
   for (const element in left) {
     const child = changed.has(element) ? changed.get(element) : left[element];
-    if (child === undefined) continue;
+    if (child === undefined) {
+      continue;
+    }
     node[element] = child;
     children ||= element !== SELF;
   }
@@ -132,12 +162,20 @@ function subtract(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet
 
 function subtractNodes(left: FieldSet, right: FieldSet, recursive: boolean): FieldSet | undefined {
   const isRemoved = isMember(right);
-  if (isRemoved && recursive) return undefined;
-  if (isEmpty(left)) return isRemoved ? undefined : left;
+  if (isRemoved && recursive) {
+    return undefined;
+  }
+  if (isEmpty(left)) {
+    return isRemoved ? undefined : left;
+  }
   const member = left[SELF] !== undefined && !isRemoved;
   const kept = subtract(left, right, recursive);
-  if (kept === undefined) return member ? leaf : undefined;
-  if (member || kept[SELF] === undefined) return kept;
+  if (kept === undefined) {
+    return member ? leaf : undefined;
+  }
+  if (member || kept[SELF] === undefined) {
+    return kept;
+  }
   const { [SELF]: _self, ...children } = kept;
   return children;
 }
@@ -146,26 +184,38 @@ export function intersection(left: FieldSet, right: FieldSet): FieldSet {
   const node: Draft = {};
   for (const element in left) {
     const rightChild = right[element];
-    if (rightChild === undefined || element === SELF) continue;
+    if (rightChild === undefined || element === SELF) {
+      continue;
+    }
     const common = intersectNodes(left[element] as FieldSet, rightChild);
-    if (common !== undefined) node[element] = common;
+    if (common !== undefined) {
+      node[element] = common;
+    }
   }
   return node;
 }
 
 function intersectNodes(left: FieldSet, right: FieldSet): FieldSet | undefined {
-  if (left === right) return left;
+  if (left === right) {
+    return left;
+  }
   const member = isMember(left) && isMember(right);
   const common = intersection(left, right);
-  if (isEmpty(common)) return member ? leaf : undefined;
+  if (isEmpty(common)) {
+    return member ? leaf : undefined;
+  }
   return member ? withSelf(common) : common;
 }
 
 export function memberCount(set: FieldSet): number {
   let count = 0;
   for (const [element, child] of Object.entries(set)) {
-    if (element === SELF) continue;
-    if (isMember(child)) count += 1;
+    if (element === SELF) {
+      continue;
+    }
+    if (isMember(child)) {
+      count += 1;
+    }
     count += memberCount(child);
   }
   return count;
@@ -174,10 +224,14 @@ export function memberCount(set: FieldSet): number {
 /** The paths of all members, in upstream's order: a node's members before their descendants. */
 export function* pathsOf(set: FieldSet, prefix: readonly string[] = []): Generator<readonly string[]> {
   for (const element in set) {
-    if (element !== SELF && isMember(set[element] as FieldSet)) yield [...prefix, element];
+    if (element !== SELF && isMember(set[element] as FieldSet)) {
+      yield [...prefix, element];
+    }
   }
   for (const element in set) {
-    if (element !== SELF) yield* pathsOf(set[element] as FieldSet, [...prefix, element]);
+    if (element !== SELF) {
+      yield* pathsOf(set[element] as FieldSet, [...prefix, element]);
+    }
   }
 }
 
@@ -186,7 +240,9 @@ export function* pathsOf(set: FieldSet, prefix: readonly string[] = []): Generat
  * @throws Error for a malformed path element
  */
 export function readFieldSet(fields: unknown): FieldSet {
-  if (fields === undefined || fields === null) return leaf;
+  if (fields === undefined || fields === null) {
+    return leaf;
+  }
   const { node } = readNode(fields);
   return node;
 }

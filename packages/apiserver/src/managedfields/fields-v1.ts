@@ -65,7 +65,9 @@ export function textOfSet(set: FieldSet): string {
   let text = '{';
   for (const element in set) {
     const child = set[element] as FieldSet;
-    if (text.length > 1) text += ',';
+    if (text.length > 1) {
+      text += ',';
+    }
     text += quotedElement(element);
     text += isEmpty(child) ? '{}' : textOfSet(child);
   }

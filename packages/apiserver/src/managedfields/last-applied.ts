@@ -22,7 +22,9 @@ export function lastAppliedOf({ apiVersion, shape }: TrackedKind, live: Fields):
 }
 
 function parsed(text: unknown): Fields | undefined {
-  if (typeof text !== 'string' || text === '') return undefined;
+  if (typeof text !== 'string' || text === '') {
+    return undefined;
+  }
   try {
     const value: unknown = parseJson(text);
     return isFields(value) ? value : undefined;
@@ -36,7 +38,9 @@ function parsed(text: unknown): Fields | undefined {
 export function updatedLastApplied(object: Fields, config: Fields): Fields {
   const annotations = annotationsOf(object);
   const present = annotations?.[ANNOTATION];
-  if (typeof present !== 'string' || present === '') return object;
+  if (typeof present !== 'string' || present === '') {
+    return object;
+  }
   const text = `${goJson(withoutAnnotation(config))}\n`;
   const { [ANNOTATION]: _replaced, ...others } = annotations ?? {};
   const fits = sizeOf(others) + ANNOTATION.length + Buffer.byteLength(text) <= ANNOTATIONS_BYTES_MAX;
@@ -49,7 +53,9 @@ export function updatedLastApplied(object: Fields, config: Fields): Fields {
 
 function withoutAnnotation(config: Fields): Fields {
   const annotations = annotationsOf(config);
-  if (annotations === undefined) return config;
+  if (annotations === undefined) {
+    return config;
+  }
   const { [ANNOTATION]: _applied, ...others } = annotations;
   return { ...config, metadata: { ...(config['metadata'] as Fields), annotations: others } };
 }

@@ -12,8 +12,12 @@ export function itemElement(shape: ListShape | SetShape, item: unknown): ItemEle
 }
 
 function keyedElement({ keys, elements }: ListShape, item: unknown): ItemElement {
-  if (item === null) return { problem: 'associative list with keys may not have a null element' };
-  if (!isFields(item)) return { problem: 'associative list with keys may not have non-map elements' };
+  if (item === null) {
+    return { problem: 'associative list with keys may not have a null element' };
+  }
+  if (!isFields(item)) {
+    return { problem: 'associative list with keys may not have non-map elements' };
+  }
   const values: unknown[] = [];
   let hasKey = false;
   for (const key of keys) {
@@ -21,7 +25,9 @@ function keyedElement({ keys, elements }: ListShape, item: unknown): ItemElement
     hasKey ||= value !== undefined;
     values.push(value);
   }
-  if (hasKey) return elements.get(values, () => keyElement(pairsOf(keys, values)));
+  if (hasKey) {
+    return elements.get(values, () => keyElement(pairsOf(keys, values)));
+  }
   const names = keys.map(({ name }) => JSON.stringify(name)).join(' ');
   return {
     problem: `associative list with keys has an element that omits all key fields [${names}] (and doesn't have default values for any key fields)`,
@@ -39,9 +45,15 @@ function pairsOf(keys: readonly ListKey[], values: readonly unknown[]): (readonl
 }
 
 function memberElement({ elements }: SetShape, item: unknown): ItemElement {
-  if (item === null) return { problem: "associative list without keys has an element that's an explicit null" };
-  if (Array.isArray(item)) return { problem: 'not supported: associative list with lists as elements' };
-  if (isFields(item)) return { problem: "associative list without keys has an element that's a map type" };
+  if (item === null) {
+    return { problem: "associative list without keys has an element that's an explicit null" };
+  }
+  if (Array.isArray(item)) {
+    return { problem: 'not supported: associative list with lists as elements' };
+  }
+  if (isFields(item)) {
+    return { problem: "associative list without keys has an element that's a map type" };
+  }
   return elements.get([item], () => valueElement(item));
 }
 
@@ -60,9 +72,17 @@ export function hasItemWithoutKey({ fields }: StructShape, object: Fields): bool
 
 /** Whether two items have the same keys. This is the common check, and it avoids building their path elements. */
 export function sameKeys(shape: ListShape | SetShape, left: unknown, right: unknown): boolean {
-  if (shape.kind === 'set') return left === right;
-  if (!isFields(left) || !isFields(right)) return false;
-  for (const key of shape.keys) if (keyValue(left, key) !== keyValue(right, key)) return false;
+  if (shape.kind === 'set') {
+    return left === right;
+  }
+  if (!isFields(left) || !isFields(right)) {
+    return false;
+  }
+  for (const key of shape.keys) {
+    if (keyValue(left, key) !== keyValue(right, key)) {
+      return false;
+    }
+  }
   return true;
 }
 
@@ -71,10 +91,15 @@ export function itemsByElement(shape: ListShape | SetShape, list: unknown): Map<
   const found = new Map<string, unknown[]>();
   for (const item of Array.isArray(list) ? list : []) {
     const encoded = itemElement(shape, item);
-    if ('problem' in encoded) continue;
+    if ('problem' in encoded) {
+      continue;
+    }
     const group = found.get(encoded.element);
-    if (group === undefined) found.set(encoded.element, [item]);
-    else group.push(item);
+    if (group === undefined) {
+      found.set(encoded.element, [item]);
+    } else {
+      group.push(item);
+    }
   }
   return found;
 }
@@ -91,13 +116,19 @@ export function sortedItems(shape: ListShape | SetShape, list: readonly unknown[
   const items: Item[] = [];
   for (const value of list) {
     const encoded = itemElement(shape, value);
-    if (!('problem' in encoded)) items.push({ encoded, value, repeated: false });
+    if (!('problem' in encoded)) {
+      items.push({ encoded, value, repeated: false });
+    }
   }
-  if (items.length < 2) return items;
+  if (items.length < 2) {
+    return items;
+  }
   items.sort((left, right) => compareElements(left.encoded.element, right.encoded.element));
   return items.filter((item, at) => {
     const before = items[at - 1];
-    if (before === undefined || before.encoded.element !== item.encoded.element) return true;
+    if (before === undefined || before.encoded.element !== item.encoded.element) {
+      return true;
+    }
     before.repeated = true;
     return false;
   });

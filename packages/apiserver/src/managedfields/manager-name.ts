@@ -17,13 +17,19 @@ export function managerName(fieldManager: string, userAgent: string | undefined)
 /** The printable characters of the User-Agent before its first slash. */
 function programName(userAgent: string): string {
   const [prefix = ''] = userAgent.split('/', 1);
-  if (plain.test(prefix)) return prefix;
+  if (plain.test(prefix)) {
+    return prefix;
+  }
   let name = '';
   let sizeBytes = 0;
   for (const char of prefix) {
-    if (!printable.test(char)) continue;
+    if (!printable.test(char)) {
+      continue;
+    }
     sizeBytes += Buffer.byteLength(char);
-    if (sizeBytes > NAME_BYTES_MAX) break;
+    if (sizeBytes > NAME_BYTES_MAX) {
+      break;
+    }
     name += char;
   }
   return name;
@@ -32,7 +38,9 @@ function programName(userAgent: string): string {
 /** Upstream's ValidateFieldManager. */
 export function managerNameErrors(name: string): readonly FieldError[] {
   const errors: FieldError[] = [];
-  if (Buffer.byteLength(name) > NAME_BYTES_MAX) errors.push(tooLong('fieldManager', NAME_BYTES_MAX));
+  if (Buffer.byteLength(name) > NAME_BYTES_MAX) {
+    errors.push(tooLong('fieldManager', NAME_BYTES_MAX));
+  }
   let position = 0;
   for (const char of name) {
     if (!printable.test(char)) {
@@ -41,7 +49,9 @@ export function managerNameErrors(name: string): readonly FieldError[] {
       );
     }
     // Each error repeats the name.
-    if (errors.length * name.length > PROBLEMS_LENGTH_MAX) break;
+    if (errors.length * name.length > PROBLEMS_LENGTH_MAX) {
+      break;
+    }
     position += Buffer.byteLength(char);
   }
   return errors;

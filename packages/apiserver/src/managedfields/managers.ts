@@ -83,8 +83,14 @@ class ListedManager implements Manager {
 /** A quick test on the text: false means that the manager owns no field of the set. */
 export function mayOwn(manager: Manager, set: FieldSet): boolean {
   const fields: unknown = manager.entry?.fieldsV1;
-  if (!(fields instanceof FieldsV1)) return true;
-  for (const element in set) if (fields.text.includes(quotedElement(element))) return true;
+  if (!(fields instanceof FieldsV1)) {
+    return true;
+  }
+  for (const element in set) {
+    if (fields.text.includes(quotedElement(element))) {
+      return true;
+    }
+  }
   return false;
 }
 
@@ -93,13 +99,21 @@ const SENT_ENTRIES_MAX = 500;
 
 /** Validates entries from a client. Returns upstream's error message if they are invalid. */
 export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly Manager[] | string {
-  if (entries.length > SENT_ENTRIES_MAX) return `more than ${SENT_ENTRIES_MAX} entries`;
+  if (entries.length > SENT_ENTRIES_MAX) {
+    return `more than ${SENT_ENTRIES_MAX} entries`;
+  }
   const managers: Manager[] = [];
   for (const [index, entry] of entries.entries()) {
     const { operation, apiVersion = '', fieldsType = '', fieldsV1 } = entry;
-    if (operation !== 'Apply' && operation !== 'Update') return 'operation must be `Apply` or `Update`';
-    if (apiVersion === '') return 'apiVersion must not be empty';
-    if (fieldsType === '') return `missing fieldsType in managed fields entry ${index}`;
+    if (operation !== 'Apply' && operation !== 'Update') {
+      return 'operation must be `Apply` or `Update`';
+    }
+    if (apiVersion === '') {
+      return 'apiVersion must not be empty';
+    }
+    if (fieldsType === '') {
+      return `missing fieldsType in managed fields entry ${index}`;
+    }
     if (fieldsType !== 'FieldsV1') {
       return `invalid fieldsType ${quote(fieldsType)} in managed fields entry ${index}`;
     }
@@ -111,8 +125,11 @@ export function readManagers(entries: readonly ManagedFieldsEntry[]): readonly M
     }
     const manager = withFields(new ListedManager(entry), fields);
     const existing = managers.findIndex((other) => sameManager(other, manager));
-    if (existing === -1) managers.push(manager);
-    else managers[existing] = manager;
+    if (existing === -1) {
+      managers.push(manager);
+    } else {
+      managers[existing] = manager;
+    }
   }
   return managers;
 }
@@ -155,7 +172,9 @@ function compareManagers(left: Manager, right: Manager): number {
 /** Merges the oldest updaters, per apiVersion, until at most UPDATERS_MAX remain. */
 export function capUpdaters(managers: readonly Manager[]): readonly Manager[] {
   const updaters = managers.filter(({ operation }) => operation === 'Update');
-  if (updaters.length <= UPDATERS_MAX) return managers;
+  if (updaters.length <= UPDATERS_MAX) {
+    return managers;
+  }
   const oldestFirst = updaters.sort(
     (left, right) => compareText(left.time ?? '', right.time ?? '') || compareText(managerId(left), managerId(right)),
   );
@@ -163,7 +182,9 @@ export function capUpdaters(managers: readonly Manager[]): readonly Manager[] {
   const buckets = new Map<string, Manager>();
   let count = oldestFirst.length;
   for (const oldest of oldestFirst) {
-    if (count <= UPDATERS_MAX) break;
+    if (count <= UPDATERS_MAX) {
+      break;
+    }
     const { apiVersion } = oldest;
     const bucket = buckets.get(apiVersion);
     if (bucket === undefined) {
@@ -202,7 +223,9 @@ function sameEntry(
   right: ManagedFieldsEntry | undefined,
   times: 'compare' | 'ignore',
 ): boolean {
-  if (left === right) return true;
+  if (left === right) {
+    return true;
+  }
   return (
     right !== undefined &&
     left.manager === right.manager &&
@@ -217,6 +240,8 @@ function sameEntry(
 
 /** Compares two values of `fieldsV1`, each a FieldsV1 or a plain set. */
 export function sameFields(left: unknown, right: unknown): boolean {
-  if (left instanceof FieldsV1 && right instanceof FieldsV1) return left.text === right.text;
+  if (left instanceof FieldsV1 && right instanceof FieldsV1) {
+    return left.text === right.text;
+  }
   return jsonEqual(left instanceof FieldsV1 ? left.set : left, right instanceof FieldsV1 ? right.set : right);
 }

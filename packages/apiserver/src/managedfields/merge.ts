@@ -17,8 +17,12 @@ export function mergeObjects(shape: StructShape, live: Fields, config: Fields): 
 
 /** Undefined means absent. */
 function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
-  if (config === undefined) return live;
-  if (live === undefined) return config;
+  if (config === undefined) {
+    return live;
+  }
+  if (live === undefined) {
+    return config;
+  }
   switch (shape.kind) {
     case 'struct':
       return hasNoFields(live) && hasNoFields(config)
@@ -43,7 +47,9 @@ function mergeValues(shape: Shape, live: unknown, config: unknown): unknown {
 
 /** Leaves out the nulls that change nothing, because upstream's live object has null for such a field too. */
 function withoutStoredNulls({ nullFields }: StructShape, live: unknown, config: unknown): unknown {
-  if (!isFields(live) || !isFields(config)) return config;
+  if (!isFields(live) || !isFields(config)) {
+    return config;
+  }
   const isUnset = (value: unknown): boolean => value === undefined || jsonEqual(value, []);
   const same = nullFields.filter((name) => config[name] === null && isUnset(live[name]));
   return same.length === 0 ? config : omit(config, ...same);
@@ -56,12 +62,16 @@ function mergeFields(shapeOf: (name: string) => Shape, live: unknown, config: un
   for (const name in fromConfig) {
     const old = ownValue(fromLive, name);
     const value = old === fromConfig[name] ? old : mergeValues(shapeOf(name), old, fromConfig[name]);
-    if (value === old) continue;
+    if (value === old) {
+      continue;
+    }
     merged ??= { ...fromLive };
     setOwn(merged, name, value);
   }
   // The note is of an earlier request.
-  if (merged !== undefined) noteSentEmpty(merged, undefined);
+  if (merged !== undefined) {
+    noteSentEmpty(merged, undefined);
+  }
   return merged ?? fromLive;
 }
 
@@ -108,11 +118,15 @@ function mergeLists(shape: ListShape | SetShape, live: unknown, config: unknown)
       left += 1;
       continue;
     }
-    if (liveItem !== undefined && placed.has(liveItem.element)) left += 1;
+    if (liveItem !== undefined && placed.has(liveItem.element)) {
+      left += 1;
+    }
     if (configItem !== undefined) {
       place(configItem);
       right += 1;
-      if (shared[nextShared] === configItem.element) nextShared += 1;
+      if (shared[nextShared] === configItem.element) {
+        nextShared += 1;
+      }
     }
   }
   return Array.isArray(live) && live.length === merged.length && live.every((item, at) => item === merged[at])
@@ -124,7 +138,9 @@ function itemsOf(shape: ListShape | SetShape, list: unknown): readonly Item[] {
   const items: Item[] = [];
   for (const value of Array.isArray(list) ? list : []) {
     const encoded = itemElement(shape, value);
-    if ('element' in encoded) items.push({ element: encoded.element, value });
+    if ('element' in encoded) {
+      items.push({ element: encoded.element, value });
+    }
   }
   return items;
 }
@@ -132,6 +148,8 @@ function itemsOf(shape: ListShape | SetShape, list: unknown): readonly Item[] {
 /** The live items by path element. A duplicated key maps to null, since none of its items can be merged. */
 function presentValues(items: readonly Item[]): ReadonlyMap<string, unknown> {
   const values = new Map<string, unknown>();
-  for (const { element, value } of items) values.set(element, values.has(element) ? null : value);
+  for (const { element, value } of items) {
+    values.set(element, values.has(element) ? null : value);
+  }
   return values;
 }

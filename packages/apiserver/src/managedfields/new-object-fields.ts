@@ -37,14 +37,18 @@ function addedFields(shape: StructShape, blank: Fields, value: Fields, skipped: 
   let text = '';
   for (const { name, encoded, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];
-    if (fieldValue === undefined || untracked || skipped.has(name)) continue;
+    if (fieldValue === undefined || untracked || skipped.has(name)) {
+      continue;
+    }
     const before = ownValue(blank, name);
     let part: string;
     if (before === undefined) {
       part = withChildren(encoded, subtree(inner, fieldValue));
     } else {
       const children = addedTo(inner, before, fieldValue);
-      if (children === undefined) continue;
+      if (children === undefined) {
+        continue;
+      }
       part = withChildren(encoded, children);
     }
     text = text === '' ? part : `${text},${part}`;
@@ -57,7 +61,9 @@ function addedTo(shape: Shape, before: unknown, value: unknown): string | undefi
   if (shape.kind === 'struct' && isFields(before) && isFields(value)) {
     return addedFields(shape, before, value, noneSkipped) || undefined;
   }
-  if (shape.kind === 'map' && hasNoFields(before) && !hasNoFields(value)) return entries(shape.values, value as Fields);
+  if (shape.kind === 'map' && hasNoFields(before) && !hasNoFields(value)) {
+    return entries(shape.values, value as Fields);
+  }
   if ((shape.kind === 'list' || shape.kind === 'set') && isEmptyList(before) && !isEmptyList(value)) {
     return items(shape, value);
   }
@@ -93,18 +99,24 @@ function withSelf(children: string): string {
 }
 
 function subtreeOfStruct(shape: StructShape, value: unknown): string {
-  if (!isFields(value) || hasNoFields(value)) return '';
+  if (!isFields(value) || hasNoFields(value)) {
+    return '';
+  }
   let text = SELF_TEXT;
   for (const { name, encoded, shape: inner, untracked } of fieldsIn(shape, value)) {
     const fieldValue = value[name];
-    if (fieldValue !== undefined && !untracked) text += `,${withChildren(encoded, subtree(inner, fieldValue))}`;
+    if (fieldValue !== undefined && !untracked) {
+      text += `,${withChildren(encoded, subtree(inner, fieldValue))}`;
+    }
   }
   return text;
 }
 
 function entries(values: Shape, value: Fields): string {
   const names = Object.keys(value);
-  if (names.length > 1) names.sort(compareText);
+  if (names.length > 1) {
+    names.sort(compareText);
+  }
   let text = '';
   for (const name of names) {
     const encoded = mapKeyElements.get([name], () => fieldElement(name));

@@ -24,7 +24,9 @@ export class ObjectChange {
 
   /** Undefined when the version is no longer served. */
   in(apiVersion: string): Comparison | undefined {
-    if (!this.#byVersion.has(apiVersion)) this.#byVersion.set(apiVersion, this.#compare(apiVersion));
+    if (!this.#byVersion.has(apiVersion)) {
+      this.#byVersion.set(apiVersion, this.#compare(apiVersion));
+    }
     return this.#byVersion.get(apiVersion);
   }
 
@@ -38,7 +40,9 @@ export class ObjectChange {
       return this.#filtered(compareObjects(this.#kind.shape, this.#before, this.#after, skipped));
     }
     const other = this.#kind.inVersion(apiVersion);
-    if (other === undefined) return undefined;
+    if (other === undefined) {
+      return undefined;
+    }
     const { shape } = other.kind;
     const before = withBlanks(other.kind, other.convert(this.#before));
     // Upstream's conversion loses the difference between an empty field and none.
@@ -48,7 +52,9 @@ export class ObjectChange {
   }
 
   #filtered(comparison: Comparison): Comparison {
-    if (isSame(comparison)) return comparison;
+    if (isSame(comparison)) {
+      return comparison;
+    }
     const { added, modified, removed } = comparison;
     const { apply } = this.#filter;
     return { added: apply(added), modified: apply(modified), removed: apply(removed) };
@@ -66,9 +72,13 @@ export function takenFields(managers: readonly Manager[], change: ObjectChange):
   const taken: Taken[] = [];
   for (const manager of managers) {
     const comparison = change.in(manager.apiVersion);
-    if (comparison === undefined) continue;
+    if (comparison === undefined) {
+      continue;
+    }
     const fields = intersection(manager.fields, union(comparison.added, comparison.modified));
-    if (!isEmpty(fields)) taken.push({ manager, fields });
+    if (!isEmpty(fields)) {
+      taken.push({ manager, fields });
+    }
   }
   return taken;
 }
@@ -85,7 +95,9 @@ export function afterChange(
   const remaining: Manager[] = [];
   for (const manager of managers) {
     const comparison = change.in(manager.apiVersion);
-    if (comparison === undefined) continue;
+    if (comparison === undefined) {
+      continue;
+    }
     const { added, modified, removed } = comparison;
     if (!mayOwn(manager, added) && !mayOwn(manager, modified) && !mayOwn(manager, removed)) {
       remaining.push(manager);
@@ -94,8 +106,11 @@ export function afterChange(
     const isWriter = writer !== undefined && sameManager(manager, writer);
     const kept = isWriter ? manager.fields : difference(difference(manager.fields, added), modified);
     const fields = difference(kept, removed);
-    if (fields === manager.fields) remaining.push(manager);
-    else if (!isEmpty(fields)) remaining.push(withFields(manager, fields));
+    if (fields === manager.fields) {
+      remaining.push(manager);
+    } else if (!isEmpty(fields)) {
+      remaining.push(withFields(manager, fields));
+    }
   }
   return remaining;
 }

@@ -35,8 +35,12 @@ export function valueElement(value: unknown): string {
  * @throws for a malformed element
  */
 export function isKnownElement(element: string): boolean {
-  if (element.length < 2) throw new Error('key must be 2 characters long:');
-  if (element[1] !== ':') throw new Error(`missing colon: ${element}`);
+  if (element.length < 2) {
+    throw new Error('key must be 2 characters long:');
+  }
+  if (element[1] !== ':') {
+    throw new Error(`missing colon: ${element}`);
+  }
   switch (element[0]) {
     case 'f':
       return true;
@@ -45,7 +49,9 @@ export function isKnownElement(element: string): boolean {
       pairsOf(element);
       return true;
     case 'i':
-      if (!/^-?\d+$/.test(element.slice(2))) throw new Error(`invalid index: ${element}`);
+      if (!/^-?\d+$/.test(element.slice(2))) {
+        throw new Error(`invalid index: ${element}`);
+      }
       return true;
     default:
       return false;
@@ -81,9 +87,13 @@ function pairsOf(element: string): readonly (readonly [string, unknown])[] {
 
 /** Upstream's order: `.`, then fields, keys, values and indexes, each sorted by content. */
 export function compareElements(left: string, right: string): number {
-  if (left === right) return 0;
+  if (left === right) {
+    return 0;
+  }
   const difference = rank(left) - rank(right);
-  if (difference !== 0) return difference;
+  if (difference !== 0) {
+    return difference;
+  }
   switch (left[0]) {
     case 'k':
     case 'v':
@@ -107,15 +117,23 @@ function comparePairs(
     const [leftName, leftValue] = left[at] as readonly [string, unknown];
     const [rightName, rightValue] = right[at] as readonly [string, unknown];
     const difference = compareText(leftName, rightName) || compareScalars(leftValue as Scalar, rightValue as Scalar);
-    if (difference !== 0) return difference;
+    if (difference !== 0) {
+      return difference;
+    }
   }
   return left.length - right.length;
 }
 
 function compareScalars(left: Scalar, right: Scalar): number {
-  if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
-  if (typeof left === 'string' && typeof right === 'string') return compareText(left, right);
-  if (typeof left === 'boolean' && typeof right === 'boolean') return Number(left) - Number(right);
+  if (isJsonNumber(left) && isJsonNumber(right)) {
+    return byNumericValue(left, right);
+  }
+  if (typeof left === 'string' && typeof right === 'string') {
+    return compareText(left, right);
+  }
+  if (typeof left === 'boolean' && typeof right === 'boolean') {
+    return Number(left) - Number(right);
+  }
   return scalarRank(left) - scalarRank(right);
 }
 
@@ -126,13 +144,16 @@ function scalarRank(value: unknown): number {
 
 /** Compares by UTF-8 bytes, as Go does. That differs from UTF-16 order only for surrogate pairs. */
 export function compareText(left: string, right: string): number {
-  if (left === right) return 0;
+  if (left === right) {
+    return 0;
+  }
   const length = Math.min(left.length, right.length);
   for (let at = 0; at < length; at += 1) {
     const leftCode = left.charCodeAt(at);
     const rightCode = right.charCodeAt(at);
-    if (leftCode !== rightCode)
+    if (leftCode !== rightCode) {
       return isSurrogate(leftCode) !== isSurrogate(rightCode) ? (isSurrogate(leftCode) ? 1 : -1) : leftCode - rightCode;
+    }
   }
   return left.length - right.length;
 }

@@ -62,8 +62,12 @@ const pod = fc
 
 /** Decoding drops empty values, which upstream's rules would then count as a change. */
 function withoutEmpty(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutEmpty);
-  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    return value.map(withoutEmpty);
+  }
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
   const parts = Object.entries(value).map(([name, part]) => [name, withoutEmpty(part)] as const);
   return Object.fromEntries(
     parts.filter(([, part]) => typeof part !== 'object' || part === null || Object.keys(part).length > 0),
@@ -149,7 +153,9 @@ describe('objects', () => {
         const all = fieldSetOf(kind.shape, object);
         for (const path of pathsOf(all)) {
           // A list item without its keys is invalid.
-          if (path.at(-2)?.startsWith('k:') === true) continue;
+          if (path.at(-2)?.startsWith('k:') === true) {
+            continue;
+          }
           const gone = setOf(path);
           const left = fieldSetOf(kind.shape, removeFields(kind.shape, object, gone));
           // A value that lost its last field is null until the object is decoded, and counts as set.
@@ -203,7 +209,9 @@ describe('apply', () => {
         try {
           one.apply('one', config);
         } catch (error) {
-          if (!(error instanceof ApplyConflicts)) throw error;
+          if (!(error instanceof ApplyConflicts)) {
+            throw error;
+          }
           refused = new Set(error.conflicts.map(({ path }) => path.join(' ')));
         }
         expect([...refused].sort()).toEqual(paths(modified));

@@ -34,12 +34,16 @@ function removeFrom(shape: Shape, value: unknown, set: FieldSet): unknown {
 }
 
 function removeFromObject(shapeOf: (name: string) => Shape, value: unknown, set: FieldSet): Fields | null {
-  if (!isFields(value)) return null;
+  if (!isFields(value)) {
+    return null;
+  }
   const kept: Record<string, unknown> = {};
   let hasFields = false;
   for (const name of Object.keys(value)) {
     const element = fieldElement(name);
-    if (has(set, [element])) continue;
+    if (has(set, [element])) {
+      continue;
+    }
     const part = below(set, element);
     setOwn(kept, name, hasChildren(part) ? removeFrom(shapeOf(name), value[name], part) : value[name]);
     hasFields = true;
@@ -52,7 +56,9 @@ function removeFromList(shape: ListShape | SetShape, value: unknown, set: FieldS
   for (const item of Array.isArray(value) ? value : []) {
     const encoded = itemElement(shape, item);
     const element = 'element' in encoded ? encoded.element : '';
-    if (has(set, [element])) continue;
+    if (has(set, [element])) {
+      continue;
+    }
     const part = below(set, element);
     kept.push(hasChildren(part) ? removeFrom(shape.items, item, part) : item);
   }
@@ -76,7 +82,9 @@ export function withNamedFields(shape: Shape, set: FieldSet): FieldSet {
 }
 
 function innerShape(shape: Shape, element: string): Shape {
-  if (shape.kind === 'map' && element.startsWith('f:')) return shape.values;
+  if (shape.kind === 'map' && element.startsWith('f:')) {
+    return shape.values;
+  }
   return shape.kind === 'list' && element.startsWith('k:') ? shape.items : any;
 }
 

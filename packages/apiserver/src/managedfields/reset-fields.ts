@@ -65,13 +65,19 @@ export interface WriteTarget {
 export function writeFilter({ group, resource, subresource, hasStatus, isCustom }: WriteTarget): WriteFilter {
   const id = `${group}/${resource}${subresource === '' ? '' : `/${subresource}`}`;
   const exception = exceptions.get(id);
-  if (exception !== undefined) return exception;
-  if (subresource === 'status') return isCustom ? withoutMetadataAndSpec : withoutSpec;
+  if (exception !== undefined) {
+    return exception;
+  }
+  if (subresource === 'status') {
+    return isCustom ? withoutMetadataAndSpec : withoutSpec;
+  }
   return hasStatus ? withoutStatus : everything;
 }
 
 function excluding(paths: readonly string[]): WriteFilter {
-  if (paths.length === 0) return everything;
+  if (paths.length === 0) {
+    return everything;
+  }
   const set = setOf(...paths.map((path) => path.split('.').map(fieldElement)));
   return {
     skipped: new Set(paths.filter((path) => !path.includes('.'))),
@@ -82,6 +88,8 @@ function excluding(paths: readonly string[]): WriteFilter {
 
 /** Whether a client asks to reset managedFields, with an empty list or a list of one empty entry. */
 export function resetsManagerList(entries: readonly ManagedFieldsEntry[] | undefined): boolean {
-  if (entries === undefined) return false;
+  if (entries === undefined) {
+    return false;
+  }
   return entries.length === 0 || (entries.length === 1 && Object.keys(entries[0] ?? {}).length === 0);
 }

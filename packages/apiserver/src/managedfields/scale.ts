@@ -38,11 +38,16 @@ export function parentEntries(parent: Entries, scale: Entries, apiVersion: strin
       continue;
     }
     const fields = difference(manager.fields, inObject);
-    if (fields === manager.fields) managers.push(manager);
-    else if (!isEmpty(fields)) managers.push(withFields(manager, fields));
+    if (fields === manager.fields) {
+      managers.push(manager);
+    } else if (!isEmpty(fields)) {
+      managers.push(withFields(manager, fields));
+    }
   }
   for (const scaler of scalers) {
-    if (!seen.has(scaler)) managers.push({ ...withFields(scaler, inObject), apiVersion, time: undefined });
+    if (!seen.has(scaler)) {
+      managers.push({ ...withFields(scaler, inObject), apiVersion, time: undefined });
+    }
   }
   return entriesOf(managers);
 }

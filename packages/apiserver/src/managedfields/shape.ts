@@ -41,7 +41,9 @@ export function fieldsIn(shape: StructShape, value: Fields): readonly StructFiel
   const found: StructField[] = [];
   for (const name in value) {
     const field = fieldOf(shape, name);
-    if (field === undefined) continue;
+    if (field === undefined) {
+      continue;
+    }
     let at = found.length;
     if (at < INSERTED_MAX) {
       while (at > 0 && byName(found[at - 1] as StructField, field) > 0) {
@@ -56,9 +58,15 @@ export function fieldsIn(shape: StructShape, value: Fields): readonly StructFiel
 
 /** A struct as upstream's field manager sees it, with a null for each unset field that Go writes so. */
 export function withNulls({ nullFields }: StructShape, value: unknown): unknown {
-  if (!isFields(value)) return value;
+  if (!isFields(value)) {
+    return value;
+  }
   let complete = value;
-  for (const name of nullFields) if (value[name] === undefined) complete = { ...complete, [name]: null };
+  for (const name of nullFields) {
+    if (value[name] === undefined) {
+      complete = { ...complete, [name]: null };
+    }
+  }
   return complete;
 }
 
@@ -154,7 +162,9 @@ export function shapeOfKind(node: ObjectNode): StructShape {
     node,
     () =>
       new LazyStruct(node, (field) => {
-        if (field.name === 'apiVersion' || field.name === 'kind') return { untracked: true };
+        if (field.name === 'apiVersion' || field.name === 'kind') {
+          return { untracked: true };
+        }
         const { node: inner } = field;
         return field.name === 'metadata' && inner.type === 'object' && inner.definition === OBJECT_META
           ? { shape: new LazyStruct(inner, ({ name }) => ({ untracked: untrackedMetadata.has(name) })) }
@@ -200,7 +210,9 @@ class LazyStruct implements StructShape {
 
 function shapeOfField(field: Field): Shape {
   const { node } = field;
-  if (node.type === 'array') return listShape(field, node.items);
+  if (node.type === 'array') {
+    return listShape(field, node.items);
+  }
   if (node.type === 'object') {
     const relation = field.mapType ?? node.mapType;
     const shape = structShape(node);
@@ -237,15 +249,21 @@ function byName(left: { readonly name: string }, right: { readonly name: string 
 /** A required key defaults to Go's zero value. */
 function listKey(name: string, items: SchemaNode): ListKey {
   const field = items.type === 'object' ? items.fields.get(name) : undefined;
-  if (field === undefined) return { name, defaultValue: undefined };
-  if (field.default !== undefined) return { name, defaultValue: field.default };
+  if (field === undefined) {
+    return { name, defaultValue: undefined };
+  }
+  if (field.default !== undefined) {
+    return { name, defaultValue: field.default };
+  }
   // LocalObjectReference's name is optional in the schema but has a default.
   const named = items.type === 'object' && items.definition === 'io.k8s.api.core.v1.LocalObjectReference';
   return { name, defaultValue: field.required || named ? zeroOf(field.node) : undefined };
 }
 
 function zeroOf(node: SchemaNode): string | number | boolean {
-  if (node.type === 'integer' || node.type === 'number') return 0;
+  if (node.type === 'integer' || node.type === 'number') {
+    return 0;
+  }
   return node.type === 'boolean' ? false : '';
 }
 

@@ -36,7 +36,9 @@ export interface Writer {
 
 /** The managedFields of a new object. */
 export function trackCreate(kind: TrackedKind, object: Fields, sent: Entries, writer: Writer): Entries {
-  if (hasItemWithoutKey(kind.shape, object)) return undefined;
+  if (hasItemWithoutKey(kind.shape, object)) {
+    return undefined;
+  }
   const managers = resetsManagerList(sent) ? [] : (readable(sent ?? []) ?? []);
   const blank = blankFor(kind.blank, object);
   if (managers.length > 0 || !writer.filter.skipsOnly) {
@@ -60,20 +62,34 @@ export function trackUpdate(
   writer: Writer,
 ): Entries {
   const replacements = managersSent(live, sent, writer.subresource !== '');
-  if (replacements === undefined && (live === undefined || live.length === 0)) return undefined;
-  if (replacements?.length === 0) return undefined;
-  if (hasItemWithoutKey(kind.shape, before) || hasItemWithoutKey(kind.shape, after)) return live;
+  if (replacements === undefined && (live === undefined || live.length === 0)) {
+    return undefined;
+  }
+  if (replacements?.length === 0) {
+    return undefined;
+  }
+  if (hasItemWithoutKey(kind.shape, before) || hasItemWithoutKey(kind.shape, after)) {
+    return live;
+  }
   const change = new ObjectChange(kind, before, after, writer.filter);
-  if (replacements === undefined && isSame(change.own) && !hasOtherVersions(kind, live)) return live;
+  if (replacements === undefined && isSame(change.own) && !hasOtherVersions(kind, live)) {
+    return live;
+  }
   return entriesAfterChange(kind, change, replacements ?? managersOf(live), writer);
 }
 
 /** The managers that replace the object's own; undefined if the request's entries do not count. */
 function managersSent(live: Entries, sent: Entries, subresource: boolean): readonly Manager[] | undefined {
-  if (subresource || sent === undefined || sent === live) return undefined;
-  if (resetsManagerList(sent)) return [];
+  if (subresource || sent === undefined || sent === live) {
+    return undefined;
+  }
+  if (resetsManagerList(sent)) {
+    return [];
+  }
   // A read-modify-write client sends back the entries that it read.
-  if (live !== undefined && sameEntries(sent, live, 'compare')) return undefined;
+  if (live !== undefined && sameEntries(sent, live, 'compare')) {
+    return undefined;
+  }
   const replacements = readable(sent);
   return replacements === undefined || replacements.length === 0 ? undefined : replacements;
 }
@@ -99,7 +115,9 @@ function entriesAfterChange(
   const remaining = afterChange(managers, change, identity);
   const { added, modified } = change.own;
   const acquired = union(modified, added);
-  if (isEmpty(acquired)) return entriesOf(capUpdaters(remaining));
+  if (isEmpty(acquired)) {
+    return entriesOf(capUpdaters(remaining));
+  }
   const existing = remaining.find((manager) => sameManager(manager, identity));
   const fields = existing === undefined ? acquired : union(existing.fields, acquired);
   const next: Manager = { ...identity, fields, time: writer.now };

@@ -22,7 +22,11 @@ export interface OtherVersion {
 
 /** Adds the fields of `blank` that the object lacks, since stored objects may omit empty ones. */
 export function withBlanks({ blank }: TrackedKind, object: Fields): Fields {
-  for (const name in blank) if (object[name] === undefined) return { ...blank, ...object };
+  for (const name in blank) {
+    if (object[name] === undefined) {
+      return { ...blank, ...object };
+    }
+  }
   return object;
 }
 
@@ -34,7 +38,9 @@ export function blankFor(blank: Fields, object: Fields): Fields {
     const sent = object[name];
     if (isFields(zero) && isFields(sent)) {
       const inner = blankFor(zero, sent);
-      if (inner !== zero) result = { ...result, [name]: inner };
+      if (inner !== zero) {
+        result = { ...result, [name]: inner };
+      }
     } else if (Array.isArray(zero) && sentEmptyFields(object).includes(name)) {
       result = { ...result, [name]: null };
     }

@@ -28,7 +28,9 @@ interface Problem {
 export function problemsOf(shape: StructShape, value: unknown): string | undefined {
   const problems: Problem[] = [];
   check(shape, value, undefined, problems);
-  if (problems.length === 0) return undefined;
+  if (problems.length === 0) {
+    return undefined;
+  }
   const texts = problems.map(({ path, text }) => (path === undefined ? text : `${pathText(path)}: ${text}`));
   return texts.length === 1 ? texts[0] : ['errors:', ...texts.map((text) => `  ${text}`)].join('\n');
 }
@@ -43,14 +45,17 @@ function check(shape: Shape, value: unknown, path: Path, problems: Problem[]): v
       return;
     case 'struct':
     case 'map':
-      if (value === null) return;
+      if (value === null) {
+        return;
+      }
       if (!isFields(value)) {
         problems.push({ path, text: `expected map, got ${goPointer(value)}` });
       } else if (shape.kind === 'struct') {
         checkFields(shape, value, path, problems);
       } else {
-        for (const name in value)
+        for (const name in value) {
           check(shape.values, value[name], { element: fieldElement(name), parent: path }, problems);
+        }
       }
       return;
     case 'any':
@@ -58,9 +63,14 @@ function check(shape: Shape, value: unknown, path: Path, problems: Problem[]): v
     case 'list':
     case 'set':
     case 'array':
-      if (value === null) return;
-      if (Array.isArray(value)) checkItems(shape, value, path, problems);
-      else problems.push({ path, text: `expected list, got ${goPointer(value)}` });
+      if (value === null) {
+        return;
+      }
+      if (Array.isArray(value)) {
+        checkItems(shape, value, path, problems);
+      } else {
+        problems.push({ path, text: `expected list, got ${goPointer(value)}` });
+      }
   }
 }
 
@@ -93,7 +103,9 @@ function checkItems(
         return;
       }
       element = encoded.element;
-      if (seen.has(element)) problems.push({ path, text: `duplicate entries for key ${elementText(element)}` });
+      if (seen.has(element)) {
+        problems.push({ path, text: `duplicate entries for key ${elementText(element)}` });
+      }
       seen.add(element);
     }
     check(shape.items, item, { element, parent: path }, problems);
@@ -101,11 +113,15 @@ function checkItems(
 }
 
 function checkScalar({ scalar }: ScalarShape, value: unknown, path: Path, problems: Problem[]): void {
-  if (value === null) return;
+  if (value === null) {
+    return;
+  }
   const type = typeof value;
   switch (scalar) {
     case 'numeric':
-      if (!isJsonNumber(value)) problems.push({ path, text: `expected numeric (int or float), got ${goType(value)}` });
+      if (!isJsonNumber(value)) {
+        problems.push({ path, text: `expected numeric (int or float), got ${goType(value)}` });
+      }
       return;
     case 'string':
       if (type !== 'string') {
@@ -113,10 +129,14 @@ function checkScalar({ scalar }: ScalarShape, value: unknown, path: Path, proble
       }
       return;
     case 'boolean':
-      if (type !== 'boolean') problems.push({ path, text: `expected boolean, got ${goPointer(value)}` });
+      if (type !== 'boolean') {
+        problems.push({ path, text: `expected boolean, got ${goPointer(value)}` });
+      }
       return;
     case 'untyped':
-      if (type === 'object') problems.push({ path, text: `expected any scalar, got ${goPointer(value)}` });
+      if (type === 'object') {
+        problems.push({ path, text: `expected any scalar, got ${goPointer(value)}` });
+      }
       return;
     case 'unchecked':
       return;
@@ -124,8 +144,12 @@ function checkScalar({ scalar }: ScalarShape, value: unknown, path: Path, proble
 }
 
 function goType(value: unknown): string {
-  if (Array.isArray(value)) return '[]interface {}';
-  if (isFields(value)) return 'map[string]interface {}';
+  if (Array.isArray(value)) {
+    return '[]interface {}';
+  }
+  if (isFields(value)) {
+    return 'map[string]interface {}';
+  }
   return typeof value === 'boolean' ? 'bool' : typeof value;
 }
 
@@ -136,9 +160,15 @@ function goPointer(value: unknown): string {
 
 /** Go's `%#v`. */
 function goSyntax(value: unknown): string {
-  if (value === null) return 'interface {}(nil)';
-  if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
-  if (!isFields(value)) return JSON.stringify(value);
+  if (value === null) {
+    return 'interface {}(nil)';
+  }
+  if (Array.isArray(value)) {
+    return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
+  }
+  if (!isFields(value)) {
+    return JSON.stringify(value);
+  }
   const entries = Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1));
   return `map[string]interface {}{${entries.map(([name, item]) => `${JSON.stringify(name)}:${goSyntax(item)}`).join(', ')}}`;
 }

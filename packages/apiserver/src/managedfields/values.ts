@@ -7,8 +7,12 @@ export const isFields: (value: unknown) => value is Fields = isObject;
 
 /** True for an empty object and for anything that is not an object. */
 export function hasNoFields(value: unknown): boolean {
-  if (!isFields(value)) return true;
-  for (const _name in value) return false;
+  if (!isFields(value)) {
+    return true;
+  }
+  for (const _name in value) {
+    return false;
+  }
   return true;
 }
 

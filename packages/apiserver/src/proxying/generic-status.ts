@@ -23,7 +23,9 @@ const known: Readonly<Record<number, readonly [reason: string, message?: string]
 /** What Go's clients make of an error response that is not a Status. */
 export function genericStatus(code: number, serverText: string): { readonly reason: string; readonly message: string } {
   const found = known[code];
-  if (found !== undefined) return { reason: found[0], message: found[1] ?? serverText };
+  if (found !== undefined) {
+    return { reason: found[0], message: found[1] ?? serverText };
+  }
   if (code < 500) {
     return {
       reason: '',

@@ -21,7 +21,9 @@ export function kubeletTls({ credentials, authority: ca }: KubeletOptions): TlsS
 /** @throws StatusError 500 when the node has no address of the preferred types */
 export function kubeletAddress(node: Node, { addressTypes }: KubeletOptions): KubeletAddress {
   const address = kubeletAddressOf(node, addressTypes);
-  if (address !== undefined) return address;
+  if (address !== undefined) {
+    return address;
+  }
   const known = (node.status?.addresses ?? []).map((each) => `{${each.type} ${each.address}}`);
   throw genericError(`no preferred addresses found; known addresses: [${known.join(' ')}]`);
 }

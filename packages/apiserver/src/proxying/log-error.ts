@@ -4,8 +4,12 @@ import { genericStatus } from './generic-status.ts';
 
 /** The Status for a kubelet's plain-text refusal of a log request. */
 export function logError(code: number, text: string, podName: string): StatusError {
-  if (code === 400) return badRequest(text);
-  if (code === 500) return internalError(text);
+  if (code === 400) {
+    return badRequest(text);
+  }
+  if (code === 500) {
+    return internalError(text);
+  }
   const { reason, message } = genericStatus(code, text);
   return new StatusError({
     kind: 'Status',

@@ -50,8 +50,11 @@ export function nodeOutbound(clock: Clock, tunnels?: TunnelOptions): Outbound {
 function lookUp(hostname: string): Promise<readonly string[]> {
   return new Promise((resolve, reject) => {
     dns.lookup(hostname, { all: true }, (error, found) => {
-      if (error) reject(error);
-      else resolve(found.map(({ address }) => address));
+      if (error) {
+        reject(error);
+      } else {
+        resolve(found.map(({ address }) => address));
+      }
     });
   });
 }

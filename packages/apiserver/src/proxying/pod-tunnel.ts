@@ -70,7 +70,9 @@ class PodTunnel extends Duplex {
     const channel = data[0] ?? DATA;
     const payload = data.subarray(this.#begun.has(channel) ? 1 : HEADER_BYTES);
     this.#begun.add(channel);
-    if (payload.length === 0) return;
+    if (payload.length === 0) {
+      return;
+    }
     if (channel === ERROR) {
       this.destroy(new Error(payload.toString('utf8')));
     } else if (!this.push(payload)) {
@@ -79,13 +81,18 @@ class PodTunnel extends Duplex {
   }
 
   override _read(): void {
-    if (this.#socket.isPaused) this.#socket.resume();
+    if (this.#socket.isPaused) {
+      this.#socket.resume();
+    }
   }
 
   override _write(chunk: Buffer, _encoding: BufferEncoding, done: (error?: Error | null) => void): void {
     const send = () => this.#socket.send(Buffer.concat([Buffer.of(DATA), chunk]), done);
-    if (this.#socket.readyState === WebSocket.CONNECTING) this.#socket.once('open', send);
-    else send();
+    if (this.#socket.readyState === WebSocket.CONNECTING) {
+      this.#socket.once('open', send);
+    } else {
+      send();
+    }
   }
 
   override _destroy(error: Error | null, done: (error?: Error | null) => void): void {

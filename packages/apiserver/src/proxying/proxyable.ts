@@ -31,7 +31,9 @@ function isGlobalUnicast(address: string): boolean {
  * @throws StatusError BadRequest
  */
 export function proxyableIp(address: string): string {
-  if (!isGlobalUnicast(address)) throw badRequest('address not allowed');
+  if (!isGlobalUnicast(address)) {
+    throw badRequest('address not allowed');
+  }
   return canonicalIp(address);
 }
 
@@ -40,11 +42,15 @@ export function proxyableIp(address: string): string {
  * @throws StatusError BadRequest
  */
 export async function proxyableHost(host: string, outbound: Pick<Outbound, 'lookUp'>): Promise<string> {
-  if (parseIp(host) !== undefined) return proxyableIp(host);
+  if (parseIp(host) !== undefined) {
+    return proxyableIp(host);
+  }
   const addresses = await outbound.lookUp(host).catch((error: unknown) => {
     throw badRequest(messageOf(error));
   });
-  if (!addresses.every(isGlobalUnicast)) throw badRequest('address not allowed');
+  if (!addresses.every(isGlobalUnicast)) {
+    throw badRequest('address not allowed');
+  }
   return host;
 }
 
@@ -54,7 +60,11 @@ export async function proxyableHost(host: string, outbound: Pick<Outbound, 'look
  * there only the listed ports count.
  */
 export function isHollowKubelet({ host, port }: KubeletAddress, { authority, loopbackPorts }: KubeletOptions): boolean {
-  if (authority === undefined) return false;
-  if (host === '127.0.0.1') return loopbackPorts?.includes(String(port)) === true;
+  if (authority === undefined) {
+    return false;
+  }
+  if (host === '127.0.0.1') {
+    return loopbackPorts?.includes(String(port)) === true;
+  }
   return host === canonicalIp(host) && isInCidr(host, HOLLOW_NETWORK);
 }

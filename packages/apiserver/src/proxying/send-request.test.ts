@@ -20,8 +20,11 @@ it.each([
 ])('a %s with the body %j and %j, when its reused connection is reset', async (method, chunks, headers, outcome) => {
   const used = new Set();
   const server = createServer({ keepAliveTimeout: 0 }, ({ socket }, response) => {
-    if (used.has(socket)) socket.resetAndDestroy();
-    else response.end('ok');
+    if (used.has(socket)) {
+      socket.resetAndDestroy();
+    } else {
+      response.end('ok');
+    }
     used.add(socket);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -25,16 +25,22 @@ export function sendRequest(
     });
     if (onConnect !== undefined) {
       outgoing.once('socket', (socket) => {
-        if (outgoing.reusedSocket) onConnect();
-        else socket.once('secureConnect', onConnect);
+        if (outgoing.reusedSocket) {
+          onConnect();
+        } else {
+          socket.once('secureConnect', onConnect);
+        }
       });
     }
     outgoing.on('error', (error) => {
       // The server may close an idle connection just as it is reused. Each retry uses up one pooled connection.
       const isStale = outgoing.reusedSocket && !isAnswered && isClosedByPeer(error);
       const again = typeof body === 'string' ? request : omit(request, 'body');
-      if (isStale && canRetry && !target.signal.aborted) resolve(sendRequest(scheme, again, connection));
-      else reject(error);
+      if (isStale && canRetry && !target.signal.aborted) {
+        resolve(sendRequest(scheme, again, connection));
+      } else {
+        reject(error);
+      }
     });
     if (typeof body === 'string') {
       outgoing.end(body);
@@ -66,11 +72,15 @@ export async function pump(body: AsyncIterable<Uint8Array> | undefined, outgoing
     for await (const chunk of body ?? []) {
       isEmpty &&= chunk.length === 0;
       // Keep draining the body, because the client's connection may be reused.
-      if (outgoing.destroyed) continue;
+      if (outgoing.destroyed) {
+        continue;
+      }
       // Otherwise Node sends a GET's body without framing, and the backend reads it as further requests from this
       // server.
       outgoing.useChunkedEncodingByDefault = true;
-      if (!outgoing.write(chunk)) await drained(outgoing);
+      if (!outgoing.write(chunk)) {
+        await drained(outgoing);
+      }
     }
     outgoing.end();
     return isEmpty;

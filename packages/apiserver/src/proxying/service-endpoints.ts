@@ -21,7 +21,9 @@ export const DEFAULT_SERVICE_PORT = 443;
 export function readyAddresses(slices: readonly EndpointSlice[], portName: string): readonly Destination[] {
   return slices.flatMap(({ endpoints = [], ports = [] }) => {
     const port = ports.find(({ name = '' }) => name === portName)?.port;
-    if (port === undefined) return [];
+    if (port === undefined) {
+      return [];
+    }
     const ready = endpoints.filter(({ conditions }) => conditions?.ready !== false);
     return ready.flatMap((endpoint) => {
       const [host] = endpoint.addresses;
@@ -40,10 +42,16 @@ export function serverAddresses(
   usesClusterIp = false,
 ): readonly Destination[] {
   const { type, externalName, clusterIP = 'None', ports = [] } = service?.spec ?? {};
-  if (type === 'ExternalName') return externalName === undefined ? [] : [{ host: externalName, port }];
+  if (type === 'ExternalName') {
+    return externalName === undefined ? [] : [{ host: externalName, port }];
+  }
   const served = ports.find((servicePort) => servicePort.port === port);
-  if (served === undefined) return [];
-  if (usesClusterIp) return clusterIP === 'None' ? [] : [{ host: clusterIP, port }];
+  if (served === undefined) {
+    return [];
+  }
+  if (usesClusterIp) {
+    return clusterIP === 'None' ? [] : [{ host: clusterIP, port }];
+  }
   return readyAddresses(slices, served.name ?? '');
 }
 

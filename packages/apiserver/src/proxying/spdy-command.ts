@@ -31,16 +31,26 @@ export async function translateCommand(messages: Duplex, kubelet: Duplex, query:
     status = Buffer.from(JSON.stringify(failure));
   }
   kubelet.destroy();
-  if (messages.writable) messages.end(Buffer.concat([Buffer.of(channels.error), status]));
+  if (messages.writable) {
+    messages.end(Buffer.concat([Buffer.of(channels.error), status]));
+  }
 }
 
 function streamsOf(query: URLSearchParams): readonly StreamName[] {
   const names: StreamName[] = ['error'];
-  if (query.has('input')) names.push('stdin');
-  if (query.has('output')) names.push('stdout');
-  if (query.has('tty')) names.push('resize');
+  if (query.has('input')) {
+    names.push('stdin');
+  }
+  if (query.has('output')) {
+    names.push('stdout');
+  }
+  if (query.has('tty')) {
+    names.push('resize');
+  }
   // A terminal merges stderr into stdout.
-  else if (query.has('error')) names.push('stderr');
+  else if (query.has('error')) {
+    names.push('stderr');
+  }
   return names;
 }
 
@@ -66,26 +76,47 @@ async function forwardOutput(messages: Duplex, kubelet: Duplex, names: readonly 
   let status = Buffer.alloc(0);
   for await (const chunk of kubelet.iterator({ destroyOnReturn: false }) as AsyncIterable<Buffer>) {
     for (const frame of reader.push(chunk)) {
-      if (frame.kind === 'ping') kubelet.write(ping(frame.id));
+      if (frame.kind === 'ping') {
+        kubelet.write(ping(frame.id));
+      }
       // A kubelet drops data that arrives on a stream before its SYN_REPLY.
-      if (frame.kind === 'headers' && --pendingReplies === 0) void forwardInput(messages, kubelet, names);
-      if (frame.kind !== 'data' && frame.kind !== 'reset') continue;
+      if (frame.kind === 'headers' && --pendingReplies === 0) {
+        void forwardInput(messages, kubelet, names);
+      }
+      if (frame.kind !== 'data' && frame.kind !== 'reset') {
+        continue;
+      }
       const name = names[(frame.streamId - 1) / 2];
-      if (frame.kind === 'reset' || frame.fin) openOutputs.delete(name);
-      if (frame.kind === 'reset' || frame.payload.length === 0) continue;
-      if (name === 'error') status = Buffer.concat([status, frame.payload]);
-      else if (name !== undefined) await write(messages, Buffer.of(channels[name]), frame.payload);
-      if (status.length > STATUS_BYTES_MAX) throw new Error(`a status of more than ${STATUS_BYTES_MAX} bytes`);
+      if (frame.kind === 'reset' || frame.fin) {
+        openOutputs.delete(name);
+      }
+      if (frame.kind === 'reset' || frame.payload.length === 0) {
+        continue;
+      }
+      if (name === 'error') {
+        status = Buffer.concat([status, frame.payload]);
+      } else if (name !== undefined) {
+        await write(messages, Buffer.of(channels[name]), frame.payload);
+      }
+      if (status.length > STATUS_BYTES_MAX) {
+        throw new Error(`a status of more than ${STATUS_BYTES_MAX} bytes`);
+      }
     }
-    if (openOutputs.size === 0) break;
+    if (openOutputs.size === 0) {
+      break;
+    }
   }
-  if (status.length === 0) throw new Error('the connection ended without a status');
+  if (status.length === 0) {
+    throw new Error('the connection ended without a status');
+  }
   return status;
 }
 
 async function forwardInput(messages: Duplex, kubelet: Duplex, names: readonly StreamName[]): Promise<void> {
   const send = async (name: StreamName, payload: Uint8Array, fin = false): Promise<void> => {
-    if (names.includes(name)) await write(kubelet, dataHead(idOf(names.indexOf(name)), payload.length, fin), payload);
+    if (names.includes(name)) {
+      await write(kubelet, dataHead(idOf(names.indexOf(name)), payload.length, fin), payload);
+    }
   };
   try {
     // An empty message tells the client that the connection is established.
@@ -94,9 +125,13 @@ async function forwardInput(messages: Duplex, kubelet: Duplex, names: readonly S
       const message = typeof data === 'string' ? Buffer.from(data) : data;
       const channel = message[0];
       const payload = message.subarray(1);
-      if (channel === channels.stdin) await send('stdin', payload);
-      else if (channel === channels.resize) await send('resize', Buffer.concat([payload, Buffer.from('\n')]));
-      else if (channel === CLOSE_CHANNEL && payload[0] === channels.stdin) await send('stdin', Buffer.alloc(0), true);
+      if (channel === channels.stdin) {
+        await send('stdin', payload);
+      } else if (channel === channels.resize) {
+        await send('resize', Buffer.concat([payload, Buffer.from('\n')]));
+      } else if (channel === CLOSE_CHANNEL && payload[0] === channels.stdin) {
+        await send('stdin', Buffer.alloc(0), true);
+      }
     }
     kubelet.destroy();
   } catch (error) {
@@ -107,7 +142,10 @@ async function forwardInput(messages: Duplex, kubelet: Duplex, names: readonly S
 /** Resolves also on failure; the reader of that side reports the error. */
 function write(stream: Duplex, ...parts: readonly Uint8Array[]): Promise<void> {
   return new Promise((resolve) => {
-    if (stream.writable) stream.write(Buffer.concat(parts), () => resolve());
-    else resolve();
+    if (stream.writable) {
+      stream.write(Buffer.concat(parts), () => resolve());
+    } else {
+      resolve();
+    }
   });
 }

@@ -17,8 +17,12 @@ const servers: Server[] = [];
 const sockets: Duplex[] = [];
 const failures: unknown[] = [];
 afterEach(() => {
-  for (const socket of sockets.splice(0)) socket.destroy();
-  for (const server of servers.splice(0)) server.close();
+  for (const socket of sockets.splice(0)) {
+    socket.destroy();
+  }
+  for (const server of servers.splice(0)) {
+    server.close();
+  }
   failures.length = 0;
 });
 
@@ -74,10 +78,17 @@ async function cat(socket: Duplex): Promise<void> {
         ids.set((await headers.read(frame.headers)).get('streamtype') ?? '', frame.streamId);
         socket.write(synReply(frame.streamId, Buffer.alloc(0)));
       }
-      if (frame.kind !== 'data') continue;
-      if (frame.streamId === ids.get('resize')) sizes += frame.payload;
-      else send('stdout', frame.payload);
-      if (!frame.fin) continue;
+      if (frame.kind !== 'data') {
+        continue;
+      }
+      if (frame.streamId === ids.get('resize')) {
+        sizes += frame.payload;
+      } else {
+        send('stdout', frame.payload);
+      }
+      if (!frame.fin) {
+        continue;
+      }
       send('error', Buffer.from(`${[...ids.keys()]} ${sizes}`));
       socket.end(Buffer.concat([...ids.values()].map((id) => reset(id, 'cancel'))));
       return headers.close();

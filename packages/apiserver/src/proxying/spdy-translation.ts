@@ -27,8 +27,9 @@ export function spdyTranslation(
   const isCommand = kind !== 'portforward';
   const webSocketProtocol = isCommand ? 'v5.channel.k8s.io' : 'SPDY/3.1+portforward.k8s.io';
   const offered = (request.header('sec-websocket-protocol') ?? '').split(',').map((name) => name.trim());
-  if (request.header('upgrade')?.toLowerCase() !== 'websocket' || !offered.includes(webSocketProtocol))
+  if (request.header('upgrade')?.toLowerCase() !== 'websocket' || !offered.includes(webSocketProtocol)) {
     return undefined;
+  }
   return {
     webSocketProtocol,
     spdyProtocol: isCommand ? 'v4.channel.k8s.io' : 'portforward.k8s.io',

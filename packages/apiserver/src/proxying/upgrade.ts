@@ -37,7 +37,9 @@ export function upgradeTo(
     headers: {},
     join: (client, clientHead) => {
       const failed = (error: Error): void => {
-        if (client.destroyed) return;
+        if (client.destroyed) {
+          return;
+        }
         onFailure(error);
         client.end(badGateway(error, target));
       };
@@ -82,9 +84,13 @@ export function upgradeTo(
           backend.pipe(client);
         },
         rejected: (response, backend) => {
-          if (translation === undefined) return relay(response, backend);
+          if (translation === undefined) {
+            return relay(response, backend);
+          }
           response.destroy();
-          if (client.destroyed) return;
+          if (client.destroyed) {
+            return;
+          }
           send({
             method: 'POST',
             headers: spdyHeaders(target, translation.spdyProtocol),

@@ -10,11 +10,17 @@ import type { RequestContext } from './context.ts';
  * @throws StatusError Forbidden, or InternalError if an authorization webhook failed
  */
 export async function authorizeCreate({ info, user, registry }: RequestContext): Promise<void> {
-  if (info.verb === 'create') return;
+  if (info.verb === 'create') {
+    return;
+  }
   const { authorizer } = registry;
   const attributes = attributesOf(user, { ...info, verb: 'create', fields: [] });
   const decision = await retryUntilWebhooksAnswer(authorizer, () => authorizer.authorize(attributes));
-  if (decision.kind === 'allow') return;
-  if (decision.error !== undefined) throw internalError(decision.error);
+  if (decision.kind === 'allow') {
+    return;
+  }
+  if (decision.error !== undefined) {
+    throw internalError(decision.error);
+  }
   throw forbidden(info, info.name, forbiddenText(attributes, decision.reason));
 }

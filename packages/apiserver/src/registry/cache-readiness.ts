@@ -14,16 +14,22 @@ const RETRY_AFTER_GROWTH = 0.06;
 /** @throws StatusError TooManyRequests while the cache is (re)initializing */
 export function checkCacheIsReady({ registry }: StoredContext): void {
   const { notReadyForMs } = registry.watchCache;
-  if (notReadyForMs !== undefined) throw initializing(notReadyForMs);
+  if (notReadyForMs !== undefined) {
+    throw initializing(notReadyForMs);
+  }
 }
 
 /** Upstream has a cache for each version of a resource, and fills it with all objects or not at all. */
 export function wholeCacheFailure({ registry, kind, storedKind }: StoredContext): ReturnType<FillFailure> {
   const { group, resource, cache } = storedKind;
   // Upstream has no cache of events.
-  if (group === '' && resource === 'events') return undefined;
+  if (group === '' && resource === 'events') {
+    return undefined;
+  }
   const { listFailure } = cache;
-  if (listFailure) return initializing(listFailure.forMs, unreadableError(listFailure.cause, 'list'));
+  if (listFailure) {
+    return initializing(listFailure.forMs, unreadableError(listFailure.cause, 'list'));
+  }
   return awaitConversion(kind, cache.entries())?.then(
     () => undefined,
     (error: unknown) => {
@@ -53,7 +59,9 @@ export function catchUp({ registry, storedKind, signal }: StoredContext): Promis
  */
 export async function awaitRevision({ registry: { watchCache } }: StoredContext, revision: number): Promise<void> {
   const isReached = await watchCache.reached(revision, REVISION_WAIT.ms);
-  if (!isReached) throw revisionTooLarge(revision, watchCache.revision);
+  if (!isReached) {
+    throw revisionTooLarge(revision, watchCache.revision);
+  }
 }
 
 export function revisionTooLarge(revision: number, current: number): StatusError {

@@ -29,7 +29,9 @@ describe('a pod that is deleted without a grace period', () => {
   ])('is marked before it is removed: %s', async (name, spec, queries, expected) => {
     const pod = await createPod(name, spec);
     const watch = await api.watch(`${core}/pods?watch=1&resourceVersion=${pod.metadata.resourceVersion}`);
-    for (const query of queries) await api.request('DELETE', `${core}/pods/${name}?${query}`);
+    for (const query of queries) {
+      await api.request('DELETE', `${core}/pods/${name}?${query}`);
+    }
     const seen = [];
     while (!seen.at(-1)?.startsWith('DELETED')) {
       const { type, object } = await watch.next();
@@ -76,7 +78,9 @@ describe('the query of a DELETE', () => {
   });
 
   it('gives a continue token for the rest of a collection with a limit', async () => {
-    for (const name of ['a', 'b']) await create(`${core}/secrets`, { metadata: { name } });
+    for (const name of ['a', 'b']) {
+      await create(`${core}/secrets`, { metadata: { name } });
+    }
     const { json } = await api.request('DELETE', `${core}/secrets?limit=1`);
     const rest = await api.request('DELETE', `${core}/secrets?limit=1&continue=${json.metadata.continue}`);
     expect(rest.json.items.map(({ metadata }) => metadata.name)).toEqual(['b']);
@@ -96,10 +100,14 @@ describe('rules of single kinds', () => {
     const spec = { ports: [{ port: 80 }] };
     await create(`${core}/services`, { metadata: { name: 'plain' }, spec });
     await create(`${core}/services`, { metadata: { name: 'held', finalizers: ['example.com/a'] }, spec });
-    for (const name of ['plain', 'held']) await create(`${core}/endpoints`, { metadata: { name } });
+    for (const name of ['plain', 'held']) {
+      await create(`${core}/endpoints`, { metadata: { name } });
+    }
     await api.request('DELETE', `${core}/services/plain?dryRun=All`);
     expect(await codeOf('GET', `${core}/endpoints/plain`)).toBe(200);
-    for (const name of ['plain', 'held']) await api.request('DELETE', `${core}/services/${name}`);
+    for (const name of ['plain', 'held']) {
+      await api.request('DELETE', `${core}/services/${name}`);
+    }
     expect(await codeOf('GET', `${core}/endpoints/plain`)).toBe(404);
     expect(await codeOf('GET', `${core}/endpoints/held`)).toBe(200);
     await api.request('PATCH', `${core}/services/held`, {

@@ -94,7 +94,9 @@ function withReadableEntries(admitted: ApiObject, before: ApiObject, warnings: s
   const { managedFields } = before.metadata ?? {};
   const { managedFields: entries, ...metadata } = admitted.metadata ?? {};
   const problem = entries === undefined || entries === managedFields ? [] : readManagers(entries);
-  if (typeof problem !== 'string') return admitted;
+  if (typeof problem !== 'string') {
+    return admitted;
+  }
   const advice = 'this could be caused by an outdated mutating admission controller; please fix your requests';
   warnings.push(`.metadata.managedFields was in an invalid state after admission; ${advice}: ${problem}`);
   return { ...admitted, metadata: managedFields === undefined ? metadata : { ...metadata, managedFields } };

@@ -43,6 +43,8 @@ it.each(['missing', 'present'])('never drops the managedFields of an apply to a 
       body: { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name }, data: given },
       contentType: 'application/apply-patch+yaml',
     });
-  if (name === 'present') await apply({ a: '' });
+  if (name === 'present') {
+    await apply({ a: '' });
+  }
   expect((await apply(data)).json.message).toBe('etcdserver: request is too large');
 });

@@ -56,7 +56,9 @@ export function metadataErrors(
   if ((metadata.generation ?? 0) < 0) {
     errors.push(invalidValue('metadata.generation', metadata.generation, 'must be greater than or equal to 0'));
   }
-  for (const error of contentErrors(storedKind, metadata)) errors.push(error);
+  for (const error of contentErrors(storedKind, metadata)) {
+    errors.push(error);
+  }
   return errors;
 }
 
@@ -71,7 +73,9 @@ function contentErrors({ strategy }: Pick<StoredKind, 'strategy'>, metadata: Obj
 }
 
 function addInvalid(errors: FieldError[], path: string, value: string, problems: readonly string[]): void {
-  for (const problem of problems) errors.push(invalidValue(path, value, problem));
+  for (const problem of problems) {
+    errors.push(invalidValue(path, value, problem));
+  }
 }
 
 function maskTrailingDash(name: string): string {
@@ -101,7 +105,9 @@ export function annotationErrors(metadata: ObjectMeta): readonly FieldError[] {
     sizeBytes += key.length + Buffer.byteLength(value);
     addInvalid(errors, 'metadata.annotations', key, qualifiedNameProblems(key.toLowerCase()));
   }
-  if (sizeBytes > ANNOTATIONS_BYTES_MAX) errors.push(tooLong('metadata.annotations', ANNOTATIONS_BYTES_MAX));
+  if (sizeBytes > ANNOTATIONS_BYTES_MAX) {
+    errors.push(tooLong('metadata.annotations', ANNOTATIONS_BYTES_MAX));
+  }
   return errors;
 }
 
@@ -116,12 +122,16 @@ function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
       errors.push(invalidValue(`${at}.apiVersion`, owner.apiVersion, 'must be <group>/<version> or <version>'));
     }
     for (const field of ['apiVersion', 'kind', 'name', 'uid'] as const) {
-      if (!owner[field]) errors.push(required(`${at}.${field}`, 'must not be empty'));
+      if (!owner[field]) {
+        errors.push(required(`${at}.${field}`, 'must not be empty'));
+      }
     }
     if (owner.apiVersion === 'v1' && owner.kind === 'Event') {
       errors.push(invalidValue(at, owner, '/v1, Kind=Event is disallowed from being an owner'));
     }
-    if (owner.controller !== true) continue;
+    if (owner.controller !== true) {
+      continue;
+    }
     const name = `${owner.kind}/${owner.name}`;
     if (controller !== undefined) {
       const detail = `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${name}`;
@@ -129,7 +139,9 @@ function ownerErrors(metadata: ObjectMeta): readonly FieldError[] {
       errors.push(error);
       // Each of these repeats all references.
       repeatedLength += error.message.length;
-      if (repeatedLength > PROBLEMS_LENGTH_MAX) break;
+      if (repeatedLength > PROBLEMS_LENGTH_MAX) {
+        break;
+      }
     }
     controller ??= name;
   }
@@ -148,7 +160,9 @@ function finalizerErrors(metadata: ObjectMeta, allowUnqualified: boolean): reado
     );
   }
   for (const [index, finalizer] of finalizers.entries()) {
-    if (allowUnqualified || isQualifiedFinalizer(finalizer)) continue;
+    if (allowUnqualified || isQualifiedFinalizer(finalizer)) {
+      continue;
+    }
     const detail = 'name is neither a standard finalizer name nor is it fully qualified';
     errors.push(invalidValue(`metadata.finalizers[${index}]`, finalizer, detail));
   }
@@ -185,7 +199,9 @@ export function metadataUpdateErrors(
       errors.push(invalidValue(`metadata.${field}`, next[field] ?? '', 'field is immutable'));
     }
   }
-  for (const error of contentErrors(storedKind, next)) errors.push(error);
+  for (const error of contentErrors(storedKind, next)) {
+    errors.push(error);
+  }
   return errors;
 }
 

@@ -73,7 +73,9 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
  * @throws StatusError Invalid
  */
 export function refuseWatchList(query: URLSearchParams): void {
-  if (!query.get('sendInitialEvents')) return;
+  if (!query.get('sendInitialEvents')) {
+    return;
+  }
   const detail = 'sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled';
   throw invalid(listOptionsKind, '', [forbiddenField('sendInitialEvents', detail)]);
 }

@@ -20,7 +20,9 @@ export const admitOwnWrites: OwnWriteAdmission = {
     const context = contextOf(registry, write, 'update', subresource);
     const attributes = { ...attributesOf(write, old), operation: 'UPDATE', subresource, context } as const;
     const object = await registry.admission.admit({ ...attributes, object: desired }, desired);
-    if (object !== desired) validateMutated(registry, write, subresource, old, object);
+    if (object !== desired) {
+      validateMutated(registry, write, subresource, old, object);
+    }
     await registry.admission.validate({ ...attributes, object });
     return object;
   },
@@ -86,5 +88,7 @@ function validateMutated(
     ...metadataUpdateErrors(kind, object.metadata ?? {}, old.metadata ?? {}),
     ...(rules?.validateUpdate(object, old, strategyContext(registry, loopbackUser)) ?? []),
   ];
-  if (errors.length > 0) throw invalid(storedKind, name, errors);
+  if (errors.length > 0) {
+    throw invalid(storedKind, name, errors);
+  }
 }

@@ -11,7 +11,9 @@ export function withoutRepeatedOwners(
   phase: '' | ' after mutating admission happens' = '',
 ): ApiObject {
   const owners = object.metadata?.ownerReferences ?? [];
-  if (owners.length < 2) return object;
+  if (owners.length < 2) {
+    return object;
+  }
   const seen = new Set<string>();
   const kept: OwnerReference[] = [];
   const repeated: string[] = [];

@@ -20,9 +20,13 @@ const specPaths: Readonly<Record<string, string>> = {
 /** The errors of the privileged and HostProcess containers of a pod or a pod template. */
 export function privilegeErrors({ group, resource }: GroupResource, object: ApiObject): readonly FieldError[] {
   const specPath = specPaths[`${group}/${resource}`];
-  if (specPath === undefined) return [];
+  if (specPath === undefined) {
+    return [];
+  }
   let value: unknown = object;
-  for (const field of specPath.split('.')) value = isObject(value) ? value[field] : undefined;
+  for (const field of specPath.split('.')) {
+    value = isObject(value) ? value[field] : undefined;
+  }
   const spec = value as PodSpec | undefined;
   const containers = containersWithPaths(spec, specPath);
   const errors = containers

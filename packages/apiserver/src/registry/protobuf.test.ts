@@ -148,7 +148,9 @@ describe('bodies in protobuf', () => {
     await fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 3 }), async (changes) => {
         const rawBody = Buffer.from(body);
-        for (const [at, value] of changes) rawBody[at] = value;
+        for (const [at, value] of changes) {
+          rawBody[at] = value;
+        }
         const { status } = await api.request('POST', '/api/v1/namespaces/default/pods?dryRun=All', {
           rawBody,
           contentType: protobuf,
@@ -197,8 +199,12 @@ describe('discovery in protobuf', () => {
 
 /** Protobuf has no empty objects and lists where Go has none. */
 function withoutEmpty(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutEmpty);
-  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    return value.map(withoutEmpty);
+  }
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
   const kept = Object.entries(value).filter(
     ([, item]) => item !== '' && item !== null && !(Array.isArray(item) && item.length === 0),
   );

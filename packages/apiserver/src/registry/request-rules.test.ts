@@ -120,7 +120,9 @@ it('takes /v1 for the core group, in an object and in its owners', async () => {
     body,
     contentType: 'application/apply-patch+yaml',
   });
-  for (const { json } of [created, applied]) expect(json).toMatchObject({ ...body, apiVersion: 'v1' });
+  for (const { json } of [created, applied]) {
+    expect(json).toMatchObject({ ...body, apiVersion: 'v1' });
+  }
 });
 
 it('has no path for a named Binding', async () => {

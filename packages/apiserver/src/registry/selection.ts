@@ -22,8 +22,12 @@ export function selectionOf(
   // The cache holds the fields of the storage version, so objects must be converted for any other.
   const converter = fields.some(({ field }) => !field.startsWith('metadata.')) ? kind.custom?.converter : undefined;
   const fieldOf = (entry: Entry, field: string): string => {
-    if (field === 'metadata.name') return entry.name;
-    if (field === 'metadata.namespace') return entry.namespace;
+    if (field === 'metadata.name') {
+      return entry.name;
+    }
+    if (field === 'metadata.namespace') {
+      return entry.namespace;
+    }
     const converted = converter && kind.strategy.fieldSelectors?.[field]?.(converter.read(entry));
     return converted ?? entry.attributes.fields[field] ?? '';
   };

@@ -32,13 +32,18 @@ export class WatchMetrics {
     const labelNames = ['group', 'version', 'resource'];
     const total = metrics.counter('apiserver_watch_events_total', 'Number of events sent in watch clients', labelNames);
     onSeriesRemoval(metrics.registry, (isGone) => {
-      for (const [key, { labels }] of this.#sent)
-        if (isGone(labels, 'apiserver_watch_events_total')) this.#sent.delete(key);
+      for (const [key, { labels }] of this.#sent) {
+        if (isGone(labels, 'apiserver_watch_events_total')) {
+          this.#sent.delete(key);
+        }
+      }
     });
     Object.assign(total, {
       collect: () => {
         total.reset();
-        for (const { labels, count } of this.#sent.values()) total.inc(labels, count);
+        for (const { labels, count } of this.#sent.values()) {
+          total.inc(labels, count);
+        }
       },
     });
   }

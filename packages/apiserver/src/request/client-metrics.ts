@@ -23,7 +23,9 @@ export class ClientMetrics {
 
   /** @param status undefined if there was no response */
   count(host: string, method: string, status: number | undefined): void {
-    if (this.#hosts.size < HOSTS_MAX) this.#hosts.add(host);
+    if (this.#hosts.size < HOSTS_MAX) {
+      this.#hosts.add(host);
+    }
     const code = String(status ?? '<error>');
     this.#requests.labels({ code, host: this.#hosts.has(host) ? host : 'other', method }).inc();
   }

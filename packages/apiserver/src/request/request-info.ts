@@ -113,7 +113,9 @@ export function selectedFields(selector: string): readonly FieldRequirement[] {
   try {
     return selector === '' ? [] : parseFieldSelector(selector);
   } catch (error) {
-    if (error instanceof SelectorError) return [];
+    if (error instanceof SelectorError) {
+      return [];
+    }
     throw error;
   }
 }
@@ -144,9 +146,13 @@ function nonResource(method: string, path: string): RequestInfo {
 }
 
 function decode(path: string): string {
-  if (!path.includes('%')) return path;
+  if (!path.includes('%')) {
+    return path;
+  }
   const invalid = /%(?![0-9a-f]{2}).{0,2}/is.exec(path);
-  if (invalid !== null) throw new MalformedPath(`invalid URL escape "${invalid[0]}"`);
+  if (invalid !== null) {
+    throw new MalformedPath(`invalid URL escape "${invalid[0]}"`);
+  }
   // Each escape is one byte, and the bytes together are UTF-8, as those of a header are.
   const bytes = path.replace(/%(..)/g, (_, digits: string) => String.fromCharCode(Number.parseInt(digits, 16)));
   return textOfHeader(bytes);

@@ -29,11 +29,16 @@ export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaul
   const kind = String(object.kind || resource.kind);
   const { group, version } = parseGroupVersion(apiVersion) ?? { group: '', version: '' };
   const node = facts.ofKind(group, version, kind);
-  if (node === undefined) throw new Error(`no kind ${quote(kind)} is registered for version ${quote(apiVersion)}`);
-  if (kind !== resource.kind)
+  if (node === undefined) {
+    throw new Error(`no kind ${quote(kind)} is registered for version ${quote(apiVersion)}`);
+  }
+  if (kind !== resource.kind) {
     throw new Error(`converting (${version}.${kind}) to (${resource.kind}): unknown conversion`);
+  }
   const isTyped = stored.apiVersion === storageVersion && object.kind === kind;
-  if (!lacksDefaults && isTyped && fitsSchema(node, object) && hasServersMetadata(object)) return object;
+  if (!lacksDefaults && isTyped && fitsSchema(node, object) && hasServersMetadata(object)) {
+    return object;
+  }
   const migrated = withRetiredFieldsKept(kind, lacksDefaults ? object : (migrateObject(node, object) as ApiObject));
   const defaulted = applyDefaults(group, version, kind, { ...decoded(node, migrated), apiVersion, kind });
   return converterBetween({ ...resource, group, version }, resource)?.(defaulted) ?? defaulted;
@@ -45,10 +50,16 @@ export function decodeBuiltIn(resource: Resource, stored: ApiObject, lacksDefaul
  */
 export function decodeCustom(object: ApiObject): ApiObject {
   const { kind, metadata } = object;
-  if (typeof kind !== 'string' || kind === '') throw new Error("Object 'Kind' is missing");
-  if (!isObject(metadata)) throw new Error('invalid metadata: expected object');
+  if (typeof kind !== 'string' || kind === '') {
+    throw new Error("Object 'Kind' is missing");
+  }
+  if (!isObject(metadata)) {
+    throw new Error('invalid metadata: expected object');
+  }
   const node = facts.definition('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')?.node as ObjectNode;
-  if (fitsSchema(node, metadata) && hasServersMetadata(object)) return object;
+  if (fitsSchema(node, metadata) && hasServersMetadata(object)) {
+    return object;
+  }
   return { ...object, metadata: decoded(node, metadata) };
 }
 
@@ -59,6 +70,8 @@ function hasServersMetadata({ metadata }: ApiObject): boolean {
 
 function decoded(node: ObjectNode, value: object): object {
   const { object, error } = decodeObject(node, value, { fieldValidation: 'Ignore' });
-  if (error !== undefined) throw new Error(error);
+  if (error !== undefined) {
+    throw new Error(error);
+  }
   return object;
 }

@@ -80,7 +80,9 @@ export async function readObject(
     const version = JSON.stringify(parseGroupVersion(typeMeta.apiVersion)?.version ?? typeMeta.apiVersion);
     return badRequest(`${typeMeta.kind} in version ${version} cannot be handled as a ${expected.kind}: ${reason}`);
   };
-  if (wasRead(body.value)) dropNullLists(expected.node, body.value);
+  if (wasRead(body.value)) {
+    dropNullLists(expected.node, body.value);
+  }
   const decoded = decodeValue(body.value ?? {}, expected, fieldValidation, toError, body.strictProblems);
   if (typeMeta.apiVersion !== groupVersion(expected)) {
     throw badRequest(
@@ -131,7 +133,9 @@ export function decodeValue(
   if (decoded.error !== undefined) {
     throw toError(decoded.error, decoded.conversionError);
   }
-  if (decoder !== undefined && hasInfinity(value)) throw toError(INFINITY_PROBLEM);
+  if (decoder !== undefined && hasInfinity(value)) {
+    throw toError(INFINITY_PROBLEM);
+  }
   const problems = fieldValidation === 'Ignore' ? [] : allProblems(decoded.strictProblems, decoder, strictProblems);
   if (problems.length > 0 && fieldValidation === 'Strict') {
     throw toError(strictDecodingText(problems));
@@ -145,10 +149,19 @@ export function decodeValue(
 const LIST_ITEMS_MAX = 100_000;
 
 function countListItems(value: Json | undefined): number {
-  if (typeof value !== 'object' || value === null) return 0;
+  if (typeof value !== 'object' || value === null) {
+    return 0;
+  }
   let count = 0;
-  if (isList(value)) for (const item of value) count += 1 + countListItems(item);
-  else for (const name in value) count += countListItems(value[name]);
+  if (isList(value)) {
+    for (const item of value) {
+      count += 1 + countListItems(item);
+    }
+  } else {
+    for (const name in value) {
+      count += countListItems(value[name]);
+    }
+  }
   return count;
 }
 

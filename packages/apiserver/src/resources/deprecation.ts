@@ -23,7 +23,9 @@ export function removedRelease(deprecation: string): string {
 
 /** The deprecation warning; undefined if the version is not deprecated. */
 export function deprecationOf({ apiVersion, custom, resource }: ServedKind): string | undefined {
-  if (custom !== undefined) return custom.deprecation;
+  if (custom !== undefined) {
+    return custom.deprecation;
+  }
   const name = `${apiVersion} ${resource.kind}`;
   const releases = builtIn[name] ?? builtIn[apiVersion];
   return releases ? `${name} is deprecated in ${releases.replace('{kind}', resource.kind)}` : undefined;

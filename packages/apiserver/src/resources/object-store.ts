@@ -164,9 +164,13 @@ export class ObjectStore {
       }
 
       if (entry === undefined) {
-        if (options.createMissing === undefined) throw notFound(storedKind, name);
+        if (options.createMissing === undefined) {
+          throw notFound(storedKind, name);
+        }
         const created = await unlessExists(options.createMissing());
-        if (created !== undefined) return { kind: 'created', entry: created };
+        if (created !== undefined) {
+          return { kind: 'created', entry: created };
+        }
         entry = await this.#read(storedKind, key, signal);
         continue;
       }
@@ -181,7 +185,9 @@ export class ObjectStore {
           // The cache may lag. If it did not, the decision stands, and webhooks are not called a second time.
           const stored: Entry | undefined = isFromStore ? entry : await this.#read(storedKind, key, signal, entry);
           if (stored === entry) {
-            if (attempt.rejection !== undefined) throw attempt.rejection;
+            if (attempt.rejection !== undefined) {
+              throw attempt.rejection;
+            }
             return { kind: 'unchanged', entry };
           }
           entry = stored;
@@ -202,7 +208,9 @@ export class ObjectStore {
     try {
       decision = await change(current);
     } catch (error) {
-      if (error instanceof StatusError) return { kind: 'notWritten', rejection: error };
+      if (error instanceof StatusError) {
+        return { kind: 'notWritten', rejection: error };
+      }
       throw error;
     }
     switch (decision.kind) {
@@ -211,7 +219,9 @@ export class ObjectStore {
       case 'remove':
         return this.#remove(storedKind, current, decision.last, options);
       case 'write':
-        if (isUnchanged(decision.object, current)) return { kind: 'notWritten' };
+        if (isUnchanged(decision.object, current)) {
+          return { kind: 'notWritten' };
+        }
         return this.#replace(storedKind, current, decision.object, options);
     }
   }
@@ -226,11 +236,17 @@ export class ObjectStore {
     const { cache } = storedKind;
     const encoded = cache.encode(object);
     // The change may have been lost in encoding, as an empty list is.
-    if (encoded.object !== object && isUnchanged(encoded.object, current)) return { kind: 'notWritten' };
-    if (dryRun) return { kind: 'done', updated: { kind: 'written', entry: unstored(storedKind, current, object) } };
+    if (encoded.object !== object && isUnchanged(encoded.object, current)) {
+      return { kind: 'notWritten' };
+    }
+    if (dryRun) {
+      return { kind: 'done', updated: { kind: 'written', entry: unstored(storedKind, current, object) } };
+    }
     const pending = cache.beginWrite(current.key, encoded);
     const outcome = await this.#write(storedKind, pending, current.revision, signal);
-    if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
+    if (!outcome.done) {
+      return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
+    }
     return { kind: 'done', updated: { kind: 'written', entry: cache.commitWrite(pending, outcome.revision) } };
   }
 
@@ -241,11 +257,15 @@ export class ObjectStore {
     { dryRun, signal }: UpdateOptions,
   ): Promise<Attempt> {
     const entry = last === undefined ? current : unstored(storedKind, current, last);
-    if (dryRun) return { kind: 'done', updated: { kind: 'removed', entry } };
+    if (dryRun) {
+      return { kind: 'done', updated: { kind: 'removed', entry } };
+    }
     const outcome = await this.#storage.delete(current.key, current.revision, { signal }).catch((error: unknown) => {
       throw toStatusError(error, `write of ${storedKind.resource} ${current.key}`);
     });
-    if (!outcome.done) return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
+    if (!outcome.done) {
+      return { kind: 'conflict', stored: decoded(storedKind, outcome.current) };
+    }
     return { kind: 'done', updated: { kind: 'removed', entry, revision: outcome.revision } };
   }
 
@@ -276,7 +296,9 @@ export class ObjectStore {
       const outcome = await (revision === undefined
         ? this.#storage.create(key, stored, options)
         : this.#storage.update(key, stored, revision, options));
-      if (!outcome.done) storedKind.cache.forgetWrite(pending);
+      if (!outcome.done) {
+        storedKind.cache.forgetWrite(pending);
+      }
       return outcome;
     } catch (error) {
       storedKind.cache.forgetWrite(pending);
@@ -290,7 +312,9 @@ async function unlessExists(creation: Promise<Entry>): Promise<Entry | undefined
   try {
     return await creation;
   } catch (error) {
-    if (isAlreadyExists(error)) return undefined;
+    if (isAlreadyExists(error)) {
+      return undefined;
+    }
     throw error;
   }
 }
@@ -364,6 +388,8 @@ export function toStatusError(error: unknown, operation: string): unknown {
 
 function existsError(storedKind: StoredKind, existing: Entry): StatusError {
   const error = alreadyExists(storedKind, existing.name);
-  if (existing.object().metadata?.deletionTimestamp === undefined) return error;
+  if (existing.object().metadata?.deletionTimestamp === undefined) {
+    return error;
+  }
   return new StatusError({ ...error.status, message: `object is being deleted: ${error.message}` });
 }

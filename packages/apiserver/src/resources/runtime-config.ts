@@ -19,7 +19,9 @@ export function readRuntimeConfig(entries: readonly string[]): RuntimeConfig {
   return {
     isServed(resource) {
       const key = keysOf(resource).find((each) => given.has(each));
-      if (key !== undefined) return given.get(key) === true;
+      if (key !== undefined) {
+        return given.get(key) === true;
+      }
       return keysOf(resource).includes('api/ga');
     },
     warnings: missing.map(([key]) => `--runtime-config ${key} has no effect: this server has no such API`),
@@ -57,11 +59,17 @@ const registeredVersions: Readonly<Record<string, readonly string[]>> = {
 export function checkRegistered(entries: readonly string[]): void {
   for (const [key] of entries.map(readEntry)) {
     const [group = '', version] = key.split('/');
-    if (group === 'api' || version === undefined) continue;
+    if (group === 'api' || version === undefined) {
+      continue;
+    }
     const served = resourceTable.filter((resource) => resource.group === group).map((resource) => resource.version);
     const versions = served.concat(registeredVersions[group] ?? []);
-    if (versions.length === 0) throw new Error(`unknown api groups ${group}`);
-    if (!versions.includes(version)) throw new Error(`group version ${group}/${version} that has not been registered`);
+    if (versions.length === 0) {
+      throw new Error(`unknown api groups ${group}`);
+    }
+    if (!versions.includes(version)) {
+      throw new Error(`group version ${group}/${version} that has not been registered`);
+    }
   }
 }
 

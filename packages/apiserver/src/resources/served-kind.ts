@@ -141,7 +141,9 @@ export class KindTable {
   /** Finds a kind as an object names it. */
   ofKind(apiVersion: string, kind: string): ServedKind | undefined {
     for (const served of this.#served.values()) {
-      if (served.apiVersion === apiVersion && served.resource.kind === kind) return served;
+      if (served.apiVersion === apiVersion && served.resource.kind === kind) {
+        return served;
+      }
     }
     return undefined;
   }
@@ -155,8 +157,11 @@ export class KindTable {
     const builtIn: ServedResource[] = [];
     const others: ServedResource[] = [];
     for (const { resource, custom } of this.#served.values()) {
-      if (custom === undefined) builtIn.push(resource);
-      else others.push(custom.isTerminating ? { ...resource, verbs: terminatingVerbs } : resource);
+      if (custom === undefined) {
+        builtIn.push(resource);
+      } else {
+        others.push(custom.isTerminating ? { ...resource, verbs: terminatingVerbs } : resource);
+      }
     }
     return [...builtIn, ...others.sort(byDiscoveryOrder)];
   }
@@ -165,7 +170,9 @@ export class KindTable {
   custom(): readonly CustomKind[] {
     return [...this.#served.values()]
       .flatMap(({ resource, custom, strategy }) => {
-        if (custom === undefined) return [];
+        if (custom === undefined) {
+          return [];
+        }
         return { resource, schema: custom.schema, selectableFields: Object.keys(strategy.fieldSelectors ?? {}) };
       })
       .sort((left, right) => byDiscoveryOrder(left.resource, right.resource));
@@ -198,7 +205,9 @@ export class KindTable {
 
   isCustomGroup(group: string): boolean {
     for (const { resource, custom } of this.#served.values()) {
-      if (resource.group === group) return custom !== undefined;
+      if (resource.group === group) {
+        return custom !== undefined;
+      }
     }
     return false;
   }
@@ -317,7 +326,9 @@ export function attributeExtractor({
     const fields: Record<string, string> = {};
     for (const [name, read] of selectable) {
       const value = read(object);
-      if (value !== '') fields[name] = value;
+      if (value !== '') {
+        fields[name] = value;
+      }
     }
     return interner.intern({ labels: { ...object.metadata?.labels }, fields });
   };

@@ -66,7 +66,9 @@ const informed = [
 /** An informer never syncs while its resource has an object that has been unreadable since the server's start. */
 function unsyncedInformers(reader: ObjectReader): string | undefined {
   const unsynced = informed.filter((resource) => reader.find(resource)?.unreadable.findNeverRead() !== undefined);
-  if (unsynced.length === 0) return undefined;
+  if (unsynced.length === 0) {
+    return undefined;
+  }
   const types = unsynced.map(({ version, kind }) => `*${version}.${kind}`);
   return `${types.length} informers not started yet: [${types.join(' ')}]`;
 }

@@ -11,7 +11,9 @@ it('is ready when all hooks have finished, and live during the grace period', as
   expect([await status('/livez'), await status('/readyz')]).toEqual([200, 500]);
   await clock.advance(60_000);
   expect([await status('/livez'), await status('/readyz')]).toEqual([500, 500]);
-  for (const name of bootstrapHookNames) hooks.finish(name);
+  for (const name of bootstrapHookNames) {
+    hooks.finish(name);
+  }
   expect([await status('/livez'), await status('/readyz'), await status('/healthz')]).toEqual([200, 200, 200]);
   // The hook names that upstream's health test checks for.
   for (const probe of ['livez', 'readyz', 'healthz']) {

@@ -74,7 +74,9 @@ export class PostStartHooks {
   }
 
   loaded(): void {
-    for (const check of loadingHooks) this.#done.add(check);
+    for (const check of loadingHooks) {
+      this.#done.add(check);
+    }
   }
 
   finish(hook: BootstrapHookName): void {

@@ -42,7 +42,9 @@ export class StartupGate implements Gate {
 
   guard(handle: Handle): Handle {
     return async (request, signal) => {
-      if (!this.#isOpen && !openPaths.test(request.path)) await this.#wait();
+      if (!this.#isOpen && !openPaths.test(request.path)) {
+        await this.#wait();
+      }
       return handle(request, signal);
     };
   }

@@ -125,8 +125,9 @@ async function runHook(hook: BootstrapHook, startedMs: number, work: StartupWork
     try {
       await hook.run();
     } catch (error) {
-      if (deadline === undefined) failedOnce.resolve();
-      else if (host.clock.monotonicMs() - startedMs >= deadline.ms) {
+      if (deadline === undefined) {
+        failedOnce.resolve();
+      } else if (host.clock.monotonicMs() - startedMs >= deadline.ms) {
         const ms = host.clock.monotonicMs() - startedMs;
         logWait(host.logger, { ...HOOK_DEADLINE, ms });
         throw new StartupFailure(hookFailed(name, deadline.error), { cause: error });
@@ -153,8 +154,12 @@ async function retry(
       await Promise.race([attempt(), stopped]);
       break;
     } catch (error) {
-      if (error instanceof StartupFailure) throw error;
-      if (warning !== undefined && !signal.aborted) logger.warn({ err: error }, warning);
+      if (error instanceof StartupFailure) {
+        throw error;
+      }
+      if (warning !== undefined && !signal.aborted) {
+        logger.warn({ err: error }, warning);
+      }
       logWaitFromNow(logger, { ...HOOK_POLL, ms: pauseMs });
       await pause(clock, pauseMs, signal);
     }

@@ -13,7 +13,9 @@ afterEach(() => client.deleteRange({ key: '\0', rangeEnd: '\0' }));
 
 it('keeps clusters with different prefixes apart', async () => {
   const [one, two] = ['/one', '/one2'].map((prefix) => new ClientStorage(client, stallFreeClock, prefix));
-  if (one === undefined || two === undefined) throw new Error('there are two');
+  if (one === undefined || two === undefined) {
+    throw new Error('there are two');
+  }
   const key = '/registry/pods/default/a';
   const stop = new AbortController();
   const watch = one.watch('/registry/', (await one.currentRevision()) + 1, stop.signal);

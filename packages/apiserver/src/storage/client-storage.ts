@@ -148,7 +148,9 @@ export class ClientStorage implements Storage {
         call,
       ),
     );
-    if (response.succeeded) return { done: true, revision: response.revision };
+    if (response.succeeded) {
+      return { done: true, revision: response.revision };
+    }
     const current = rangeResult(response);
     return current === undefined ? { done: false } : { done: false, current: this.#toStoredValue(current) };
   }
@@ -195,8 +197,12 @@ export class ClientStorage implements Storage {
         failure: [{ kind: 'range', request: { key: COMPACTION_KEY } }],
       }),
     );
-    if (!response.succeeded) return { count: rangeResult(response)?.version ?? 0, revision: response.revision };
-    if (revision > 0) await this.#compactOnce(revision);
+    if (!response.succeeded) {
+      return { count: rangeResult(response)?.version ?? 0, revision: response.revision };
+    }
+    if (revision > 0) {
+      await this.#compactOnce(revision);
+    }
     return { count: count + 1, revision: response.revision };
   }
 
@@ -205,7 +211,9 @@ export class ClientStorage implements Storage {
       await this.compact(revision);
     } catch (error) {
       // Already compacted, for instance by an operator.
-      if (!isStorageError(error, 'compacted')) throw error;
+      if (!isStorageError(error, 'compacted')) {
+        throw error;
+      }
     }
   }
 
@@ -230,7 +238,9 @@ export class ClientStorage implements Storage {
   #forRequest<T>(key: string, options: ReadOptions, call: (options: CallOptions) => Promise<T>): Promise<T> {
     const { signal } = options;
     const answer = this.#translated(call(callOptions(key, options)));
-    if (signal === undefined) return answer;
+    if (signal === undefined) {
+      return answer;
+    }
     return answer.catch((error: unknown) => {
       throw error === signal.reason ? canceled(error) : error;
     });

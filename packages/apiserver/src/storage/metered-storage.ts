@@ -67,8 +67,11 @@ export class MeteredStorage implements Storage {
     this.#total = new QuickCounter(metrics.registry, 'etcd_requests_total', `Etcd request counts ${helpSuffix}`);
     this.#errors = metrics.counter('etcd_request_errors_total', `Etcd failed request counts ${helpSuffix}`, labels);
     onSeriesRemoval(metrics.registry, (isGone) => {
-      for (const [name, series] of this.#series)
-        if (isGone(series.labels, 'etcd_requests_total')) this.#series.delete(name);
+      for (const [name, series] of this.#series) {
+        if (isGone(series.labels, 'etcd_requests_total')) {
+          this.#series.delete(name);
+        }
+      }
     });
     const size = metrics.gauge(
       'apiserver_storage_size_bytes',
@@ -135,7 +138,9 @@ export class MeteredStorage implements Storage {
         CALL_FAILED,
         this.#clock.monotonicMs(),
       );
-      if (fields !== undefined) this.#logger.warn(fields, CALL_FAILED);
+      if (fields !== undefined) {
+        this.#logger.warn(fields, CALL_FAILED);
+      }
       throw error;
     } finally {
       series.done((this.#clock.monotonicMs() - startMs) / 1000);

@@ -13,9 +13,15 @@ const INT64_MIN = -(2n ** 63n);
  * @returns a copy
  */
 export function migrateObject(node: SchemaNode | undefined, value: unknown): unknown {
-  if (node?.type === 'integer' && node.format === 'int64' && value === Number(INT64_MIN)) return INT64_MIN;
-  if (node?.type === 'array' && Array.isArray(value)) return value.map((item) => migrateObject(node.items, item));
-  if ((node?.type !== 'object' && node?.type !== 'map') || !isObject(value)) return value;
+  if (node?.type === 'integer' && node.format === 'int64' && value === Number(INT64_MIN)) {
+    return INT64_MIN;
+  }
+  if (node?.type === 'array' && Array.isArray(value)) {
+    return value.map((item) => migrateObject(node.items, item));
+  }
+  if ((node?.type !== 'object' && node?.type !== 'map') || !isObject(value)) {
+    return value;
+  }
   const nodeAt = (key: string) => (node.type === 'map' ? node.values : node.fields.get(key)?.node);
   return Object.fromEntries(Object.entries(value).map(([key, entry]) => [key, migrateObject(nodeAt(key), entry)]));
 }
@@ -30,7 +36,9 @@ const LITTLE_ENDIAN_START = '{"kind":"RangeAllocation","apiVersion":"v1","metada
  */
 export function migrateNodePorts(value: Buffer): Buffer {
   const text = value.toString('latin1');
-  if (!text.startsWith(LITTLE_ENDIAN_START) || text.endsWith('\n')) return value;
+  if (!text.startsWith(LITTLE_ENDIAN_START) || text.endsWith('\n')) {
+    return value;
+  }
   const record = JSON.parse(text) as { readonly data?: string | null };
   const bytes = Buffer.from(record.data ?? '', 'base64').reverse();
   return Buffer.from(JSON.stringify({ ...record, metadata: {}, data: bytes.toString('base64') }));

@@ -20,7 +20,9 @@ const byPath = new Map<string, GroupResource>();
 for (const { group, resource } of resourceTable) {
   const path = storagePath({ group, resource });
   // Both Event APIs share one path; the first in the table wins.
-  if (!byPath.has(path)) byPath.set(path, { group, resource });
+  if (!byPath.has(path)) {
+    byPath.set(path, { group, resource });
+  }
 }
 
 const NO_RESOURCE: GroupResource = { group: '', resource: '' };
@@ -29,7 +31,9 @@ const NO_RESOURCE: GroupResource = { group: '', resource: '' };
 export function resourceAt(key: string): GroupResource {
   const [, , first = '', second = ''] = key.split('/', 4);
   const known = byPath.get(first) ?? byPath.get(`${first}/${second}`);
-  if (known !== undefined) return known;
+  if (known !== undefined) {
+    return known;
+  }
   // Custom resources are stored below their group, whose name contains a dot.
   return first.includes('.') && second !== '' ? { group: first, resource: second } : NO_RESOURCE;
 }

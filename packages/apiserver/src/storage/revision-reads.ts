@@ -20,7 +20,9 @@ export class RevisionReads {
 
   /** Rejects as soon as the signal aborts, also if the read goes on for others. */
   current(signal: AbortSignal | undefined): Promise<number> {
-    if (this.#callers.length === 0) void Promise.resolve().then(() => this.#send());
+    if (this.#callers.length === 0) {
+      void Promise.resolve().then(() => this.#send());
+    }
     const answer = Promise.withResolvers<number>();
     this.#callers.push({ signal, answer });
     return answer.promise;
@@ -35,13 +37,17 @@ export class RevisionReads {
       return;
     }
     const revision = this.#read(undefined);
-    for (const caller of callers) void answerWith(revision, caller);
+    for (const caller of callers) {
+      void answerWith(revision, caller);
+    }
   }
 }
 
 async function answerWith(revision: Promise<number>, { signal, answer }: Caller): Promise<void> {
   const cancel = (): void => answer.reject(canceled(signal?.reason));
-  if (signal?.aborted) cancel();
+  if (signal?.aborted) {
+    cancel();
+  }
   signal?.addEventListener('abort', cancel);
   try {
     answer.resolve(await revision);

@@ -14,7 +14,9 @@ const knownKinds: Partial<Record<StoreErrorKind, StorageErrorKind>> = {
 /** Upstream interprets no other error of etcd, so a client gets 500 with the words of etcd or of gRPC. */
 export const etcdErrors: TranslateError = (error) => {
   // No member could be reached for as long as any request may take.
-  if (error.kind === 'unavailable') return new StorageError('unknownOutcome', error.message, error);
+  if (error.kind === 'unavailable') {
+    return new StorageError('unknownOutcome', error.message, error);
+  }
   return new StorageError(knownKinds[error.kind] ?? 'uninterpreted', goMessage(error), error);
 };
 
@@ -30,8 +32,12 @@ export function isUnknownOutcome(error: unknown): boolean {
 
 /** etcd's client prints the gRPC status of the errors that are not etcd's own. */
 function goMessage({ kind, message, cause }: StoreError): string {
-  if (kind === 'proposalDropped') return `rpc error: code = Unknown desc = ${message}`;
-  if (kind !== 'connectionLost') return message;
+  if (kind === 'proposalDropped') {
+    return `rpc error: code = Unknown desc = ${message}`;
+  }
+  if (kind !== 'connectionLost') {
+    return message;
+  }
   const problem = hasCode(cause, 'ETIMEDOUT') ? 'read: connection timed out' : 'EOF';
   const reason = cause instanceof MemberSilent ? cause.message : `error reading from server: ${problem}`;
   return `rpc error: code = Unavailable desc = ${reason}`;

@@ -11,7 +11,9 @@ import type { Fields } from '../managedfields/values.ts';
 /** A kind of the official API, without defaults or conversions. */
 export function trackedOf(group: string, version: string, kind: string): TrackedKind {
   const node = facts.ofKind(group, version, kind);
-  if (node === undefined) throw new Error(`No facts about ${kind}`);
+  if (node === undefined) {
+    throw new Error(`No facts about ${kind}`);
+  }
   return {
     apiVersion: group === '' ? version : `${group}/${version}`,
     shape: shapeOfKind(node),
@@ -32,9 +34,13 @@ export class ManagedObject {
     this.kind = trackedOf(group, version, kind);
     const node = facts.ofKind(group, version, kind);
     this.#decode = (value) => {
-      if (node === undefined) throw new Error(`No facts about ${kind}`);
+      if (node === undefined) {
+        throw new Error(`No facts about ${kind}`);
+      }
       const { object, error } = decodeObject(node, structuredClone(value), { fieldValidation: 'Ignore' });
-      if (error !== undefined) throw new Error(error);
+      if (error !== undefined) {
+        throw new Error(error);
+      }
       return object;
     };
   }

@@ -33,7 +33,9 @@ function unlessRefused<T>(refusal: new (...given: never[]) => Error, run: () => 
   try {
     return run();
   } catch (error) {
-    if (error instanceof refusal) return undefined;
+    if (error instanceof refusal) {
+      return undefined;
+    }
     throw error;
   }
 }
@@ -124,7 +126,9 @@ export function fuzzParsers(numRuns: number): void {
 
   fuzz('quantities', textOf('0 1 9 999999999 . e E + - m n Ki Ei k'), (text) => {
     const canonical = unlessRefused(QuantityFormatError, () => canonicalQuantity(text));
-    if (canonical !== undefined) expect(parseQuantity(canonical).nano).toBe(parseQuantity(text).nano);
+    if (canonical !== undefined) {
+      expect(parseQuantity(canonical).nano).toBe(parseQuantity(text).nano);
+    }
   });
 
   fuzz('JSONPath', fc.tuple(textOf('.a .. . [ ] [0,0] [*] [?(@ )] == < \' " : -1 0 \\ @'), anyJson), ([text, value]) =>
@@ -135,7 +139,9 @@ export function fuzzParsers(numRuns: number): void {
     'sizes of patterns',
     textOf('a (a|bc) ( (?: (?i) ) | * + ? {9} {2,30} {20,} {0} [ ] [a-z] [:alpha:] ^ \\Q \\E \\ \\pL \\x{41} { }'),
     (source) => {
-      if (patternProblem(source) !== undefined) return;
+      if (patternProblem(source) !== undefined) {
+        return;
+      }
       expect(cachedPattern(source).programFor('').programSize()).toBeLessThanOrEqual(
         Math.min(patternSize(source), PATTERN_SIZE_MAX),
       );
@@ -147,7 +153,9 @@ export function fuzzParsers(numRuns: number): void {
     fc.oneof(expression, textOf('x . ( ) [ ] { } : , ? \' " \\ r b 1 0x e - ! in has all')),
     (source) => {
       const compiled = environment.compile(source);
-      if ('program' in compiled) compiled.program.evaluate({ x: 'a' });
+      if ('program' in compiled) {
+        compiled.program.evaluate({ x: 'a' });
+      }
     },
   );
 

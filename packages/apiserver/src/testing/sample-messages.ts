@@ -25,8 +25,12 @@ export type Sample = Record<string, unknown>;
 export function sampleOf(message: Message, outer: readonly MessageField[] = []): Sample {
   const sample: Sample = {};
   for (const field of message.fields) {
-    if (retiredFields.has(`${message.name}.${field.name}`)) continue;
-    if (field.type.kind === 'message' && outer.some((each) => isOfSameType(each, field))) continue;
+    if (retiredFields.has(`${message.name}.${field.name}`)) {
+      continue;
+    }
+    if (field.type.kind === 'message' && outer.some((each) => isOfSameType(each, field))) {
+      continue;
+    }
     const path = [...outer, field];
     if (field.inline) {
       Object.assign(sample, field.type.kind === 'message' ? sampleOf(messageAt(field.type.line), path) : {});

@@ -206,7 +206,9 @@ export async function startTestServer(options: TestServerOptions = {}): Promise<
     },
     [Symbol.asyncDispose]: async () => {
       await scope.close();
-      if (options.storage === undefined) await storage.close();
+      if (options.storage === undefined) {
+        await storage.close();
+      }
     },
   };
 }

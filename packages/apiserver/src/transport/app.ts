@@ -67,6 +67,8 @@ export function createApp({ handle, sender, logger, authorities, serverFactory }
     respond(reply.hijack().raw, request, response, closed, sender);
     return reply;
   };
-  for (const url of ROUTES) app.get(url, serve);
+  for (const url of ROUTES) {
+    app.get(url, serve);
+  }
   return app;
 }

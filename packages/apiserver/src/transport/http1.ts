@@ -90,8 +90,11 @@ export function respond(
   switch (response.kind) {
     case 'bytes':
       output.writeHead(response.status, { ...headers, 'content-length': String(response.body.length) });
-      if (request.method === 'HEAD') output.end();
-      else sender.sendBytes(response.body, output);
+      if (request.method === 'HEAD') {
+        output.end();
+      } else {
+        sender.sendBytes(response.body, output);
+      }
       return;
     case 'chunks':
       output.writeHead(response.status, headers);

@@ -41,7 +41,9 @@ class Http2Request implements ApiRequest {
 
   headers(name: string): readonly string[] {
     // HTTP/2 may split a cookie header, and RFC 9113 §8.2.3 has the parts joined again.
-    if (name === 'cookie' && this.#headers.cookie !== undefined) return [this.#headers.cookie];
+    if (name === 'cookie' && this.#headers.cookie !== undefined) {
+      return [this.#headers.cookie];
+    }
     this.#byName ??= headersByName(this.#rawHeaders);
     return this.#byName.get(name) ?? [];
   }
@@ -98,8 +100,11 @@ function respond(
   switch (response.kind) {
     case 'bytes':
       stream.respond({ ...head, 'content-length': String(response.body.length) });
-      if (request.method === 'HEAD') stream.end();
-      else sender.sendBytes(response.body, stream);
+      if (request.method === 'HEAD') {
+        stream.end();
+      } else {
+        sender.sendBytes(response.body, stream);
+      }
       return;
     case 'chunks':
       stream.respond(head);

@@ -24,7 +24,9 @@ describe.runIf(process.platform === 'linux')('a server with several listening so
     });
     const clients = Array.from({ length: 100 }, () => connect(port, '127.0.0.1').resume());
     let turns = 0;
-    for (; connections < clients.length; turns++) await nextTurn();
+    for (; connections < clients.length; turns++) {
+      await nextTurn();
+    }
     expect(turns).toBeLessThan(50);
     server.close();
     await close();
@@ -45,9 +47,13 @@ describe.runIf(process.platform === 'linux')('a server with several listening so
     // The kernel picks the socket, so open enough connections for each socket to get its two.
     const answers = await Promise.all(Array.from({ length: 400 }, isWelcome));
     expect(answers.filter(Boolean)).toHaveLength(32);
-    for (const socket of held) socket.destroy();
+    for (const socket of held) {
+      socket.destroy();
+    }
     expect(await isWelcome()).toBe(true);
-    for (const socket of held) socket.destroy();
+    for (const socket of held) {
+      socket.destroy();
+    }
     server.close();
     await close();
   });

@@ -31,7 +31,9 @@ export const socketOptions = {
  * @throws Error when the port is taken
  */
 export async function sharedPort(host: string, port: number): Promise<Port> {
-  if (!canShare) return { host, port, reusePort: false };
+  if (!canShare) {
+    return { host, port, reusePort: false };
+  }
   // Bind exclusively first: SO_REUSEPORT alone would silently split the clients with a second server on the port.
   const probe = createServer();
   await listening(probe, { host, port, exclusive: true }).catch((cause: Error) => {
@@ -69,7 +71,9 @@ export function holdConnections(server: Server, opens: Promise<void>): void {
     const drop = (): Socket => socket.destroy();
     socket.on('error', drop);
     opens.then(() => {
-      if (!socket.destroyed) handshake?.call(server, socket);
+      if (!socket.destroyed) {
+        handshake?.call(server, socket);
+      }
     }, drop);
   });
 }

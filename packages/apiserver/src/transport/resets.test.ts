@@ -51,7 +51,9 @@ it('keeps the connection of a client that ends thousands of watches at once', as
   for (let round = 0; round < 20; round++) {
     const streams = Array.from({ length: 100 }, () => session.request({ ':path': '/' }));
     await Promise.all(streams.map((stream) => once(stream, 'response')));
-    for (const stream of streams) stream.close(constants.NGHTTP2_CANCEL);
+    for (const stream of streams) {
+      stream.close(constants.NGHTTP2_CANCEL);
+    }
   }
   expect(session.closed).toBe(false);
 });

@@ -49,18 +49,26 @@ beforeAll(async () => {
   admin = await pair('clients/admin');
   const echo = async (message: IncomingMessage, response: ServerResponse) => {
     response.write(`${message.method} ${message.url} `);
-    for await (const chunk of message) response.write(chunk);
+    for await (const chunk of message) {
+      response.write(chunk);
+    }
     response.end();
   };
   pod = createPlainServer({ maxHeaderSize: 1 << 20 }, (message, response) => {
-    if (message.url === '/mirror') mirror(message, '200 OK');
-    else if (message.url === '/latin1') response.setHeader('content-type', 'text/html').end(latin1Page(''));
-    else void echo(message, response);
+    if (message.url === '/mirror') {
+      mirror(message, '200 OK');
+    } else if (message.url === '/latin1') {
+      response.setHeader('content-type', 'text/html').end(latin1Page(''));
+    } else {
+      void echo(message, response);
+    }
   });
   pod.maxHeadersCount = 0;
   securePod = createServer(await pair('apiserver'), echo);
   pod.on('upgrade', (message, socket) => {
-    if (message.url === '/mirror') return mirror(message, String(message.headers['x-status']));
+    if (message.url === '/mirror') {
+      return mirror(message, String(message.headers['x-status']));
+    }
     if (message.url === '/stays') {
       socket.write('HTTP/1.1 200 OK\r\nContent-Length: 2\r\n\r\nno');
       socket.on('data', (chunk) => seen.push(String(chunk)));
@@ -335,7 +343,9 @@ describe('a watch over a WebSocket', () => {
       socket.on('message', (data, isBinary) => {
         expect(isBinary).toBe(binary);
         events.push(read(data as Buffer));
-        if (events.length === 4) resolve();
+        if (events.length === 4) {
+          resolve();
+        }
       });
     });
     expect(JSON.stringify(events)).toContain('"name":"kube-system"');

@@ -95,7 +95,9 @@ export class HttpServer {
       keepAliveTimeout: IDLE_MS_MAX,
     };
     const server = Object.assign(secureServer(options), http1);
-    if (options.opens !== undefined) holdConnections(server, options.opens);
+    if (options.opens !== undefined) {
+      holdConnections(server, options.opens);
+    }
     const destroy = closerOf(server);
     const app = createApp({
       handle,
@@ -206,7 +208,9 @@ function useNativeStreams(
     closeOnReset(session);
     const end = (): void => session.close();
     // A TLS handshake may end after the shutdown has begun.
-    if (drain.aborted) end();
+    if (drain.aborted) {
+      end();
+    }
     drain.addEventListener('abort', end, { once: true });
     // Otherwise the signal would keep every closed session alive.
     session.on('close', () => drain.removeEventListener('abort', end));
@@ -227,8 +231,11 @@ function closeWhenIdle(session: ServerHttp2Session, clock: Clock): void {
     stream.on('close', ended);
   });
   const check = (): void => {
-    if (open > 0 || wasUsed) timer = clock.setTimer(IDLE_MS_MAX, check);
-    else session.close();
+    if (open > 0 || wasUsed) {
+      timer = clock.setTimer(IDLE_MS_MAX, check);
+    } else {
+      session.close();
+    }
     wasUsed = false;
   };
   let timer = clock.setTimer(IDLE_MS_MAX, check);

@@ -20,20 +20,25 @@ export function bodyTooLarge(bytesMax: number): StatusError {
 /** @throws StatusError RequestEntityTooLarge, or BadRequest when the client disconnects first */
 export function readWhole(body: Readable, bytesMax: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
-    if (body.destroyed) return reject(connectionClosed);
+    if (body.destroyed) {
+      return reject(connectionClosed);
+    }
     const chunks: Buffer[] = [];
     let size = 0;
     const take = (chunk: Buffer): void => {
       size += chunk.length;
-      if (size <= bytesMax) chunks.push(chunk);
-      else {
+      if (size <= bytesMax) {
+        chunks.push(chunk);
+      } else {
         body.off('data', take).resume();
         reject(bodyTooLarge(bytesMax));
       }
     };
     body.on('data', take);
     body.on('end', () => resolve(chunks.length === 1 && chunks[0] !== undefined ? chunks[0] : Buffer.concat(chunks)));
-    for (const event of ['error', 'aborted']) body.on(event, () => reject(connectionClosed));
+    for (const event of ['error', 'aborted']) {
+      body.on(event, () => reject(connectionClosed));
+    }
   });
 }
 
@@ -51,15 +56,22 @@ export class ResponseSender {
 
   endStreams(shutdown: Shutdown): void {
     const intervalMs = shutdown.watchIntervalMs(this.#streams.size);
-    if (intervalMs === undefined) return;
+    if (intervalMs === undefined) {
+      return;
+    }
     for (const [index, output] of [...this.#streams].entries()) {
-      if (intervalMs === 0) output.end();
-      else this.#clock.setTimer(index * intervalMs, () => output.end());
+      if (intervalMs === 0) {
+        output.end();
+      } else {
+        this.#clock.setTimer(index * intervalMs, () => output.end());
+      }
     }
   }
 
   sendBytes(body: Uint8Array, output: Writable): void {
-    if (body.length < output.writableHighWaterMark) return void output.end(body);
+    if (body.length < output.writableHighWaterMark) {
+      return void output.end(body);
+    }
     this.#budget.writerOf(output)(body);
     output.end();
   }
@@ -72,8 +84,12 @@ export class ResponseSender {
     const write = compressible ? this.#budget.writerOf(output) : (chunk: Uint8Array) => output.write(chunk);
     const send = async (): Promise<void> => {
       for await (const chunk of chunks) {
-        if (output.destroyed) return;
-        if (!write(chunk)) await drained(output);
+        if (output.destroyed) {
+          return;
+        }
+        if (!write(chunk)) {
+          await drained(output);
+        }
       }
       output.end();
     };
@@ -82,7 +98,9 @@ export class ResponseSender {
 
   /** @param closed aborts when `output` closes */
   sendStream(response: StreamResponse, output: Writable, closed: AbortSignal): void {
-    if (!closed.aborted) this.#streams.add(output);
+    if (!closed.aborted) {
+      this.#streams.add(output);
+    }
     output.on('close', () => this.#streams.delete(output));
     const write = this.#budget.writerOf(output);
     response.run(

@@ -55,6 +55,9 @@ async function writeResponse(socket: Duplex, response: Exclude<ApiResponse, Upgr
   }
   // Closing the connection ends the body.
   socket.write(responseHead(status, headers));
-  if (response.kind === 'chunks') await pipeline(response.chunks, socket);
-  else socket.end();
+  if (response.kind === 'chunks') {
+    await pipeline(response.chunks, socket);
+  } else {
+    socket.end();
+  }
 }

@@ -36,7 +36,9 @@ export function chunksOverWebSocket(
 
 async function sendAll(socket: WebSocket, chunks: ChunksResponse['chunks']): Promise<void> {
   for await (const chunk of chunks) {
-    if (socket.readyState !== socket.OPEN) return;
+    if (socket.readyState !== socket.OPEN) {
+      return;
+    }
     const isText = socket.protocol === BASE64;
     const bytes = Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
     // Waiting for each send applies backpressure, so a slow client does not grow this server's memory.

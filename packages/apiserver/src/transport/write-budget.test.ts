@@ -11,7 +11,9 @@ function stalled(backlog: WriteBudget) {
   const output = new PassThrough();
   const write = backlog.writerOf(output);
   let ahead = 0;
-  while (write(chunk)) ahead++;
+  while (write(chunk)) {
+    ahead++;
+  }
   return { output, ahead };
 }
 
@@ -23,7 +25,7 @@ it('buffers 1 MiB per response and 8 MiB in total', () => {
 it.each(['drain', 'close'])('frees its budget after the %s of a response', async (event) => {
   const backlog = new WriteBudget(new VirtualClock());
   const { output } = stalled(backlog);
-  while (stalled(backlog).ahead > 0);
+  while (stalled(backlog).ahead > 0) {}
   await once(event === 'drain' ? output.resume() : output.destroy(), event);
   expect(stalled(backlog).ahead).toBe(4);
 });

@@ -32,11 +32,16 @@ export class WriteBudget {
     };
     output.on('drain', release).on('close', release);
     return (chunk) => {
-      if (output.destroyed || output.writableEnded) return false;
-      if (output.write(chunk)) return true;
-      stalled ??= this.#clock.setTimer(STALLED_MS_MAX, () => output.destroy(new Error('the client reads too slowly')));
-      if (bufferedBytes + chunk.length > RESPONSE_BYTES_MAX || this.#bytes + chunk.length > SERVER_BYTES_MAX)
+      if (output.destroyed || output.writableEnded) {
         return false;
+      }
+      if (output.write(chunk)) {
+        return true;
+      }
+      stalled ??= this.#clock.setTimer(STALLED_MS_MAX, () => output.destroy(new Error('the client reads too slowly')));
+      if (bufferedBytes + chunk.length > RESPONSE_BYTES_MAX || this.#bytes + chunk.length > SERVER_BYTES_MAX) {
+        return false;
+      }
       bufferedBytes += chunk.length;
       this.#bytes += chunk.length;
       return true;

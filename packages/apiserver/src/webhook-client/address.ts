@@ -24,7 +24,9 @@ export function addressOf({ url, service }: WebhookClientConfig): WebhookAddress
     const host = `${name}.${namespace}.svc`;
     return { origin: `https://${host}:${port}`, path: cleanPath(path), host, port, service: { namespace, name } };
   }
-  if (url === undefined) throw new Error('webhook configuration must have either service or URL');
+  if (url === undefined) {
+    throw new Error('webhook configuration must have either service or URL');
+  }
   const { origin, pathname, hostname, port } = new URL(url);
   const host = hostWithoutBrackets(hostname);
   return { origin, path: cleanPath(pathname), host, port: Number(port || DEFAULT_SERVICE_PORT), service: undefined };
@@ -45,16 +47,24 @@ export function serversOf(
   reader: ObjectReader,
   usesClusterIp = false,
 ): readonly Destination[] {
-  if (service === undefined) return [{ host, port }];
+  if (service === undefined) {
+    return [{ host, port }];
+  }
   const quotedName = JSON.stringify(service.name);
   const endpoints = serviceEndpoints(reader, service.namespace, service.name);
-  if (endpoints.service === undefined) throw new Error(`service ${quotedName} not found`);
+  if (endpoints.service === undefined) {
+    throw new Error(`service ${quotedName} not found`);
+  }
   const { type, clusterIP, ports = [] } = endpoints.service.spec ?? {};
-  if (usesClusterIp && clusterIP === 'None') throw new Error('cannot route to service with ClusterIP "None"');
+  if (usesClusterIp && clusterIP === 'None') {
+    throw new Error('cannot route to service with ClusterIP "None"');
+  }
   if (type !== 'ExternalName' && !ports.some((servicePort) => servicePort.port === port)) {
     throw new Error(`no service port ${port} found for service ${quotedName}`);
   }
   const servers = serverAddresses(port, endpoints, usesClusterIp);
-  if (servers.length === 0) throw new Error(`no endpoints available for service ${quotedName}`);
+  if (servers.length === 0) {
+    throw new Error(`no endpoints available for service ${quotedName}`);
+  }
   return servers;
 }

@@ -18,11 +18,15 @@ export class AnswerCache<T extends object> {
   get(question: string, ask: () => Promise<T>, ttlMsOf: (answer: T) => number): T | Promise<T> {
     const key = sha256(question).toString('base64');
     const cached = this.#answers.get(key);
-    if (cached !== undefined && this.#clock.monotonicMs() < cached.untilMs) return cached.answer;
+    if (cached !== undefined && this.#clock.monotonicMs() < cached.untilMs) {
+      return cached.answer;
+    }
     const keep = (answer: T): T => {
       const ttlMs = ttlMsOf(answer);
       const untilMs = this.#clock.monotonicMs() + ttlMs;
-      if (ttlMs > 0) this.#answers.set(key, { answer, untilMs }, JSON.stringify([answer]).length);
+      if (ttlMs > 0) {
+        this.#answers.set(key, { answer, untilMs }, JSON.stringify([answer]).length);
+      }
       return answer;
     };
     return getOrInsert(this.#asking, key, () =>

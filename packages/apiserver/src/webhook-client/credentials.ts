@@ -28,7 +28,9 @@ export type CredentialsByHost = ReadonlyMap<string, () => Credentials>;
  * @throws Error if its credentials could not be read
  */
 export function credentialsFor(byHost: CredentialsByHost, host: string, port: number): Credentials | undefined {
-  if (byHost.size === 0) return undefined;
+  if (byHost.size === 0) {
+    return undefined;
+  }
   const labels = host.split('.');
   const names = [host, ...labels.slice(1).map((_, index) => `*.${labels.slice(index + 1).join('.')}`)];
   const candidates = [...names.map((name) => `${name}:${port}`), ...(port === 443 ? names : []), '*'];
@@ -58,19 +60,25 @@ export function readUsers(path: string, source: Source, open: OpenCredentials, w
   }
   const currentUser = current && contexts.find(({ name }) => name === current)?.context?.user;
   const fallback = currentUser ? byHost.get(currentUser) : undefined;
-  if (fallback !== undefined && !byHost.has('*')) byHost.set('*', fallback);
+  if (fallback !== undefined && !byHost.has('*')) {
+    byHost.set('*', fallback);
+  }
   return byHost;
 }
 
 function supported(user: KubeconfigUser): KubeconfigUser {
   for (const field of ['exec', 'auth-provider', 'as'] as const) {
-    if (user[field]) throw new Error(`the field "${field}" is not supported`);
+    if (user[field]) {
+      throw new Error(`the field "${field}" is not supported`);
+    }
   }
   return user;
 }
 
 function authorizationOf({ username, password = '' }: KubeconfigUser, opened: ClientCredentials): string | undefined {
   const token = tokenOf(opened);
-  if (token) return `Bearer ${token}`;
+  if (token) {
+    return `Bearer ${token}`;
+  }
   return username ? `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}` : undefined;
 }

@@ -45,7 +45,9 @@ export class Endpoint {
     const { server } = connection;
     this.#connection = connection;
     const url = URL.parse(server);
-    if (url === null || !/^https?:$/.test(url.protocol)) throw new Error(`${server} is not an HTTP or HTTPS URL`);
+    if (url === null || !/^https?:$/.test(url.protocol)) {
+      throw new Error(`${server} is not an HTTP or HTTPS URL`);
+    }
     const pool = { keepAlive: true, maxSockets: CONNECTIONS_MAX, timeout: IDLE_MS_MAX };
     const agent = () => new TlsAgent(new TlsClient(connection), pool);
     const headers = { accept: 'application/json, */*', 'user-agent': 'kube-apiserver' };
@@ -68,7 +70,9 @@ export class Endpoint {
   static ofKubeconfig(path: string, host: EndpointHost, namedBy: string): Endpoint {
     try {
       const connection = followConnection(path, host);
-      if (connection.proxyUrl !== undefined) throw new Error('the field "proxy-url" is not supported');
+      if (connection.proxyUrl !== undefined) {
+        throw new Error('the field "proxy-url" is not supported');
+      }
       return new Endpoint(connection, host.clock, host.metrics);
     } catch (error) {
       throw new Error(`${namedBy}: Cannot use the webhook's kubeconfig ${path}: ${messageOf(error)}`);
@@ -98,8 +102,9 @@ export class Endpoint {
         const askedMs = error instanceof ResponseError ? error.retryAfterMs : undefined;
         const pauseMs = askedMs === undefined ? backoffMs * 1.5 ** (attempt - 1) : Math.min(askedMs, timeoutMs);
         const mayRetry = attempt < ATTEMPTS_MAX && (isDelivery || (isTransient(error) && pauseMs < remainingMs()));
-        if (!mayRetry || !(await pause(this.#clock, pauseMs, options.signal ?? new AbortController().signal)))
+        if (!mayRetry || !(await pause(this.#clock, pauseMs, options.signal ?? new AbortController().signal))) {
           throw error;
+        }
       }
     }
   }
@@ -122,10 +127,14 @@ export class Endpoint {
         return {};
       }
       const value = await readResponse(response, RESPONSE_BYTES_MAX, onText);
-      if (isObject(value)) return value as JsonObject;
+      if (isObject(value)) {
+        return value as JsonObject;
+      }
       throw new Error('the response is not a JSON object');
     } catch (error) {
-      if (error instanceof ResponseError) throw error;
+      if (error instanceof ResponseError) {
+        throw error;
+      }
       const cause = deadline.signal.aborted ? deadline.signal.reason : error;
       const shown = `${url.origin}${url.pathname}${url.search}`;
       throw new Error(`${body === undefined ? 'Get' : 'Post'} "${shown}": ${goErrorText(cause)}`, {
@@ -147,12 +156,19 @@ export class Endpoint {
       };
       const request = (url.protocol === 'http:' ? httpRequest : httpsRequest)(url, options, done);
       const token = url.protocol === 'https:' ? tokenOf(this.#connection) : undefined;
-      if (token) request.setHeader('authorization', `Bearer ${token}`);
-      if (body !== undefined) request.setHeader('content-type', 'application/json');
+      if (token) {
+        request.setHeader('authorization', `Bearer ${token}`);
+      }
+      if (body !== undefined) {
+        request.setHeader('content-type', 'application/json');
+      }
       request.on('error', (error) => {
         // The server closed an idle connection just as it was reused. Each retry uses up one pooled connection.
-        if (request.reusedSocket && isClosedByPeer(error) && !signal.aborted) done(this.#send(url, body, signal));
-        else fail(error);
+        if (request.reusedSocket && isClosedByPeer(error) && !signal.aborted) {
+          done(this.#send(url, body, signal));
+        } else {
+          fail(error);
+        }
       });
       request.end(body);
     });
@@ -161,7 +177,8 @@ export class Endpoint {
 
 /** Upstream's DefaultShouldRetry. client-go takes every status from 500 on for an internal error or a timeout, except 503. */
 function isTransient(error: unknown): boolean {
-  if (error instanceof ResponseError)
+  if (error instanceof ResponseError) {
     return error.code === 503 ? error.retryAfterMs !== undefined : error.code === 429 || error.code >= 500;
+  }
   return ((error as Error).cause as NodeJS.ErrnoException | undefined)?.code === 'ECONNRESET';
 }

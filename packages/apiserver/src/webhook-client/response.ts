@@ -48,19 +48,25 @@ export async function readResponse(
 
 function syntaxText(text: string, cause: unknown): string {
   // Upstream parses a body that is not JSON as YAML, which yields a string.
-  if (!/^\s*[{["]/.test(text)) return noObjectText('string');
+  if (!/^\s*[{["]/.test(text)) {
+    return noObjectText('string');
+  }
   return `couldn't get version/kind; json parse error: ${jsonSyntaxProblem(text) ?? String(cause)}`;
 }
 
 function statusError(code: number, body: string, type: string): ResponseError {
   const status = parseStatus(body);
-  if (status !== undefined) return new ResponseError(status.message ?? 'unknown', status.code ?? code);
+  if (status !== undefined) {
+    return new ResponseError(status.message ?? 'unknown', status.code ?? code);
+  }
   const serverText = type === '' || type.startsWith('text/') ? body.slice(0, SHOWN_CHARACTERS_MAX).trim() : 'unknown';
   return new ResponseError(genericStatus(code, serverText).message, code);
 }
 
 function parseStatus(body: string): Status | undefined {
-  if (!body.startsWith('{')) return undefined;
+  if (!body.startsWith('{')) {
+    return undefined;
+  }
   try {
     const value = parseJson(body) as Status;
     return value.kind === 'Status' && value.status === 'Failure' ? value : undefined;

@@ -21,9 +21,13 @@ export function noObjectText(found: string): string {
  */
 export function reviewOf(value: unknown, { group, version, kind: expected }: ReviewType): JsonObject {
   const review = value as Json;
-  if (!isObject(review)) throw new Error(noObjectText(jsonKind(review)));
+  if (!isObject(review)) {
+    throw new Error(noObjectText(jsonKind(review)));
+  }
   const { apiVersion = '', kind = '' } = review;
-  if (apiVersion === '' || kind === '') return review;
+  if (apiVersion === '' || kind === '') {
+    return review;
+  }
   const named = parseGroupVersion(String(apiVersion)) ?? { group: '', version: '' };
   const isKnown = named.group === group && (named.version === 'v1' || named.version === 'v1beta1');
   if (!isKnown || kind !== expected) {
@@ -31,6 +35,8 @@ export function reviewOf(value: unknown, { group, version, kind: expected }: Rev
       `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/util/webhook/client.go:71"`,
     );
   }
-  if (named.version === version) return review;
+  if (named.version === version) {
+    return review;
+  }
   throw new Error(`converting (${named.version}.${kind}) to (${version}.${kind}): unknown conversion`);
 }

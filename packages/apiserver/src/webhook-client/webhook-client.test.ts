@@ -29,15 +29,23 @@ async function answer(request: IncomingMessage, response: ServerResponse): Promi
     response.writeHead(status, { 'content-type': type });
     response.end(body);
   };
-  if (path === '/check') say(200, 'application/json', '{"kind":"AdmissionReview"}');
-  else if (path === '/page') say(200, 'text/html', '<html>');
-  else if (path === '/torn') say(200, 'application/json', '{"kind":');
-  else if (path === '/empty') say(200, 'application/json', '');
-  else if (path === '/long') say(200, 'application/json', JSON.stringify('x'.repeat(2_000)));
-  else if (path === '/broken') say(500, 'text/plain', 'out of paper\n');
-  else if (path === '/status')
+  if (path === '/check') {
+    say(200, 'application/json', '{"kind":"AdmissionReview"}');
+  } else if (path === '/page') {
+    say(200, 'text/html', '<html>');
+  } else if (path === '/torn') {
+    say(200, 'application/json', '{"kind":');
+  } else if (path === '/empty') {
+    say(200, 'application/json', '');
+  } else if (path === '/long') {
+    say(200, 'application/json', JSON.stringify('x'.repeat(2_000)));
+  } else if (path === '/broken') {
+    say(500, 'text/plain', 'out of paper\n');
+  } else if (path === '/status') {
     say(403, 'application/json', '{"kind":"Status","status":"Failure","message":"no","code":403}');
-  else if (path !== '/silent') say(404, 'text/plain', 'what?');
+  } else if (path !== '/silent') {
+    say(404, 'text/plain', 'what?');
+  }
 }
 
 beforeAll(async () => {

@@ -94,7 +94,9 @@ export class WebhookClient {
       status = response.statusCode;
       return await readResponse(response, call.responseBytesMax ?? RESPONSE_BYTES_MAX);
     } catch (error) {
-      if (error instanceof ResponseError) throw new WebhookCallError(error.message, error.code, { cause: error });
+      if (error instanceof ResponseError) {
+        throw new WebhookCallError(error.message, error.code, { cause: error });
+      }
       const cause = signal.aborted ? signal.reason : error;
       const url = JSON.stringify(`${address.origin}${path}`);
       throw new WebhookCallError(`Post ${url}: ${goErrorText(cause)}`, 503, { cause });
@@ -124,7 +126,9 @@ export class WebhookClient {
     );
     const cancel = () => controller.abort(new Error('context canceled'));
     signal.addEventListener('abort', cancel);
-    if (signal.aborted) cancel();
+    if (signal.aborted) {
+      cancel();
+    }
     return {
       signal: controller.signal,
       done: () => {

@@ -36,6 +36,8 @@ describe('choose', () => {
       counts[index] = (counts[index] ?? 0) + 1;
     }
     expect(counts.length).toBe(3);
-    for (const count of counts) expect(Math.abs(count - 1000)).toBeLessThan(120);
+    for (const count of counts) {
+      expect(Math.abs(count - 1000)).toBeLessThan(120);
+    }
   });
 });

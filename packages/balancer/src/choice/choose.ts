@@ -25,7 +25,9 @@ export function choose<T extends Candidate>(
       ? ready
       : candidates.filter(({ state }) => state === 'unready' || state === 'unknown');
   let fewest = Number.POSITIVE_INFINITY;
-  for (const { connections } of usable) fewest = Math.min(fewest, connections);
+  for (const { connections } of usable) {
+    fewest = Math.min(fewest, connections);
+  }
   const best = usable.filter(({ connections }) => connections === fewest);
   return best[random.integer(best.length)];
 }

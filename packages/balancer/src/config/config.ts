@@ -128,14 +128,18 @@ export function readConfig(values: FlagValues<typeof flags>): Config {
   const problems: string[] = [];
   const address = (flag: string, text: string, portMin: number): HostPort => {
     const found = parseHostPort(text, portMin);
-    if (found === undefined) problems.push(`--${flag} is "${text}", must be HOST:PORT`);
+    if (found === undefined) {
+      problems.push(`--${flag} is "${text}", must be HOST:PORT`);
+    }
     return found ?? { host: text, port: 0, text };
   };
   const addresses = (flag: 'listen' | 'backend', portMin: number): HostPort[] => {
     const found = values[flag].map((text) => address(flag, text, portMin));
     const texts = found.map(({ text }) => text);
     for (const text of new Set(texts.filter((text, index) => texts.indexOf(text) !== index))) {
-      if (!text.endsWith(':0')) problems.push(`--${flag} ${text} is given twice`);
+      if (!text.endsWith(':0')) {
+        problems.push(`--${flag} ${text} is given twice`);
+      }
     }
     return found;
   };
@@ -148,18 +152,26 @@ export function readConfig(values: FlagValues<typeof flags>): Config {
     graceMs: values['shutdown-grace-period'],
   };
   problems.push(...problemsOf(config, values));
-  if (problems.length > 0) throw new Error(problems.join('\n'));
+  if (problems.length > 0) {
+    throw new Error(problems.join('\n'));
+  }
   return config;
 }
 
 function problemsOf(config: Config, values: FlagValues<typeof flags>): string[] {
   const problems: string[] = [];
-  if (config.listen.length === 0) problems.push('--listen is empty, must name an address');
-  if (config.backends.length === 0) problems.push('--backend is empty, must name an address');
-  if ((values['health-check-cert-file'] === undefined) !== (values['health-check-key-file'] === undefined))
+  if (config.listen.length === 0) {
+    problems.push('--listen is empty, must name an address');
+  }
+  if (config.backends.length === 0) {
+    problems.push('--backend is empty, must name an address');
+  }
+  if ((values['health-check-cert-file'] === undefined) !== (values['health-check-key-file'] === undefined)) {
     problems.push('--health-check-cert-file and --health-check-key-file must be given together');
-  if (values['backend-ca-file'] === undefined && values['health-check-tcp-port'] === 0)
+  }
+  if (values['backend-ca-file'] === undefined && values['health-check-tcp-port'] === 0) {
     problems.push('--backend-ca-file is required without --health-check-tcp-port');
+  }
   if (values.kubeconfig !== undefined && values['health-check-tcp-port'] === 0) {
     problems.push('--kubeconfig needs --health-check-tcp-port');
   }
@@ -167,7 +179,9 @@ function problemsOf(config: Config, values: FlagValues<typeof flags>): string[] 
     problems.push(`--backend is given ${config.backends.length} times, at most ${BACKENDS_MAX} are served`);
   }
   for (const { text } of config.backends) {
-    if (config.listen.some((own) => own.text === text)) problems.push(`--backend ${text} is this balancer itself`);
+    if (config.listen.some((own) => own.text === text)) {
+      problems.push(`--backend ${text} is this balancer itself`);
+    }
   }
   const durations: readonly [string, number, number, number][] = [
     ['health-check-interval', config.check.intervalMs, CHECK_INTERVAL_MS_MIN, 3_600_000],
@@ -177,13 +191,17 @@ function problemsOf(config: Config, values: FlagValues<typeof flags>): string[] 
     ['shutdown-grace-period', config.graceMs, 0, SHUTDOWN_GRACE_MS_MAX],
   ];
   for (const [flag, ms, minMs, maxMs] of durations) {
-    if (ms >= minMs && ms <= maxMs) continue;
+    if (ms >= minMs && ms <= maxMs) {
+      continue;
+    }
     problems.push(
       `--${flag} is ${formatDuration(ms)}, must be from ${formatDuration(minMs)} to ${formatDuration(maxMs)}`,
     );
   }
   for (const flag of ['health-check-path', 'liveness-check-path'] as const) {
-    if (!/^\/[!-~]*$/.test(values[flag])) problems.push(`--${flag} is "${values[flag]}", must be a path`);
+    if (!/^\/[!-~]*$/.test(values[flag])) {
+      problems.push(`--${flag} is "${values[flag]}", must be a path`);
+    }
   }
   return problems;
 }

@@ -18,9 +18,13 @@ export function followService(
   const services = new InformerFactory({ ...host, client }).informer(resources.services);
   let current: HostPort | undefined;
   services.onChange(({ object, previous }) => {
-    if (![object, previous].some((service) => service?.spec?.type === 'LoadBalancer')) return;
+    if (![object, previous].some((service) => service?.spec?.type === 'LoadBalancer')) {
+      return;
+    }
     const address = serviceAddress(services.list(), port);
-    if (address?.text === current?.text) return;
+    if (address?.text === current?.text) {
+      return;
+    }
     current = address;
     host.logger.info({ address: address?.text }, address ? 'forwarding to a Service' : 'no Service has the port');
     onChange(address);
@@ -39,6 +43,8 @@ export function serviceAddress(services: readonly Service[], port: number): Host
 }
 
 function balancesPort({ spec }: Service, port: number): boolean {
-  if (spec?.type !== 'LoadBalancer') return false;
+  if (spec?.type !== 'LoadBalancer') {
+    return false;
+  }
   return (spec.ports ?? []).some((each) => each.port === port && each.protocol === 'TCP');
 }

@@ -50,14 +50,20 @@ export function nextHealth(health: BackendHealth, result: CheckResult, threshold
   const state = stateOf[result.kind];
   const why = result.kind === 'ready' ? '' : result.why;
   const settled: BackendHealth = { state, run: undefined, why };
-  if (health.state === state || result.kind === 'refused') return settled;
-  if (health.state === 'unknown' && result.kind !== 'silent') return settled;
+  if (health.state === state || result.kind === 'refused') {
+    return settled;
+  }
+  if (health.state === 'unknown' && result.kind !== 'silent') {
+    return settled;
+  }
   const direction = rank[state] > rank[health.state] ? 'better' : 'worse';
   const run = health.run?.direction === direction ? health.run : { count: 0, best: state };
   // A backend that responded to one of these checks is not down.
   const best = rank[run.best] > rank[state] ? run.best : state;
   const count = run.count + 1;
   const threshold = direction === 'better' ? thresholds.healthy : thresholds.unhealthy;
-  if (count < threshold) return { ...health, run: { direction, count, best } };
+  if (count < threshold) {
+    return { ...health, run: { direction, count, best } };
+  }
   return direction === 'better' ? settled : { ...settled, state: best };
 }

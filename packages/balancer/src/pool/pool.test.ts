@@ -51,7 +51,9 @@ test.each([silent, { kind: 'refused', why: 'nobody listens' } as const])(
 
 test('a backend that refuses connections is down, whatever the state of the others', () => {
   const { pool, backends, ended } = world();
-  for (const backend of backends) pool.observe(backend, { kind: 'refused', why: 'nobody listens' });
+  for (const backend of backends) {
+    pool.observe(backend, { kind: 'refused', why: 'nobody listens' });
+  }
   expect(ended()).toEqual([true, true]);
 });
 

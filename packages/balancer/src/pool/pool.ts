@@ -56,7 +56,9 @@ export class Pool {
   /** New clients go to these from now on. Connections to the earlier backends stay. */
   replace(addresses: readonly HostPort[]): void {
     const { up, open } = this.#options.metrics;
-    for (const { address } of this.#backends) up.set({ backend: address.text }, 0);
+    for (const { address } of this.#backends) {
+      up.set({ backend: address.text }, 0);
+    }
     this.#backends = addresses.map((address) => ({
       address,
       streams: new Set(),
@@ -71,7 +73,9 @@ export class Pool {
 
   /** Why no backend is ready; undefined when one is. */
   get problem(): string | undefined {
-    if (this.backends.some(({ health }) => health.state === 'ready')) return undefined;
+    if (this.backends.some(({ health }) => health.state === 'ready')) {
+      return undefined;
+    }
     return this.backends.map(({ address, health }) => `${address.text} is ${health.state}: ${health.why}`).join('; ');
   }
 
@@ -101,7 +105,9 @@ export class Pool {
     const isKept = result.kind === 'silent' && before !== 'down' && !this.#anyResponds();
     backend.health = nextHealth(backend.health, isKept ? { ...result, kind: 'unready' } : result, thresholds);
     const { state, why } = backend.health;
-    if (state === before) return;
+    if (state === before) {
+      return;
+    }
     metrics.up.set({ backend: backend.address.text }, state === 'ready' ? 1 : 0);
     const fields = { backend: backend.address.text, from: before, to: state, streams: backend.streams.size };
     if (state === 'ready') {
@@ -111,8 +117,12 @@ export class Pool {
       // A balancer usually starts together with its backends.
       logger[this.#everReady.has(backend) ? 'warn' : 'info']({ ...fields, why }, `backend is ${state}`);
     }
-    if (state !== 'down') return;
-    for (const stream of [...backend.streams]) stream.backendDied(endStreamsWhenDown);
+    if (state !== 'down') {
+      return;
+    }
+    for (const stream of [...backend.streams]) {
+      stream.backendDied(endStreamsWhenDown);
+    }
   }
 
   #anyResponds(): boolean {

@@ -26,7 +26,9 @@ describe('check', () => {
       new Promise((resolve) => {
         asked.push(`${path} at ${clock.now()}`);
         const line = script[path];
-        if (line !== undefined) clock.setTimer(line.afterMs, () => resolve(line.answer));
+        if (line !== undefined) {
+          clock.setTimer(line.afterMs, () => resolve(line.answer));
+        }
         signal.addEventListener('abort', () => {
           aborted.push(path);
           resolve({ kind: 'failed', code: 'ABORT_ERR', message: 'aborted' });

@@ -28,9 +28,13 @@ export function check(options: CheckOptions, signal: AbortSignal): Promise<Check
     const timers: Timer[] = [];
     let finished = false;
     const finish = (result: CheckResult) => {
-      if (finished) return;
+      if (finished) {
+        return;
+      }
       finished = true;
-      for (const timer of timers) timer.cancel();
+      for (const timer of timers) {
+        timer.cancel();
+      }
       signal.removeEventListener('abort', stop);
       requests.abort(checkFinished);
       resolve(result);
@@ -59,8 +63,12 @@ export function check(options: CheckOptions, signal: AbortSignal): Promise<Check
 }
 
 function readiness(path: string, answer: Answer): CheckResult {
-  if (answer.kind === 'failed') return failure(answer);
-  if (answer.status === 200) return { kind: 'ready' };
+  if (answer.kind === 'failed') {
+    return failure(answer);
+  }
+  if (answer.status === 200) {
+    return { kind: 'ready' };
+  }
   const failing = answer.body.split('\n').filter((line) => line.startsWith('[-]'));
   return { kind: 'unready', why: [`${path} says ${answer.status}`, ...failing].join('; ') };
 }

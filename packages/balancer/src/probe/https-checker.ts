@@ -56,7 +56,9 @@ export class HttpsChecker implements Checker {
     for (;;) {
       const { answer, reused } = await this.#askOnce(path, signal);
       const wasStale = reused && answer.kind === 'failed' && !signal.aborted;
-      if (!wasStale) return answer;
+      if (!wasStale) {
+        return answer;
+      }
     }
   }
 
@@ -70,7 +72,9 @@ export class HttpsChecker implements Checker {
       const { host, port } = this.#options.address;
       const outgoing = request({ agent: this.#agent, host, port, path, headers: { 'user-agent': 'wherry-balancer' } });
       const drop = () => {
-        if (outgoing.socket !== null) this.#dropped.add(outgoing.socket);
+        if (outgoing.socket !== null) {
+          this.#dropped.add(outgoing.socket);
+        }
         outgoing.destroy(new Error('no longer waited for'));
       };
       const finish = (answer: Answer) => {
@@ -78,36 +82,49 @@ export class HttpsChecker implements Checker {
         resolve({ answer, reused: outgoing.reusedSocket });
       };
       const fail = (error: Error & { readonly code?: string }) => {
-        if (outgoing.socket !== null) this.#dropped.add(outgoing.socket);
+        if (outgoing.socket !== null) {
+          this.#dropped.add(outgoing.socket);
+        }
         finish({ kind: 'failed', code: error.code ?? '', message: error.message });
       };
       outgoing.on('socket', (socket) => this.#follow(socket));
       outgoing.on('error', fail);
       outgoing.on('response', (response) => {
-        if (response.headers.connection?.toLowerCase() === 'close') this.#dropped.add(response.socket);
+        if (response.headers.connection?.toLowerCase() === 'close') {
+          this.#dropped.add(response.socket);
+        }
         let body = '';
         response.setEncoding('utf8');
         response.on('data', (text: string) => {
-          if (body.length < BODY_CHARS_MAX) body += text.slice(0, BODY_CHARS_MAX - body.length);
+          if (body.length < BODY_CHARS_MAX) {
+            body += text.slice(0, BODY_CHARS_MAX - body.length);
+          }
         });
         response.on('error', fail);
         response.on('end', () => finish({ kind: 'answered', status: response.statusCode ?? 0, body }));
       });
-      if (signal.aborted) drop();
-      else signal.addEventListener('abort', drop, { once: true });
+      if (signal.aborted) {
+        drop();
+      } else {
+        signal.addEventListener('abort', drop, { once: true });
+      }
       outgoing.end();
     });
   }
 
   #follow(socket: Socket): void {
-    if (this.#known.has(socket)) return;
+    if (this.#known.has(socket)) {
+      return;
+    }
     this.#known.add(socket);
     let established = false;
     socket.once('secureConnect', () => {
       established = true;
     });
     socket.once('close', () => {
-      if (established && !this.#closed && !this.#dropped.has(socket)) this.#options.onLost();
+      if (established && !this.#closed && !this.#dropped.has(socket)) {
+        this.#options.onLost();
+      }
     });
   }
 }

@@ -36,7 +36,9 @@ export class Prober {
         this.#startedMs = clock.monotonicMs();
         this.#suspected = false;
         const result = await check(signal);
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
         onResult(result);
         await this.#untilDue();
       }
@@ -45,9 +47,13 @@ export class Prober {
 
   /** Requests a check now. A check in progress may have started too early, so another follows it. */
   suspect(): void {
-    if (this.#suspected) return;
+    if (this.#suspected) {
+      return;
+    }
     this.#suspected = true;
-    if (this.#wait === undefined) return;
+    if (this.#wait === undefined) {
+      return;
+    }
     this.#wait.timer.cancel();
     this.#wait.timer = this.#options.clock.setTimer(this.#remainingMs(), this.#wait.end);
   }

@@ -27,9 +27,13 @@ export class Balancer {
   /** @throws when an address cannot be bound; the other listeners are closed then */
   async listen(): Promise<void> {
     try {
-      for (const address of this.#options.listen) this.#servers.push(await this.#listenOn(address));
+      for (const address of this.#options.listen) {
+        this.#servers.push(await this.#listenOn(address));
+      }
     } catch (error) {
-      for (const server of this.#servers) server.close();
+      for (const server of this.#servers) {
+        server.close();
+      }
       throw error;
     }
   }
@@ -45,8 +49,12 @@ export class Balancer {
   /** Stops accepting, lets open connections continue for `graceMs`, and then resets them. */
   async close(graceMs: number): Promise<void> {
     const { clock, logger } = this.#options;
-    for (const server of this.#servers) server.close();
-    if (this.#streams.size === 0) return;
+    for (const server of this.#servers) {
+      server.close();
+    }
+    if (this.#streams.size === 0) {
+      return;
+    }
     const startMs = clock.monotonicMs();
     const accepted = this.#streams.size;
     await new Promise<void>((resolve) => {
@@ -58,7 +66,9 @@ export class Balancer {
     });
     const tookMs = Math.round(clock.monotonicMs() - startMs);
     logger.info({ connections: accepted, ended: this.#streams.size, tookMs }, 'drained');
-    for (const stream of [...this.#streams]) stream.abort();
+    for (const stream of [...this.#streams]) {
+      stream.abort();
+    }
   }
 
   async #listenOn({ host, port, text }: HostPort): Promise<Server> {
@@ -84,7 +94,9 @@ export class Balancer {
       client,
       onClosed: () => {
         this.#streams.delete(stream);
-        if (this.#streams.size === 0) this.#onEmpty?.();
+        if (this.#streams.size === 0) {
+          this.#onEmpty?.();
+        }
       },
     });
     this.#streams.add(stream);
@@ -96,7 +108,9 @@ export class Balancer {
     metrics.refused.inc({ reason: 'limit' });
     client.on('error', (error) => logger.debug({ err: error }, 'refused client'));
     client.resetAndDestroy();
-    if (this.#full) return;
+    if (this.#full) {
+      return;
+    }
     this.#full = true;
     logger.warn({ connectionsMax }, 'refusing clients: too many connections');
   }

@@ -89,9 +89,12 @@ export function startCheckedPool(
           const before = backend.health;
           pool.observe(backend, result);
           // A refused connection counts at once.
-          if (backend.health.state !== before.state && result.kind !== 'refused')
+          if (backend.health.state !== before.state && result.kind !== 'refused') {
             logChange(logger, backend, clock.monotonicMs() - agreedMs);
-          if (backend.health.run === undefined) agreedMs = clock.monotonicMs();
+          }
+          if (backend.health.run === undefined) {
+            agreedMs = clock.monotonicMs();
+          }
         },
       });
       probers.set(backend, prober);

@@ -70,7 +70,9 @@ describe('the balancer', { timeout: 120_000 }, () => {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
     onTestFinished(() => void daemon.kill('SIGKILL'));
-    if (daemon.stdout === null) throw new Error('no output to read');
+    if (daemon.stdout === null) {
+      throw new Error('no output to read');
+    }
     createInterface({ input: daemon.stdout }).on('line', (text) => lines.push(JSON.parse(text)));
     await seen('listening');
     port = Number(line('listening')[0]?.address?.split(':').at(-1));
@@ -185,10 +187,14 @@ describe('the balancer', { timeout: 120_000 }, () => {
     const asked: Promise<string>[] = [];
     // The backend is still open when the first clients arrive, and gone when the last do.
     a.pause();
-    for (let round = 0; round < 5; round++) asked.push(ask('/whoami'));
+    for (let round = 0; round < 5; round++) {
+      asked.push(ask('/whoami'));
+    }
     await expect.poll(() => ops('/metrics')).toMatch(new RegExp(`balancer_connections{backend="${a.address}"} [1-9]`));
     await a.kill();
-    for (let round = 0; round < 5; round++) asked.push(ask('/whoami'));
+    for (let round = 0; round < 5; round++) {
+      asked.push(ask('/whoami'));
+    }
     expect(new Set(await Promise.all(asked))).toEqual(new Set(['b nobody']));
   });
 
@@ -249,7 +255,9 @@ describe('the balancer', { timeout: 120_000 }, () => {
     // Each connection now takes longer than the timeout.
     const setTimer = clock.setTimer.bind(clock);
     clock.setTimer = (ms, onDue) => {
-      if (ms === 5_000) queueMicrotask(onDue);
+      if (ms === 5_000) {
+        queueMicrotask(onDue);
+      }
       return setTimer(ms, onDue);
     };
     expect(await ask('/whoami')).toBe('b nobody');
@@ -340,6 +348,8 @@ async function freePort(): Promise<number> {
   const address = server.address();
   server.close();
   await once(server, 'close');
-  if (address === null || typeof address === 'string') throw new Error('no port');
+  if (address === null || typeof address === 'string') {
+    throw new Error('no port');
+  }
   return address.port;
 }

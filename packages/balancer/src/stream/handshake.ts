@@ -6,7 +6,9 @@ const HANDSHAKE = 22;
 export function isHandshake(bytes: Uint8Array): boolean {
   let at = 0;
   while (at < bytes.length) {
-    if (bytes[at] !== HANDSHAKE) return false;
+    if (bytes[at] !== HANDSHAKE) {
+      return false;
+    }
     at += HEADER_BYTES + ((bytes[at + 3] ?? 0) << 8) + (bytes[at + 4] ?? 0);
   }
   return true;

@@ -45,11 +45,15 @@ export function openWith(client: Socket, backend: Socket, greeting: Buffer, even
   const onClientData = (more: Buffer) => {
     sent = sent.length === 0 ? more : Buffer.concat([sent, more]);
     backend.write(more);
-    if (sent.length > GREETING_BYTES_MAX || !isHandshake(sent)) commit();
+    if (sent.length > GREETING_BYTES_MAX || !isHandshake(sent)) {
+      commit();
+    }
   };
   backend.on('data', onFirst).on('end', onLost).on('error', onLost);
   client.on('data', onClientData).on('end', commit);
-  if (sent.length > 0) backend.write(sent);
+  if (sent.length > 0) {
+    backend.write(sent);
+  }
   client.resume();
   return { release };
 }

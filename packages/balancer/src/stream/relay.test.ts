@@ -37,7 +37,9 @@ describe('a relayed connection', () => {
       logger: silentLogger,
       metrics,
     });
-    for (const backend of pool.backends) pool.observe(backend, { kind: 'ready' });
+    for (const backend of pool.backends) {
+      pool.observe(backend, { kind: 'ready' });
+    }
     balancer = new Balancer({
       listen: [{ host: '127.0.0.1', port: 0, text: '127.0.0.1:0' }],
       pool,
@@ -52,7 +54,9 @@ describe('a relayed connection', () => {
     await balancer.listen();
   });
   afterEach(async () => {
-    for (const socket of [...clients.splice(0), ...arrivals]) socket.destroy();
+    for (const socket of [...clients.splice(0), ...arrivals]) {
+      socket.destroy();
+    }
     await Promise.all([balancer.close(0), clock.advance(0)]);
     await new Promise((resolve) => target.close(resolve));
   });
@@ -63,7 +67,9 @@ describe('a relayed connection', () => {
     client.on('error', () => {});
     clients.push(client);
     const [server]: Socket[] = await arrival;
-    if (server === undefined) throw new Error('nobody arrived');
+    if (server === undefined) {
+      throw new Error('nobody arrived');
+    }
     // The client connects before the relay reaches the backend, so wait for a byte.
     server.write('!');
     await once(client, 'readable');
@@ -80,7 +86,9 @@ describe('a relayed connection', () => {
   };
   const text = async (socket: Socket): Promise<string> => {
     let all = '';
-    for await (const chunk of socket.iterator({ destroyOnReturn: false })) all += chunk;
+    for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
+      all += chunk;
+    }
     return all;
   };
 
@@ -128,9 +136,13 @@ describe('a relayed connection', () => {
     const chunk = Buffer.alloc(1 << 20);
     let sent = 0;
     const total = 64;
-    while (sent < total && server.write(chunk)) sent++;
+    while (sent < total && server.write(chunk)) {
+      sent++;
+    }
     const pump = () => {
-      while (sent < total && server.write(chunk)) sent++;
+      while (sent < total && server.write(chunk)) {
+        sent++;
+      }
     };
     server.on('drain', pump);
     pump();
@@ -160,7 +172,9 @@ describe('a relayed connection', () => {
   it('closes connections when their backend is marked down', async () => {
     const { client, server } = await open();
     const ends = Promise.all([ending(client), ending(server)]);
-    for (const backend of pool.backends) pool.observe(backend, { kind: 'refused', why: 'nobody' });
+    for (const backend of pool.backends) {
+      pool.observe(backend, { kind: 'refused', why: 'nobody' });
+    }
     expect(await ends).toEqual(['ECONNRESET', 'ECONNRESET']);
     await expect.poll(() => balancer.connections).toBe(0);
     const next = connect(balancer.ports[0] ?? 0, '127.0.0.1');

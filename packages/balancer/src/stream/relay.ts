@@ -25,8 +25,11 @@ export function relay(
     socket.on('error', (error) => onError(side, error));
     socket.on('close', () => {
       open--;
-      if (open === 0) onClosed();
-      else passOnEnd(other);
+      if (open === 0) {
+        onClosed();
+      } else {
+        passOnEnd(other);
+      }
     });
   };
   follow('client', client, backend);
@@ -39,13 +42,19 @@ export function relay(
  * Closes a socket whose other side is gone. After a FIN the remaining data is flushed; otherwise the socket is reset.
  */
 export function passOnEnd(socket: Socket): void {
-  if (socket.writableEnded) socket.destroySoon();
-  else abort(socket);
+  if (socket.writableEnded) {
+    socket.destroySoon();
+  } else {
+    abort(socket);
+  }
 }
 
 /** Resets a connection, so that its peer cannot mistake a partial response for a complete one. */
 export function abort(socket: Socket): void {
   // Node refuses a reset while a FIN is pending.
-  if (socket.writableEnded) socket.destroy();
-  else socket.resetAndDestroy();
+  if (socket.writableEnded) {
+    socket.destroy();
+  } else {
+    socket.resetAndDestroy();
+  }
 }

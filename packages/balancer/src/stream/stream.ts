@@ -52,7 +52,9 @@ export class Stream implements PooledStream {
   abort(): void {
     const phase = this.#phase;
     abort(this.#options.client);
-    if (phase.kind === 'joined') abort(phase.socket);
+    if (phase.kind === 'joined') {
+      abort(phase.socket);
+    }
   }
 
   backendDied(end: boolean): void {
@@ -85,7 +87,9 @@ export class Stream implements PooledStream {
     const isLast = pool.choose(this.#tried) === undefined;
     const settings = { address: backend.address, clock, timeoutMs: isLast ? undefined : connectTimeoutMs, keepAliveMs };
     const cancel = dial(settings, (dialed) => {
-      if (!isLast && dialed.kind === 'failed' && dialed.code === 'ETIMEDOUT') this.#slow.push(backend);
+      if (!isLast && dialed.kind === 'failed' && dialed.code === 'ETIMEDOUT') {
+        this.#slow.push(backend);
+      }
       this.#dialed(backend, dialed);
     });
     this.#phase = { kind: 'dialing', backend, cancel };
@@ -109,7 +113,9 @@ export class Stream implements PooledStream {
     metrics.dialFailures.inc({ backend: backend.address.text, code });
     logger.debug({ backend: backend.address.text, code }, 'cannot connect to a backend');
     this.#leave(backend);
-    if (code === 'ECONNREFUSED') pool.observe(backend, { kind: 'refused', why: message });
+    if (code === 'ECONNREFUSED') {
+      pool.observe(backend, { kind: 'refused', why: message });
+    }
     onSuspicion(backend);
     this.#dialNext();
   }
@@ -152,7 +158,9 @@ export class Stream implements PooledStream {
       socket,
       (side, error) => {
         logger.debug({ err: error, side, backend: backend.address.text }, 'connection broke');
-        if (side === 'backend') onSuspicion(backend);
+        if (side === 'backend') {
+          onSuspicion(backend);
+        }
       },
       () => {
         metrics.bytes.inc({ backend: backend.address.text, direction: 'sent' }, client.bytesRead);
@@ -185,7 +193,9 @@ export class Stream implements PooledStream {
   }
 
   #close(): void {
-    if (this.#phase.kind === 'closed') return;
+    if (this.#phase.kind === 'closed') {
+      return;
+    }
     this.#phase = { kind: 'closed' };
     this.#options.onClosed();
   }

@@ -27,8 +27,9 @@ export interface BackendBehaviour {
 let readyz: BackendBehaviour['readyz'] = 'ok';
 
 process.on('message', (order: BackendOrder) => {
-  if (order.kind === 'start') start(order.settings);
-  else {
+  if (order.kind === 'start') {
+    start(order.settings);
+  } else {
     readyz = order.readyz;
     process.send?.({ kind: 'done' });
   }
@@ -42,9 +43,11 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
         response.end('ok');
         return;
       case '/readyz':
-        if (readyz === 'ok') response.end('ok');
-        else if (readyz === 'fail')
+        if (readyz === 'ok') {
+          response.end('ok');
+        } else if (readyz === 'fail') {
           response.writeHead(500).end('[+]ping ok\n[-]etcd failed: no leader\nreadyz failed\n');
+        }
         return;
       case '/whoami': {
         const subject = request.socket instanceof TLSSocket ? request.socket.getPeerCertificate().subject : undefined;
@@ -53,7 +56,9 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
       }
       default: {
         const sendChunk = () => {
-          if (response.destroyed) return;
+          if (response.destroyed) {
+            return;
+          }
           response.write(`${name} `);
           void scheduler.wait(CHUNK_MS).then(sendChunk);
         };
@@ -64,7 +69,9 @@ function start({ name, port, cert, key, ca }: BackendSettings): void {
   // A closed connection would start a check at a time that the test did not choose.
   server.keepAliveTimeout = 0;
   server.on('clientError', (_error, socket) => {
-    if (socket instanceof Socket) socket.destroy();
+    if (socket instanceof Socket) {
+      socket.destroy();
+    }
   });
   server.listen(port, '127.0.0.1', () => {
     process.send?.({ kind: 'listening', port: (server.address() as AddressInfo).port });

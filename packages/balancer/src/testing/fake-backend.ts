@@ -38,7 +38,9 @@ export class FakeBackend {
 
   async kill(): Promise<void> {
     const child = this.#child;
-    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) {
+      return;
+    }
     child.kill('SIGKILL');
     await once(child, 'exit');
   }
@@ -52,7 +54,9 @@ export class FakeBackend {
   }
 
   async #order(order: BackendOrder): Promise<{ readonly port?: number }> {
-    if (this.#child === undefined) throw new Error(`Backend ${this.name} was not started`);
+    if (this.#child === undefined) {
+      throw new Error(`Backend ${this.name} was not started`);
+    }
     this.#child.send(order);
     const [answer] = await once(this.#child, 'message');
     return answer;

@@ -11,8 +11,11 @@ export function setDeadline(clock: Clock, ms: number, onDue: () => void): Timer 
   const arm = (): Timer => {
     const dueMs = clock.monotonicMs() + ms;
     return clock.setTimer(ms, () => {
-      if (clock.monotonicMs() - dueMs > LATE_MS_MAX) timer = arm();
-      else onDue();
+      if (clock.monotonicMs() - dueMs > LATE_MS_MAX) {
+        timer = arm();
+      } else {
+        onDue();
+      }
     });
   };
   let timer = arm();

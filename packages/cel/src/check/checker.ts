@@ -125,7 +125,9 @@ class Checker {
   #variable(name: string): Type | undefined {
     for (let at = this.#scopes.length - 1; at >= 0; at -= 1) {
       const type = this.#scopes[at]?.get(name);
-      if (type !== undefined) return type;
+      if (type !== undefined) {
+        return type;
+      }
     }
     return this.#declarations.variables.get(name.replace(/^\./, ''));
   }
@@ -149,10 +151,17 @@ class Checker {
   }
 
   #fieldOf(type: Type, field: string, offset: number): Type {
-    if (type.kind === 'map') return type.value;
-    if (type.kind === 'object') return type.fields.get(field) ?? this.#issue(offset, `undefined field '${field}'`);
-    if (type.kind === 'parameter') this.#isAssignable(DYN, type);
-    else if (!isDynamic(type)) this.#issue(offset, `type '${formatType(type)}' does not support field selection`);
+    if (type.kind === 'map') {
+      return type.value;
+    }
+    if (type.kind === 'object') {
+      return type.fields.get(field) ?? this.#issue(offset, `undefined field '${field}'`);
+    }
+    if (type.kind === 'parameter') {
+      this.#isAssignable(DYN, type);
+    } else if (!isDynamic(type)) {
+      this.#issue(offset, `type '${formatType(type)}' does not support field selection`);
+    }
     return DYN;
   }
 
@@ -171,14 +180,20 @@ class Checker {
     const receiver = isFunction ? undefined : target;
     const all = receiver === undefined ? types : [this.check(receiver), ...types];
     const overloads = this.#declarations.functions.get(functionName);
-    if (overloads === undefined) return this.#undeclared(functionName, offset);
-    if (name === '_&&_' || name === '_||_') return this.#logical(call, all, overloads);
+    if (overloads === undefined) {
+      return this.#undeclared(functionName, offset);
+    }
+    if (name === '_&&_' || name === '_||_') {
+      return this.#logical(call, all, overloads);
+    }
     return this.#resolve({ call, name: functionName, receiver, overloads, types: all });
   }
 
   #logical(call: Call, types: readonly Type[], overloads: readonly Overload[]): Type {
     const mismatched = types.filter((type, at) => {
-      if (this.#isAssignable(type, BOOL)) return false;
+      if (this.#isAssignable(type, BOOL)) {
+        return false;
+      }
       this.#issue((call.arguments[at] as Expression).offset, `expected type 'bool' but found '${this.#format(type)}'`);
       return true;
     });
@@ -190,14 +205,21 @@ class Checker {
     const matching: Overload[] = [];
     let result: Type | undefined;
     for (const overload of overloads) {
-      if (overload.member !== (receiver !== undefined)) continue;
+      if (overload.member !== (receiver !== undefined)) {
+        continue;
+      }
       const fresh = this.#freshParameters(overload);
       const parameters = overload.parameters.map((type) => substitute(fresh, type, false));
-      if (!assign(this.#bindings, types, parameters)) continue;
+      if (!assign(this.#bindings, types, parameters)) {
+        continue;
+      }
       matching.push(overload);
       const type = substitute(this.#bindings, substitute(fresh, overload.result, false), false);
-      if (result === undefined) result = type;
-      else if (!isDynamic(result) && !sameType(result, type)) result = DYN;
+      if (result === undefined) {
+        result = type;
+      } else if (!isDynamic(result) && !sameType(result, type)) {
+        result = DYN;
+      }
     }
     if (result === undefined) {
       const [first, ...rest] = types.map((type) => this.#format(type));
@@ -215,8 +237,12 @@ class Checker {
   #freshParameters(overload: Overload): Bindings {
     const names = new Set<string>();
     const collect = (type: Type): void => {
-      if (type.kind === 'parameter') names.add(type.name);
-      for (const inner of parametersOf(type)) collect(inner);
+      if (type.kind === 'parameter') {
+        names.add(type.name);
+      }
+      for (const inner of parametersOf(type)) {
+        collect(inner);
+      }
     };
     overload.parameters.forEach(collect);
     collect(overload.result);
@@ -238,7 +264,9 @@ class Checker {
 
   #list({ elements }: ListLiteral): Type {
     let joined: Type | undefined;
-    for (const { value, optional } of elements) joined = this.#join(joined, this.#element(value, optional));
+    for (const { value, optional } of elements) {
+      joined = this.#join(joined, this.#element(value, optional));
+    }
     return listOf(joined ?? this.#freshParameter());
   }
 
@@ -255,15 +283,21 @@ class Checker {
   /** The type of an element in a literal. After a `?` it must be an optional, and counts as the type inside. */
   #element(value: Expression, optional: boolean): Type {
     const type = this.check(value);
-    if (!optional) return type;
+    if (!optional) {
+      return type;
+    }
     const inside = optionalValue(type);
-    if (inside === undefined && !isDynamic(type)) this.#mismatch(value.offset, optionalOf(type), type);
+    if (inside === undefined && !isDynamic(type)) {
+      this.#mismatch(value.offset, optionalOf(type), type);
+    }
     return inside ?? type;
   }
 
   /** Mixed types join to dyn here; `checkLiterals` rejects them where Kubernetes does. */
   #join(known: Type | undefined, next: Type): Type {
-    if (known === undefined) return next;
+    if (known === undefined) {
+      return next;
+    }
     return this.#isAssignable(known, next) ? mostGeneral(known, next) : DYN;
   }
 
@@ -273,11 +307,15 @@ class Checker {
 
   #object({ typeName, fields, offset }: ObjectLiteral): Type {
     const type = this.#declarations.objects(typeName);
-    if (type === undefined) return this.#undeclared(typeName, offset);
+    if (type === undefined) {
+      return this.#undeclared(typeName, offset);
+    }
     for (const field of fields) {
       const actual = this.#element(field.value, field.optional);
       const expected = this.#fieldOf(type, field.name, field.offset);
-      if (this.#isAssignable(expected, actual)) continue;
+      if (this.#isAssignable(expected, actual)) {
+        continue;
+      }
       const types = `'${this.#format(expected)}' but provided type is '${this.#format(actual)}'`;
       this.#issue(field.offset, `expected type of field '${field.name}' is ${types}`);
     }
@@ -299,8 +337,12 @@ class Checker {
   }
 
   #elementTypes({ variables, range }: Comprehension, type: Type): readonly Type[] {
-    if (type.kind === 'list') return variables.length === 1 ? [type.element] : [INT, type.element];
-    if (type.kind === 'map') return [type.key, type.value];
+    if (type.kind === 'list') {
+      return variables.length === 1 ? [type.element] : [INT, type.element];
+    }
+    if (type.kind === 'map') {
+      return [type.key, type.value];
+    }
     if (isDynamic(type) || type.kind === 'parameter') {
       this.#isAssignable(DYN, type);
       return [DYN, DYN];
@@ -311,7 +353,9 @@ class Checker {
 
   #expect(expression: Expression, expected: Type): void {
     const found = this.check(expression);
-    if (!this.#isAssignable(expected, found)) this.#mismatch(expression.offset, expected, found);
+    if (!this.#isAssignable(expected, found)) {
+      this.#mismatch(expression.offset, expected, found);
+    }
   }
 }
 

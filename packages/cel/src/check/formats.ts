@@ -11,8 +11,12 @@ export function checkFormat(
   { name, target, arguments: [list], offset }: Call,
   types: Checked['types'],
 ): readonly Issue[] {
-  if (name !== 'format' || target?.kind !== 'literal' || typeof target.value !== 'string') return [];
-  if (list?.kind !== 'list') return [];
+  if (name !== 'format' || target?.kind !== 'literal' || typeof target.value !== 'string') {
+    return [];
+  }
+  if (list?.kind !== 'list') {
+    return [];
+  }
   const count = list.elements.length;
   let used = 0;
   let at = offset;
@@ -23,11 +27,17 @@ export function checkFormat(
     // Upstream does not check a clause that has a precision.
     const problem =
       isDynamic(type) || clause.precision !== undefined ? undefined : clauseProblem(clause, typeName(type));
-    if (problem !== undefined) at = value?.offset ?? at;
+    if (problem !== undefined) {
+      at = value?.offset ?? at;
+    }
     return problem ?? '';
   });
-  if (result instanceof Failure) return [{ message: result.message, offset: at }];
-  if (used === count) return [];
+  if (result instanceof Failure) {
+    return [{ message: result.message, offset: at }];
+  }
+  if (used === count) {
+    return [];
+  }
   const message = `too many arguments supplied to string.format (expected ${used}, got ${count})`;
   return [{ message, offset }];
 }

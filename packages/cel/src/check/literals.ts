@@ -33,7 +33,9 @@ export function typeOfLiteral(value: Value): Type {
     case 'string':
       return STRING;
     default:
-      if (value === null) return NULL;
+      if (value === null) {
+        return NULL;
+      }
       return value instanceof Uint ? UINT : BYTES;
   }
 }
@@ -57,10 +59,18 @@ export function checkLiterals({ expression, types }: Pick<Checked, 'expression' 
   const formatted = parts.flatMap((part) => (part.kind === 'call' && part.name === 'format' ? part.arguments : []));
   const mayMix = new Set(formatted.flatMap((part) => [...walk(part)]));
   return parts.flatMap((part) => {
-    if (part.kind === 'call') return [...checkStringArgument(part), ...checkFormat(part, types)];
-    if (mayMix.has(part)) return [];
-    if (part.kind === 'list') return checkHomogeneous(part.elements, types);
-    if (part.kind !== 'map') return [];
+    if (part.kind === 'call') {
+      return [...checkStringArgument(part), ...checkFormat(part, types)];
+    }
+    if (mayMix.has(part)) {
+      return [];
+    }
+    if (part.kind === 'list') {
+      return checkHomogeneous(part.elements, types);
+    }
+    if (part.kind !== 'map') {
+      return [];
+    }
     const keys = part.entries.map(({ key }) => ({ value: key, optional: false }));
     return [...checkHomogeneous(keys, types), ...checkHomogeneous(part.entries, types)].slice(0, 1);
   });
@@ -68,11 +78,17 @@ export function checkLiterals({ expression, types }: Pick<Checked, 'expression' 
 
 function checkStringArgument({ name, target, arguments: args }: Call): readonly Issue[] {
   const rule = ownValue(STRING_ARGUMENTS, name);
-  if (rule === undefined) return [];
+  if (rule === undefined) {
+    return [];
+  }
   const text = args[target === undefined ? rule.at : rule.at - 1];
-  if (text?.kind !== 'literal') return [];
+  if (text?.kind !== 'literal') {
+    return [];
+  }
   const isMalformed = typeof text.value === 'string' && !rule.isValid(text.value);
-  if (text.value !== null && !isMalformed) return [];
+  if (text.value !== null && !isMalformed) {
+    return [];
+  }
   return [{ message: `invalid ${name} argument`, offset: text.offset }];
 }
 
@@ -83,7 +99,9 @@ function checkHomogeneous(elements: ListLiteral['elements'], types: Checked['typ
     const declared = types.get(value) ?? DYN;
     const type = optional ? (optionalValue(declared) ?? declared) : declared;
     first ??= type;
-    if (sameType(first, type)) continue;
+    if (sameType(first, type)) {
+      continue;
+    }
     return [{ message: `expected type '${formatType(first)}' but found '${formatType(type)}'`, offset: value.offset }];
   }
   return [];

@@ -32,15 +32,23 @@ function smallerSize(one: Value | undefined, other: Value | undefined): number {
 const lengthBound = (value: Value | undefined): number => (typeof value === 'string' ? value.length : 0);
 
 function traverse(value: Value): number {
-  if (typeof value === 'string' || value instanceof Uint8Array) return Math.floor(value.length * CHARACTER);
+  if (typeof value === 'string' || value instanceof Uint8Array) {
+    return Math.floor(value.length * CHARACTER);
+  }
   let cost = 0;
   if (value instanceof ListValue) {
     // Upstream charges nothing for a short string; here every element costs at least one unit.
-    for (const element of value) cost += Math.max(1, traverse(element));
+    for (const element of value) {
+      cost += Math.max(1, traverse(element));
+    }
     return cost;
   }
-  if (!(value instanceof MapValue)) return 1;
-  for (const key of value.keys()) cost += traverse(key) + traverse(value.get(key) as Value);
+  if (!(value instanceof MapValue)) {
+    return 1;
+  }
+  for (const key of value.keys()) {
+    cost += traverse(key) + traverse(value.get(key) as Value);
+  }
   return cost;
 }
 

@@ -33,8 +33,9 @@ export interface CallEstimate {
 export function estimateCall(call: CallToEstimate): CallEstimate {
   const { overload, costs } = call;
   const [first, second, third] = costs as [Range, Range, Range];
-  if (overload.name === '_&&_' || overload.name === '_||_')
+  if (overload.name === '_&&_' || overload.name === '_||_') {
     return { cost: { min: first.min, max: add(first, second).max } };
+  }
   if (overload.name === '_?_:_') {
     const [, ifTrue, ifFalse] = call.args;
     return { cost: add(first, union(second, third)), size: union(size(ifTrue), size(ifFalse)) };
@@ -56,39 +57,52 @@ const readsReceiver: Estimate = ({ receiver }) =>
 const readsArgument: Estimate = ({ args }) => ({ cost: stringCost(size(args[0])) });
 
 const regexMatch: Estimate = ({ overload, receiver, args }) => {
-  if (receiver === undefined) return undefined;
+  if (receiver === undefined) {
+    return undefined;
+  }
   const cost = multiply(stringCost(add(size(receiver), ONE)), scale(size(args[0]), PATTERN_CHARACTER));
   return overload.name === 'matches' ? { cost } : { cost, size: { min: 0, max: size(receiver).max } };
 };
 
 /** The size of a list's elements, according to its schema. */
 function elementSize({ type, path }: Operand, sizeMax: SizeMax): Range | undefined {
-  if (parametersOf(type).length === 0) return undefined;
+  if (parametersOf(type).length === 0) {
+    return undefined;
+  }
   const max = path.length === 0 ? undefined : sizeMax([...path, '@items']);
   return max === undefined ? UNKNOWN : { min: 0, max };
 }
 
 const traversing: Estimate = ({ receiver, sizeMax }) => {
-  if (receiver === undefined) return undefined;
+  if (receiver === undefined) {
+    return undefined;
+  }
   const element = elementSize(receiver, sizeMax);
-  if (element === undefined) return { cost: stringCost(size(receiver)) };
+  if (element === undefined) {
+    return { cost: stringCost(size(receiver)) };
+  }
   const each = isStringOrBytes(parametersOf(receiver.type)[0]) ? add(ONE, stringCost(element)) : ONE;
   return { cost: multiply(size(receiver), each) };
 };
 
 const comparison: Estimate = ({ overload, args: [one, other] }) => {
-  if (overload.name !== '_==_' && overload.name !== '_!=_' && !isStringOrBytes(overload.parameters[0]))
+  if (overload.name !== '_==_' && overload.name !== '_!=_' && !isStringOrBytes(overload.parameters[0])) {
     return undefined;
+  }
   const isOpaque =
     one?.type.kind === 'opaque' && one.type.name !== 'kubernetes.URL' && optionalValue(one.type) === undefined;
-  if (overload.name === '_==_' && isOpaque && other?.type.kind === 'opaque') return undefined;
+  if (overload.name === '_==_' && isOpaque && other?.type.kind === 'opaque') {
+    return undefined;
+  }
   const max = Math.min(size(one).max, size(other).max);
   return { cost: stringCost({ min: Math.min(1, max), max }) };
 };
 
 const concatenation: Estimate = ({ overload, args: [one, other] }) => {
   const result = add(size(one), size(other));
-  if (overload.result.kind === 'list') return { cost: ONE, size: result };
+  if (overload.result.kind === 'list') {
+    return { cost: ONE, size: result };
+  }
   return isStringOrBytes(overload.result) ? { cost: stringCost(result), size: result } : undefined;
 };
 
@@ -120,7 +134,9 @@ const splitting: Estimate = ({ receiver, args }) => {
 };
 
 const listJoin: Estimate = ({ receiver, args, sizeMax }) => {
-  if (receiver === undefined) return undefined;
+  if (receiver === undefined) {
+    return undefined;
+  }
   const count = size(receiver);
   const gaps = { min: Math.max(0, count.min - 1), max: Math.max(0, count.max - 1) };
   const separators = args.length === 0 ? exactly(0) : multiply(size(args[0]), gaps);
@@ -141,7 +157,9 @@ const makingList = (length: Range, factor = 1): CallEstimate => ({
 /** The value of an int literal, but at least 0; `otherwise` for any other expression. */
 function literalCount(operand: Operand | undefined, otherwise: number): number {
   const expression = operand?.expression;
-  if (expression?.kind !== 'literal' || typeof expression.value !== 'bigint') return otherwise;
+  if (expression?.kind !== 'literal' || typeof expression.value !== 'bigint') {
+    return otherwise;
+  }
   return Math.max(0, Number(expression.value));
 }
 

@@ -70,7 +70,9 @@ const factors: readonly (readonly [string, number])[] = [
 
 function costMax(source: string): number {
   const compiled = environment.compile(source);
-  if ('error' in compiled || root === undefined) throw new Error('The rule does not compile');
+  if ('error' in compiled || root === undefined) {
+    throw new Error('The rule does not compile');
+  }
   return estimateCost(compiled.program.checked, (path) => sizeMaxAt(root, path)).max;
 }
 

@@ -92,7 +92,9 @@ class Estimator {
       return ONE;
     }
     const operand = this.cost(expression.operand);
-    if (expression.presence) return operand;
+    if (expression.presence) {
+      return operand;
+    }
     this.#paths.set(expression, [...this.#pathOf(expression.operand), expression.field]);
     const { kind } = this.#typeOf(expression.operand);
     return kind === 'map' || kind === 'object' ? add(operand, ONE) : operand;
@@ -115,10 +117,14 @@ class Estimator {
 
   #call(call: Call): Range {
     const resolved = this.#checked.calls.get(call);
-    if (call.name === 'dyn') return this.#dyn(call);
+    if (call.name === 'dyn') {
+      return this.#dyn(call);
+    }
     const costs = call.arguments.map((argument) => this.cost(argument));
     const args = call.arguments.map((argument) => this.#operand(argument));
-    if (resolved === undefined) return add(...costs, ONE);
+    if (resolved === undefined) {
+      return add(...costs, ONE);
+    }
     const target = resolved.target === undefined ? undefined : this.cost(resolved.target);
     const receiver = resolved.target === undefined ? undefined : this.#operand(resolved.target);
     let cost: Range | undefined;
@@ -126,12 +132,18 @@ class Estimator {
     for (const overload of resolved.overloads) {
       const estimate = estimateCall({ overload, receiver, args, costs, sizeMax: this.#sizeMax });
       cost = cost === undefined ? estimate.cost : union(cost, estimate.cost);
-      if (estimate.size !== undefined) size = size === undefined ? estimate.size : union(size, estimate.size);
+      if (estimate.size !== undefined) {
+        size = size === undefined ? estimate.size : union(size, estimate.size);
+      }
     }
     this.#keepContents(call);
-    if (call.name === '_[_]') size = this.#element(call);
+    if (call.name === '_[_]') {
+      size = this.#element(call);
+    }
     const known = size ?? this.#sizeOf(call);
-    if (known !== undefined) this.#sizes.set(call, known);
+    if (known !== undefined) {
+      this.#sizes.set(call, known);
+    }
     return add(target ?? NOTHING, cost ?? NOTHING);
   }
 
@@ -152,9 +164,13 @@ class Estimator {
 
   /** The elements of a concatenation or a conditional come from one of its operands. */
   #keepContents(call: Call): void {
-    if (call.name !== '_+_' && call.name !== '_?_:_') return;
+    if (call.name !== '_+_' && call.name !== '_?_:_') {
+      return;
+    }
     const [one, other] = call.arguments.slice(-2).map((argument) => this.#contentsOf(argument));
-    if (one === undefined || other === undefined) return;
+    if (one === undefined || other === undefined) {
+      return;
+    }
     this.#contents.set(call, { kind: one.kind, key: union(one.key, other.key), value: union(one.value, other.value) });
   }
 
@@ -185,11 +201,15 @@ class Estimator {
     const result = this.cost(comprehension.result);
     this.#locals.pop();
     const count = this.#sizeOf(comprehension.range) ?? UNKNOWN;
-    if (comprehension.start.kind === 'literal') this.#sizes.set(comprehension, ONE);
+    if (comprehension.start.kind === 'literal') {
+      this.#sizes.set(comprehension, ONE);
+    }
     if (comprehension.start.kind === 'list' || comprehension.start.kind === 'map') {
       this.#sizes.set(comprehension, count);
       const contents = this.#contentsOf(comprehension.step);
-      if (contents !== undefined) this.#contents.set(comprehension, contents);
+      if (contents !== undefined) {
+        this.#contents.set(comprehension, contents);
+      }
     }
     return add(range, start, result, multiply(count, add(step, condition)));
   }
@@ -201,7 +221,9 @@ class Estimator {
     const key = { path: [...path, isList ? '@indices' : '@keys'], size: contents?.key, contents: undefined };
     const value = { path: [...path, isList ? '@items' : '@values'], size: contents?.value, contents: undefined };
     const [first = '', second] = variables;
-    if (second === undefined) return [[first, isList ? value : key]];
+    if (second === undefined) {
+      return [[first, isList ? value : key]];
+    }
     return [
       [first, key],
       [second, value],
@@ -225,8 +247,12 @@ class Estimator {
   #copy(to: Expression, from: Expression): void {
     const size = this.#sizeOf(from);
     const contents = this.#contentsOf(from);
-    if (size !== undefined) this.#sizes.set(to, size);
-    if (contents !== undefined) this.#contents.set(to, contents);
+    if (size !== undefined) {
+      this.#sizes.set(to, size);
+    }
+    if (contents !== undefined) {
+      this.#contents.set(to, contents);
+    }
   }
 
   #contentsOf(expression: Expression): Contents | undefined {
@@ -236,11 +262,17 @@ class Estimator {
 
   #sizeOf(expression: Expression): Range | undefined {
     const known = this.#sizes.get(expression) ?? literalSize(expression);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const path = this.#pathOf(expression);
     const max = path.length === 0 ? undefined : this.#sizeMax(path);
-    if (max !== undefined) return { min: 0, max };
-    if (isScalar(this.#typeOf(expression))) return ONE;
+    if (max !== undefined) {
+      return { min: 0, max };
+    }
+    if (isScalar(this.#typeOf(expression))) {
+      return ONE;
+    }
     return expression.kind === 'identifier' ? this.#local(expression.name)?.size : undefined;
   }
 }
@@ -248,13 +280,19 @@ class Estimator {
 const unionOf = (sizes: readonly Range[]): Range => sizes.reduce((all, size) => union(all, size), sizes[0] ?? NOTHING);
 
 function literalSize(expression: Expression): Range | undefined {
-  if (expression.kind === 'literal') return exactly(sizeOf(expression.value));
-  if (expression.kind === 'list') return exactly(expression.elements.length);
+  if (expression.kind === 'literal') {
+    return exactly(sizeOf(expression.value));
+  }
+  if (expression.kind === 'list') {
+    return exactly(expression.elements.length);
+  }
   return expression.kind === 'map' ? exactly(expression.entries.length) : undefined;
 }
 
 function isScalar(type: Type): boolean {
   const inside = optionalValue(type);
-  if (inside !== undefined) return isScalar(inside);
+  if (inside !== undefined) {
+    return isScalar(inside);
+  }
   return ['bool', 'double', 'duration', 'int', 'timestamp', 'uint'].includes(type.kind);
 }

@@ -5,7 +5,9 @@ import { STRING } from '../types/type.ts';
 
 function evaluate(source: string, text = ''): Outcome {
   const compiled = kubernetesEnvironment({ text: STRING }).compile(source);
-  if ('error' in compiled) throw new Error(compiled.error);
+  if ('error' in compiled) {
+    throw new Error(compiled.error);
+  }
   return compiled.program.evaluate({ text });
 }
 

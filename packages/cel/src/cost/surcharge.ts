@@ -25,12 +25,24 @@ export function walkSurcharge(values: readonly Value[]): number {
   let count = 0;
   const visit = (value: Value | undefined): boolean => {
     count += typeof value === 'string' || value instanceof Uint8Array ? 1 + value.length * CHARACTER : 1;
-    if (count > UNITS_MAX * VALUES_PER_UNIT) return false;
-    if (value instanceof Optional) return visit(value.value);
+    if (count > UNITS_MAX * VALUES_PER_UNIT) {
+      return false;
+    }
+    if (value instanceof Optional) {
+      return visit(value.value);
+    }
     if (value instanceof ListValue) {
-      for (let index = 0; index < value.size; index += 1) if (!visit(value.at(index))) return false;
+      for (let index = 0; index < value.size; index += 1) {
+        if (!visit(value.at(index))) {
+          return false;
+        }
+      }
     } else if (value instanceof MapValue) {
-      for (const key of value.keys()) if (!visit(key) || !visit(value.get(key))) return false;
+      for (const key of value.keys()) {
+        if (!visit(key) || !visit(value.get(key))) {
+          return false;
+        }
+      }
     }
     return true;
   };
@@ -43,7 +55,9 @@ const comparing: Surcharge = ([one = null, other = null]) =>
   isComposite(one) && isComposite(other) && sizeOf(one) === sizeOf(other) ? walkSurcharge([one]) : 0;
 
 const searching: Surcharge = ([text, source], [, isLiteral]) => {
-  if (typeof text !== 'string' || typeof source !== 'string') return 0;
+  if (typeof text !== 'string' || typeof source !== 'string') {
+    return 0;
+  }
   const { size } = cachedPattern(source);
   const steps = size * (1 + text.length);
   const isOrdinary = size <= INSTRUCTIONS_FREE && steps <= SEARCH_STEPS_FREE;
@@ -56,7 +70,9 @@ export const resultSurcharge = (result: Value): number =>
   result instanceof Matches ? Math.min(costForSteps(result.extraSteps), Number.MAX_SAFE_INTEGER) : 0;
 
 const replacing: Surcharge = ([text, old, by, limit]) => {
-  if (typeof text !== 'string' || typeof old !== 'string' || typeof by !== 'string') return 0;
+  if (typeof text !== 'string' || typeof old !== 'string' || typeof by !== 'string') {
+    return 0;
+  }
   const countMax = typeof limit === 'bigint' && limit >= 0n ? Number(limit) : text.length + 1;
   const added = (by.length - old.length) * CHARACTER;
   return added * countMax <= VALUES_FREE ? 0 : costForCount(added * Math.min(countMax, text.split(old).length));

@@ -21,7 +21,9 @@ export function planCall(planner: Planner, call: Call): Step {
     case '_?_:_':
       return (frame) => {
         const condition = first(frame);
-        if (typeof condition !== 'boolean') return condition instanceof Failure ? condition : NO_OVERLOAD;
+        if (typeof condition !== 'boolean') {
+          return condition instanceof Failure ? condition : NO_OVERLOAD;
+        }
         return condition ? second(frame) : third(frame);
       };
     case '@not_strictly_false':
@@ -39,8 +41,12 @@ export function planCall(planner: Planner, call: Call): Step {
     case 'orValue':
       return (frame) => {
         const optional = first(frame);
-        if (!(optional instanceof Optional)) return optional;
-        if (optional.value === undefined) return second(frame);
+        if (!(optional instanceof Optional)) {
+          return optional;
+        }
+        if (optional.value === undefined) {
+          return second(frame);
+        }
         return call.name === 'or' ? optional : optional.value;
       };
     default: {
@@ -62,10 +68,16 @@ export function planCall(planner: Planner, call: Call): Step {
 function logical(left: Step, right: Step, shortCircuit: boolean): Step {
   return (frame) => {
     const one = left(frame);
-    if (one === shortCircuit) return shortCircuit;
+    if (one === shortCircuit) {
+      return shortCircuit;
+    }
     const other = right(frame);
-    if (other === shortCircuit) return shortCircuit;
-    if (typeof one !== 'boolean') return one instanceof Failure ? one : NO_OVERLOAD;
+    if (other === shortCircuit) {
+      return shortCircuit;
+    }
+    if (typeof one !== 'boolean') {
+      return one instanceof Failure ? one : NO_OVERLOAD;
+    }
     return typeof other === 'boolean' || other instanceof Failure ? other : NO_OVERLOAD;
   };
 }
@@ -73,34 +85,52 @@ function logical(left: Step, right: Step, shortCircuit: boolean): Step {
 function indexed(operand: Step, index: Step, find: (value: Value, index: Value) => Value): Step {
   return (frame) => {
     const value = operand(frame);
-    if (value instanceof Failure) return value;
+    if (value instanceof Failure) {
+      return value;
+    }
     const key = index(frame);
-    if (key instanceof Failure) return key;
+    if (key instanceof Failure) {
+      return key;
+    }
     frame.charge(1);
     return find(value, key);
   };
 }
 
 function indexValue(value: Value, index: Value): Value {
-  if (value instanceof MapValue) return fieldOf(value, index);
-  if (value instanceof Optional) return optionalIndexValue(value, index);
-  if (!(value instanceof ListValue)) return NO_OVERLOAD;
+  if (value instanceof MapValue) {
+    return fieldOf(value, index);
+  }
+  if (value instanceof Optional) {
+    return optionalIndexValue(value, index);
+  }
+  if (!(value instanceof ListValue)) {
+    return NO_OVERLOAD;
+  }
   const position = toListIndex(index);
-  if (position === undefined) return new Failure(`unsupported index value`);
+  if (position === undefined) {
+    return new Failure(`unsupported index value`);
+  }
   return position >= 0 && position < value.size ? value.at(position) : new Failure(`index out of bounds: ${position}`);
 }
 
 function optionalIndexValue(value: Value, index: Value): Value {
   const container = value instanceof Optional ? value.value : value;
-  if (!(container instanceof ListValue)) return selectOptional(value, index);
+  if (!(container instanceof ListValue)) {
+    return selectOptional(value, index);
+  }
   const position = toListIndex(index);
-  if (position === undefined) return NO_OVERLOAD;
+  if (position === undefined) {
+    return NO_OVERLOAD;
+  }
   return position >= 0 && position < container.size ? new Optional(container.at(position)) : Optional.none;
 }
 
 function toListIndex(index: Value): number | undefined {
   const number = index instanceof Uint ? index.value : index;
-  if (typeof number === 'bigint') return Number(number);
+  if (typeof number === 'bigint') {
+    return Number(number);
+  }
   return typeof number === 'number' && Number.isInteger(number) ? number : undefined;
 }
 
@@ -111,13 +141,19 @@ function invoke(name: string, steps: readonly Step[], isLiteral: readonly boolea
     const args: Value[] = [];
     for (const step of steps) {
       const value = step(frame);
-      if (value instanceof Failure) return value;
+      if (value instanceof Failure) {
+        return value;
+      }
       args.push(value);
     }
-    if (surcharge !== undefined) frame.charge(surcharge(args, isLiteral));
+    if (surcharge !== undefined) {
+      frame.charge(surcharge(args, isLiteral));
+    }
     const result = call(...args);
     frame.charge(callCost === undefined ? 1 : callCost(args, result));
-    if (surcharge !== undefined) frame.charge(resultSurcharge(result));
+    if (surcharge !== undefined) {
+      frame.charge(resultSurcharge(result));
+    }
     return result;
   };
 }

@@ -18,7 +18,9 @@ export function planComprehension(planner: Planner, comprehension: Comprehension
     const result = planner.plan(comprehension.result);
     return (frame) => {
       const iterable = range(frame);
-      if (iterable instanceof Failure) return iterable;
+      if (iterable instanceof Failure) {
+        return iterable;
+      }
       const outer = frame.locals[accumulator];
       frame.locals[accumulator] = mutableAccumulator(start(frame));
       const failure = run(frame, { ...loop, accumulator }, iterable);
@@ -40,8 +42,12 @@ function run(frame: Frame, { slots, condition, step, accumulator }: Loop, iterab
   const [first = 0, second] = slots;
   for (const [key, value] of elements(iterable, second !== undefined)) {
     frame.locals[first] = key;
-    if (second !== undefined) frame.locals[second] = value;
-    if (condition(frame) !== true) break;
+    if (second !== undefined) {
+      frame.locals[second] = value;
+    }
+    if (condition(frame) !== true) {
+      break;
+    }
     frame.locals[accumulator] = step(frame);
   }
   return iterable instanceof ListValue || iterable instanceof MapValue ? undefined : NO_OVERLOAD;
@@ -54,7 +60,9 @@ function* elements(iterable: Value, pairs: boolean): Iterable<readonly [Value, V
       yield pairs ? [BigInt(index), element] : [element, null];
     }
   } else if (iterable instanceof MapValue) {
-    for (const key of iterable.keys()) yield [key, pairs ? (iterable.get(key) as Value) : null];
+    for (const key of iterable.keys()) {
+      yield [key, pairs ? (iterable.get(key) as Value) : null];
+    }
   }
 }
 
@@ -72,7 +80,9 @@ class MutableList extends ListValue {
 }
 
 function mutableAccumulator(start: Value): Value {
-  if (start instanceof ArrayList && start.size === 0) return new MutableList();
+  if (start instanceof ArrayList && start.size === 0) {
+    return new MutableList();
+  }
   return start;
 }
 
@@ -80,12 +90,17 @@ function mutableAccumulator(start: Value): Value {
 function planStep(planner: Planner, step: Expression, name: string, slot: number): Step {
   if (step.kind === 'call' && step.name === '_?_:_') {
     const [condition, ifTrue, ifFalse] = step.arguments as [Expression, Expression, Expression];
-    if (ifFalse.kind === 'identifier' && ifFalse.name === name)
+    if (ifFalse.kind === 'identifier' && ifFalse.name === name) {
       return planFilter(planner, { condition, ifTrue, name, slot });
+    }
   }
   const added = step.kind === 'call' ? appendedElement(step, name) : undefined;
-  if (added !== undefined) return append(planner.plan(added), slot);
-  if (step.kind === 'call' && step.name === 'cel.@mapInsert') return insert(planner, step, slot);
+  if (added !== undefined) {
+    return append(planner.plan(added), slot);
+  }
+  if (step.kind === 'call' && step.name === 'cel.@mapInsert') {
+    return insert(planner, step, slot);
+  }
   return planner.plan(step);
 }
 
@@ -101,11 +116,19 @@ function planFilter(planner: Planner, { condition, ifTrue, name, slot }: Filter)
   const add = planStep(planner, ifTrue, name, slot);
   return (frame) => {
     const before = frame.locals[slot] as Value;
-    if (before instanceof Failure) return before;
+    if (before instanceof Failure) {
+      return before;
+    }
     const isSelected = predicate(frame);
-    if (isSelected instanceof Failure) return isSelected;
-    if (typeof isSelected !== 'boolean') return NO_OVERLOAD;
-    if (isSelected) return add(frame);
+    if (isSelected instanceof Failure) {
+      return isSelected;
+    }
+    if (typeof isSelected !== 'boolean') {
+      return NO_OVERLOAD;
+    }
+    if (isSelected) {
+      return add(frame);
+    }
     frame.charge(1);
     return before;
   };
@@ -113,16 +136,22 @@ function planFilter(planner: Planner, { condition, ifTrue, name, slot }: Filter)
 
 function appendedElement(step: Call, name: string): Expression | undefined {
   const [to, added] = step.arguments;
-  if (step.name !== '_+_' || to?.kind !== 'identifier' || to.name !== name || added?.kind !== 'list') return undefined;
+  if (step.name !== '_+_' || to?.kind !== 'identifier' || to.name !== name || added?.kind !== 'list') {
+    return undefined;
+  }
   return added.elements[0]?.value;
 }
 
 function append(element: Step, slot: number): Step {
   return (frame) => {
     const accumulator = frame.locals[slot] as Value;
-    if (!(accumulator instanceof MutableList)) return accumulator;
+    if (!(accumulator instanceof MutableList)) {
+      return accumulator;
+    }
     const value = element(frame);
-    if (value instanceof Failure) return value;
+    if (value instanceof Failure) {
+      return value;
+    }
     frame.charge(LIST + 2);
     accumulator.values.push(value);
     return accumulator;
@@ -133,17 +162,26 @@ function insert(planner: Planner, step: Call, slot: number): Step {
   const [key, value] = step.arguments.slice(1).map((argument) => planner.plan(argument)) as [Step, Step | undefined];
   return (frame) => {
     const accumulator = frame.locals[slot] as Value;
-    if (!(accumulator instanceof EntryMap)) return accumulator;
+    if (!(accumulator instanceof EntryMap)) {
+      return accumulator;
+    }
     const first = key(frame);
-    if (first instanceof Failure) return first;
+    if (first instanceof Failure) {
+      return first;
+    }
     const second = value?.(frame);
-    if (second instanceof Failure) return second;
+    if (second instanceof Failure) {
+      return second;
+    }
     frame.charge(2);
     const entries = second === undefined ? mapEntries(first) : [[first, second] as const];
-    if (entries === undefined) return NO_OVERLOAD;
+    if (entries === undefined) {
+      return NO_OVERLOAD;
+    }
     for (const [entryKey, entryValue] of entries) {
-      if (!accumulator.insert(entryKey, entryValue))
+      if (!accumulator.insert(entryKey, entryValue)) {
         return new Failure(`insert failed: key ${String(entryKey)} already exists`);
+      }
     }
     return accumulator;
   };

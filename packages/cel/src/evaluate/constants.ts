@@ -15,7 +15,9 @@ const SEARCHES = new Set(['find', 'findAll']);
 export function constantFailure(checked: Checked): string | undefined {
   for (const part of walk(checked.expression)) {
     const failure = part.kind === 'call' ? callFailure(part, checked) : undefined;
-    if (failure !== undefined) return failure;
+    if (failure !== undefined) {
+      return failure;
+    }
   }
   return undefined;
 }
@@ -31,7 +33,9 @@ function callFailure(call: Call, checked: Checked): string | undefined {
 
 /** Whether the expression converts a literal, directly or through other conversions. */
 function isConversion(expression: Expression): boolean {
-  if (expression.kind !== 'call' || !CONVERSIONS.has(expression.name)) return false;
+  if (expression.kind !== 'call' || !CONVERSIONS.has(expression.name)) {
+    return false;
+  }
   const [first, ...others] = expression.arguments;
   return first !== undefined && others.length === 0 && (first.kind === 'literal' || isConversion(first));
 }

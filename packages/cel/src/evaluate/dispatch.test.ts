@@ -8,7 +8,9 @@ const environment = kubernetesEnvironment({ text: STRING, count: INT, counts: li
 
 function outcome(source) {
   const compiled = environment.compile(source);
-  if ('error' in compiled) throw new Error(compiled.error);
+  if ('error' in compiled) {
+    throw new Error(compiled.error);
+  }
   return compiled.program.evaluate({ text: null, count: null, counts: fromJson([1, null]) });
 }
 

@@ -33,12 +33,15 @@ const WITH_PATTERN = new Set(['matches', 'find', 'findAll']);
  */
 export function dispatch(overloads: readonly Overload[], isLiteral: readonly boolean[]): Overload['call'] {
   const [first] = overloads;
-  if (first === undefined) return () => NO_OVERLOAD;
+  if (first === undefined) {
+    return () => NO_OVERLOAD;
+  }
   const isUnguarded = UNGUARDED.has(first.name) || (WITH_PATTERN.has(first.name) && isLiteral[1] === true);
   return (...args) => {
     for (const overload of overloads) {
-      if (overload.parameters.every((type, position) => isOfType(args[position] as Value, type)))
+      if (overload.parameters.every((type, position) => isOfType(args[position] as Value, type))) {
         return overload.call(...args);
+      }
     }
     return isUnguarded ? NO_OVERLOAD : noOverload(first.name, args);
   };
@@ -47,7 +50,9 @@ export function dispatch(overloads: readonly Overload[], isLiteral: readonly boo
 function noOverload(name: string, args: readonly Value[]): Failure {
   const types = args.map(typeNameOf);
   const capable = FIRST_ARGUMENTS.get(name);
-  if (capable === undefined) return new Failure(`no such overload: ${name}(${types.join(', ')})`);
+  if (capable === undefined) {
+    return new Failure(`no such overload: ${name}(${types.join(', ')})`);
+  }
   const isHandedOver = [...capable, ...RECEIVERS].includes(types[0] ?? '');
   return isHandedOver ? NO_OVERLOAD : new Failure(`no such overload: ${name}`);
 }

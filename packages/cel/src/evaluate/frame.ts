@@ -16,7 +16,9 @@ export class Frame {
   /** @throws CostExceeded, which an expression cannot absorb as it can a Failure */
   charge(cost: number): void {
     this.cost += cost;
-    if (this.cost > this.#costMax) throw new CostExceeded();
+    if (this.cost > this.#costMax) {
+      throw new CostExceeded();
+    }
   }
 }
 

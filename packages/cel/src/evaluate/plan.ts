@@ -73,10 +73,14 @@ export class Planner {
 
   #select(expression: Select): Step {
     const name = this.checked.names.get(expression);
-    if (name !== undefined) return variable(name);
+    if (name !== undefined) {
+      return variable(name);
+    }
     const operand = this.plan(expression.operand);
     const { field } = expression;
-    if (expression.presence) return (frame) => isPresent(operand(frame), field);
+    if (expression.presence) {
+      return (frame) => isPresent(operand(frame), field);
+    }
     return (frame) => {
       const value = operand(frame);
       frame.charge(1);
@@ -94,8 +98,12 @@ export class Planner {
       const values: Value[] = [];
       for (const { step, optional } of steps) {
         const value = optional ? unwrapOptional(step(frame)) : step(frame);
-        if (value instanceof Failure) return value;
-        if (value !== undefined) values.push(value);
+        if (value instanceof Failure) {
+          return value;
+        }
+        if (value !== undefined) {
+          values.push(value);
+        }
       }
       frame.charge(LIST);
       return new ArrayList(values);
@@ -112,11 +120,16 @@ export class Planner {
       const map = new EntryMap();
       for (const { key, value, optional } of steps) {
         const entryKey = key(frame);
-        if (entryKey instanceof Failure) return entryKey;
+        if (entryKey instanceof Failure) {
+          return entryKey;
+        }
         const entryValue = optional ? unwrapOptional(value(frame)) : value(frame);
-        if (entryValue instanceof Failure) return entryValue;
-        if (entryValue !== undefined && !map.insert(entryKey, entryValue))
+        if (entryValue instanceof Failure) {
+          return entryValue;
+        }
+        if (entryValue !== undefined && !map.insert(entryKey, entryValue)) {
           return new Failure(`Failed with repeated key: ${String(entryKey)}`);
+        }
       }
       frame.charge(MAP);
       return map;
@@ -129,8 +142,12 @@ export class Planner {
       const values = new Map<string, Value>();
       for (const { name, step, optional } of steps) {
         const value = optional ? unwrapOptional(step(frame)) : step(frame);
-        if (value instanceof Failure) return value;
-        if (value !== undefined) values.set(name, value);
+        if (value instanceof Failure) {
+          return value;
+        }
+        if (value !== undefined) {
+          values.set(name, value);
+        }
       }
       frame.charge(OBJECT);
       return new ObjectValue(typeName, values);
@@ -154,32 +171,50 @@ export function fieldOf(map: MapValue, key: Value): Value {
 }
 
 function selectOther(value: Value, field: string): Value {
-  if (value instanceof Failure) return value;
+  if (value instanceof Failure) {
+    return value;
+  }
   return value instanceof Optional ? selectOptional(value, field) : noSuchKey(field);
 }
 
 /** `optional.field` and `value.?field`: a missing field is `optional.none()`, not an error. */
 export function selectOptional(value: Value, key: Value): Value {
-  if (value instanceof Failure) return value;
+  if (value instanceof Failure) {
+    return value;
+  }
   const container = value instanceof Optional ? value.value : value;
-  if (container instanceof ListValue) return NO_OVERLOAD;
+  if (container instanceof ListValue) {
+    return NO_OVERLOAD;
+  }
   // Null and scalars have no fields. So `oldObject.?spec` is none in a create.
-  if (!(container instanceof MapValue)) return Optional.none;
+  if (!(container instanceof MapValue)) {
+    return Optional.none;
+  }
   const found = container.get(key);
-  if (found instanceof Failure) return found;
+  if (found instanceof Failure) {
+    return found;
+  }
   return found === undefined ? Optional.none : new Optional(found);
 }
 
 function isPresent(value: Value, field: string): Value {
-  if (value instanceof Failure) return value;
+  if (value instanceof Failure) {
+    return value;
+  }
   const container = value instanceof Optional ? value.value : value;
-  if (container instanceof ListValue) return NO_OVERLOAD;
+  if (container instanceof ListValue) {
+    return NO_OVERLOAD;
+  }
   return container instanceof MapValue && container.get(field) !== undefined;
 }
 
 /** The value of an optional element in a literal; undefined if it is none. */
 function unwrapOptional(value: Value): Value | undefined {
-  if (value instanceof Failure) return value;
-  if (value instanceof Optional) return value.value;
+  if (value instanceof Failure) {
+    return value;
+  }
+  if (value instanceof Optional) {
+    return value.value;
+  }
   return new Failure(`cannot initialize optional entry from non-optional value of type ${typeNameOf(value)}`);
 }

@@ -72,7 +72,9 @@ const comparisons = Object.entries({
 }).flatMap(([name, holds]) => {
   const call = (a: Value, b: Value): Value => {
     const order = compare(a, b);
-    if (order !== undefined) return holds(order);
+    if (order !== undefined) {
+      return holds(order);
+    }
     return Number.isNaN(a) || Number.isNaN(b) ? new Failure('NaN values cannot be ordered') : NO_OVERLOAD;
   };
   return declare(
@@ -84,7 +86,11 @@ const membership = declare({
   '_==_(A, A): bool': (a: Value, b: Value) => equal(a, b),
   '_!=_(A, A): bool': (a: Value, b: Value) => !equal(a, b),
   '@in(A, list(A)): bool': (element: Value, list: ListValue) => {
-    for (const other of list) if (equal(element, other)) return true;
+    for (const other of list) {
+      if (equal(element, other)) {
+        return true;
+      }
+    }
     return false;
   },
   '@in(A, map(A, B)): bool': (key: Value, map: MapValue) => map.get(key) !== undefined,

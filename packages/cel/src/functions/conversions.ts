@@ -31,9 +31,13 @@ const conversionError = (from: string, to: string): Failure =>
 
 /** As Go's `%g`: the shortest form, with an exponent for very large and very small values. */
 export function formatDouble(value: number): string {
-  if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
+  if (!Number.isFinite(value)) {
+    return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
+  }
   const size = Math.abs(value);
-  if (size !== 0 && (size < 1e-4 || size >= 1e6)) return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
+  if (size !== 0 && (size < 1e-4 || size >= 1e6)) {
+    return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
+  }
   return Object.is(value, -0) ? '-0' : String(value);
 }
 
@@ -99,7 +103,9 @@ const orConversionError = (value: Value, to: string): Value =>
   value instanceof Failure ? conversionError('string', to) : value;
 
 function parseDouble(text: string): number {
-  if (/nan/i.test(text)) return Number.NaN;
+  if (/nan/i.test(text)) {
+    return Number.NaN;
+  }
   return /inf/i.test(text) ? (text.startsWith('-') ? -Infinity : Infinity) : Number(text);
 }
 

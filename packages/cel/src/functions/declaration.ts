@@ -44,7 +44,9 @@ export function declare(functions: Readonly<Record<string, Implementation>>): re
 
 function readSignature(signature: string): Omit<Overload, 'call'> {
   const match = /^(?:\((.+)\)\.)?([^()]+)\((.*)\): (.+)$/.exec(signature);
-  if (match === null) throw new Error(`Cannot read the signature "${signature}"`);
+  if (match === null) {
+    throw new Error(`Cannot read the signature "${signature}"`);
+  }
   const [, receiver, name = '', parameters = '', result = ''] = match;
   const types = splitTypes(parameters).map(readType);
   return {
@@ -70,10 +72,16 @@ const PRIMITIVES: Readonly<Record<string, Type>> = {
 
 function readType(text: string): Type {
   const simple = PRIMITIVES[text];
-  if (simple !== undefined) return simple;
-  if (/^[A-Z]$/.test(text)) return parameter(text);
+  if (simple !== undefined) {
+    return simple;
+  }
+  if (/^[A-Z]$/.test(text)) {
+    return parameter(text);
+  }
   const [, name, inner] = /^([^(]+)\((.+)\)$/.exec(text) ?? [undefined, text, undefined];
-  if (inner === undefined) return opaque(name as string);
+  if (inner === undefined) {
+    return opaque(name as string);
+  }
   const [first = DYN, second = DYN] = splitTypes(inner).map(readType);
   switch (name) {
     case 'list':
@@ -95,11 +103,19 @@ function splitTypes(text: string): readonly string[] {
   let start = 0;
   for (let at = 0; at <= text.length; at += 1) {
     const character = text[at];
-    if (character === '(') depth += 1;
-    if (character === ')') depth -= 1;
-    if (character !== undefined && (character !== ',' || depth > 0)) continue;
+    if (character === '(') {
+      depth += 1;
+    }
+    if (character === ')') {
+      depth -= 1;
+    }
+    if (character !== undefined && (character !== ',' || depth > 0)) {
+      continue;
+    }
     const part = text.slice(start, at).trim();
-    if (part !== '') parts.push(part);
+    if (part !== '') {
+      parts.push(part);
+    }
     start = at + 1;
   }
   return parts;

@@ -9,7 +9,9 @@ const exceeded = { failure: 'operation cancelled: actual cost limit exceeded', c
 
 function evaluate(source: string, text: string, costMax?: number): Outcome {
   const compiled = environment.compile(source);
-  if ('error' in compiled) throw new Error(compiled.error);
+  if ('error' in compiled) {
+    throw new Error(compiled.error);
+  }
   return compiled.program.evaluate({ text }, costMax);
 }
 

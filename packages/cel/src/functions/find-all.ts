@@ -30,7 +30,9 @@ export function findAll(program: RE2JS, text: string, limit: bigint): Matches {
   while ((limit < 0n || matches.length < limit) && matcher.find()) {
     matches.push(text.slice(matcher.start(), matcher.end()));
     extraSteps += Math.max(0, metered.furthestRead - matcher.end() - LOOKAHEAD_FREE) * stepsPerCharacter;
-    if (extraSteps > SEARCH_STEPS_MAX) return new Matches(matches, Number.POSITIVE_INFINITY);
+    if (extraSteps > SEARCH_STEPS_MAX) {
+      return new Matches(matches, Number.POSITIVE_INFINITY);
+    }
     metered.furthestRead = 0;
   }
   return new Matches(matches, extraSteps);
@@ -45,13 +47,17 @@ function meteredText(text: string): { furthestRead: number } {
   const metered = Object.assign(Object(text) as object, {
     furthestRead: 0,
     charCodeAt(index: number): number {
-      if (index > metered.furthestRead) metered.furthestRead = index;
+      if (index > metered.furthestRead) {
+        metered.furthestRead = index;
+      }
       return text.charCodeAt(index);
     },
     // Each search first looks for the pattern's literals. Reusing the last answer makes that one pass per literal.
     indexOf(literal: string, from = 0): number {
       const last = lastSearches.get(literal);
-      if (last !== undefined && last.from <= from && (last.found < 0 || last.found >= from)) return last.found;
+      if (last !== undefined && last.from <= from && (last.found < 0 || last.found >= from)) {
+        return last.found;
+      }
       const found = text.indexOf(literal, from);
       lastSearches.set(literal, { from, found });
       return found;

@@ -65,17 +65,25 @@ export function expandFormat(
   let start = 0;
   for (let at = format.indexOf('%'); at >= 0; at = format.indexOf('%', start)) {
     text += format.slice(start, at);
-    if (at + 1 === format.length) return new Failure('unexpected end of string');
+    if (at + 1 === format.length) {
+      return new Failure('unexpected end of string');
+    }
     if (format[at + 1] === '%') {
       text += '%';
       start = at + 2;
       continue;
     }
-    if (index >= count) return new Failure(`index ${index} out of range`);
+    if (index >= count) {
+      return new Failure(`index ${index} out of range`);
+    }
     const read = readClause(format.slice(at + 1));
-    if (read instanceof Failure) return new Failure(`could not parse formatting clause: ${read.message}`);
+    if (read instanceof Failure) {
+      return new Failure(`could not parse formatting clause: ${read.message}`);
+    }
     const written = write(index, read.clause);
-    if (written instanceof Failure) return new Failure(`error during formatting: ${written.message}`);
+    if (written instanceof Failure) {
+      return new Failure(`error during formatting: ${written.message}`);
+    }
     text += written;
     index += 1;
     start = at + 1 + read.length;
@@ -94,7 +102,9 @@ function readClause(text: string): { readonly clause: Clause; readonly length: n
     const cause = 'strconv.Atoi: parsing "": invalid syntax';
     return new Failure(`error while parsing precision: error while converting precision to integer: ${cause}`);
   }
-  if (!Object.hasOwn(CLAUSES, letter)) return new Failure(`unrecognized formatting clause "${letter}"`);
+  if (!Object.hasOwn(CLAUSES, letter)) {
+    return new Failure(`unrecognized formatting clause "${letter}"`);
+  }
   const precision = digits === undefined ? undefined : Number(digits.slice(1));
   return { clause: { letter, precision }, length: length + 1 };
 }

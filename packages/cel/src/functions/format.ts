@@ -25,10 +25,18 @@ function format(text: string, values: ListValue): Value {
 }
 
 function write(value: Value, { letter, precision = 6 }: Clause): string | Failure {
-  if (letter === 's') return formatValue(value);
-  if (letter === 'f') return grouped(value as number, precision);
-  if (letter === 'e') return scientific(value as number);
-  if (typeof value === 'boolean') return value ? '1' : '0';
+  if (letter === 's') {
+    return formatValue(value);
+  }
+  if (letter === 'f') {
+    return grouped(value as number, precision);
+  }
+  if (letter === 'e') {
+    return scientific(value as number);
+  }
+  if (typeof value === 'boolean') {
+    return value ? '1' : '0';
+  }
   const whole = value instanceof Uint ? value.value : value;
   const digits = typeof whole === 'bigint' ? whole.toString(RADIXES[letter]) : hexadecimal(whole);
   return letter === 'X' ? digits.toUpperCase() : digits;
@@ -46,7 +54,9 @@ const DIGITS_MAX = 100;
 
 /** Upstream formats `%f` for the en-US locale, with thousands separators. */
 function grouped(value: number, precision: number): string {
-  if (!Number.isFinite(value)) return new Intl.NumberFormat('en-US').format(value);
+  if (!Number.isFinite(value)) {
+    return new Intl.NumberFormat('en-US').format(value);
+  }
   const digits = Math.min(precision, DIGITS_MAX);
   const [whole = '', fraction] = `${value.toFixed(digits)}${'0'.repeat(precision - digits)}`.split('.');
   const separated = whole.replace(/\B(?=(\d{3})+$)/g, ',');
@@ -57,7 +67,9 @@ const SUPERSCRIPTS = [...'⁰¹²³⁴⁵⁶⁷⁸⁹'];
 
 /** `%e` always has six fraction digits, whatever the precision. */
 function scientific(value: number): string {
-  if (!Number.isFinite(value)) return grouped(value, 0);
+  if (!Number.isFinite(value)) {
+    return grouped(value, 0);
+  }
   const [digits = '', exponent = ''] = value.toExponential(6).split('e');
   const superscript = exponent
     .slice(1)
@@ -72,24 +84,50 @@ function formatValue(value: Value): string | Failure {
 
 /** Formats the scalars that have a plain form; undefined for other values. */
 function formatScalar(value: Value): string | undefined {
-  if (value === null) return 'null';
-  if (typeof value === 'boolean' || typeof value === 'bigint') return String(value);
-  if (typeof value === 'number') return formatDouble(value);
-  if (value instanceof Uint) return String(value.value);
-  if (value instanceof Uint8Array) return new TextDecoder().decode(value);
-  if (value instanceof Timestamp) return formatTimestamp(value);
-  if (value instanceof Duration) return formatDuration(value);
+  if (value === null) {
+    return 'null';
+  }
+  if (typeof value === 'boolean' || typeof value === 'bigint') {
+    return String(value);
+  }
+  if (typeof value === 'number') {
+    return formatDouble(value);
+  }
+  if (value instanceof Uint) {
+    return String(value.value);
+  }
+  if (value instanceof Uint8Array) {
+    return new TextDecoder().decode(value);
+  }
+  if (value instanceof Timestamp) {
+    return formatTimestamp(value);
+  }
+  if (value instanceof Duration) {
+    return formatDuration(value);
+  }
   return value instanceof TypeValue ? value.name : undefined;
 }
 
 /** Inside a list or map, a value is formatted as a CEL literal. */
 function formatNested(value: Value): string | Failure {
-  if (typeof value === 'string') return quote(value);
-  if (typeof value === 'number') return Number.isFinite(value) ? value.toFixed(6) : quote(formatDouble(value));
-  if (value instanceof Uint8Array) return `b${quote(new TextDecoder().decode(value))}`;
-  if (value instanceof Timestamp) return `timestamp(${quote(formatTimestamp(value))})`;
-  if (value instanceof Duration) return `duration(${quote(formatDuration(value))})`;
-  if (value instanceof ListValue) return joined([...value].map(formatNested), '[', ']');
+  if (typeof value === 'string') {
+    return quote(value);
+  }
+  if (typeof value === 'number') {
+    return Number.isFinite(value) ? value.toFixed(6) : quote(formatDouble(value));
+  }
+  if (value instanceof Uint8Array) {
+    return `b${quote(new TextDecoder().decode(value))}`;
+  }
+  if (value instanceof Timestamp) {
+    return `timestamp(${quote(formatTimestamp(value))})`;
+  }
+  if (value instanceof Duration) {
+    return `duration(${quote(formatDuration(value))})`;
+  }
+  if (value instanceof ListValue) {
+    return joined([...value].map(formatNested), '[', ']');
+  }
   if (value instanceof MapValue) {
     const entries = [...value.keys()].map((key) =>
       joined([formatNested(key), formatNested(value.get(key) as Value)], '', '', ':'),

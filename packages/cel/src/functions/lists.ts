@@ -9,8 +9,12 @@ import { declare, type Overload } from './declaration.ts';
 function isSorted(list: ListValue): Value {
   for (let index = 1; index < list.size; index += 1) {
     const order = compare(list.at(index - 1), list.at(index));
-    if (order === undefined) return NO_OVERLOAD;
-    if (order > 0) return false;
+    if (order === undefined) {
+      return NO_OVERLOAD;
+    }
+    if (order > 0) {
+      return false;
+    }
   }
   return true;
 }
@@ -20,8 +24,12 @@ function extreme(name: 'min' | 'max'): (list: ListValue) => Value {
   return (list) => {
     let best: Value | undefined;
     for (const value of list) {
-      if (best !== undefined && compare(value, best) === undefined) return NO_OVERLOAD;
-      if (best === undefined || (compare(value, best) as number) * sign > 0) best = value;
+      if (best !== undefined && compare(value, best) === undefined) {
+        return NO_OVERLOAD;
+      }
+      if (best === undefined || (compare(value, best) as number) * sign > 0) {
+        best = value;
+      }
     }
     return best ?? new Failure(`${name} called on empty list`);
   };
@@ -35,9 +43,13 @@ function sum(type: string, zero: Value): (list: ListValue) => Value {
   return (list) => {
     let total = zero;
     for (const value of list) {
-      if (typeNameOf(value) !== typeNameOf(zero)) return NO_OVERLOAD;
+      if (typeNameOf(value) !== typeNameOf(zero)) {
+        return NO_OVERLOAD;
+      }
       total = plus(total, value);
-      if (total instanceof Failure) return total;
+      if (total instanceof Failure) {
+        return total;
+      }
     }
     return total;
   };
@@ -75,14 +87,22 @@ const kubernetesLists = [
 
 function slice(list: ListValue, start: bigint, end: bigint): Value {
   const call = `cannot slice(${start}, ${end})`;
-  if (start < 0n || end < 0n) return new Failure(`${call}, negative indexes not supported`);
-  if (start > end) return new Failure(`${call}, start index must be less than or equal to end index`);
-  if (end > BigInt(list.size)) return new Failure(`${call}, list is length ${list.size}`);
+  if (start < 0n || end < 0n) {
+    return new Failure(`${call}, negative indexes not supported`);
+  }
+  if (start > end) {
+    return new Failure(`${call}, start index must be less than or equal to end index`);
+  }
+  if (end > BigInt(list.size)) {
+    return new Failure(`${call}, list is length ${list.size}`);
+  }
   return new ArrayList([...list].slice(Number(start), Number(end)));
 }
 
 function flatten(list: ListValue, depth: bigint): Value {
-  if (depth < 0n) return new Failure('level must be non-negative');
+  if (depth < 0n) {
+    return new Failure('level must be non-negative');
+  }
   const flat = (nested: ListValue, levels: bigint): Value[] =>
     [...nested].flatMap((value) => (value instanceof ListValue && levels > 0n ? flat(value, levels - 1n) : [value]));
   return new ArrayList(flat(list, depth));
@@ -90,8 +110,9 @@ function flatten(list: ListValue, depth: bigint): Value {
 
 function sortBy(list: ListValue, keys: ListValue): Value {
   const pairs = [...list].map((value, index) => ({ value, key: keys.at(index) }));
-  if (pairs.some(({ key }) => compare(key, keys.at(0)) === undefined))
+  if (pairs.some(({ key }) => compare(key, keys.at(0)) === undefined)) {
     return new Failure('list elements must have the same type');
+  }
   return new ArrayList(pairs.sort((one, other) => compare(one.key, other.key) ?? 0).map(({ value }) => value));
 }
 

@@ -3,8 +3,12 @@ import { ArrayList, Failure, ListValue, MapValue, Optional, sizeOf, Uint, type V
 import { declare, type Overload } from './declaration.ts';
 
 const isZero = (value: Value): boolean => {
-  if (value === null || value === false || value === '' || value === 0 || value === 0n) return true;
-  if (value instanceof Uint) return value.value === 0n;
+  if (value === null || value === false || value === '' || value === 0 || value === 0n) {
+    return true;
+  }
+  if (value instanceof Uint) {
+    return value.value === 0n;
+  }
   return (
     (value instanceof ListValue || value instanceof MapValue || value instanceof Uint8Array) && sizeOf(value) === 0
   );

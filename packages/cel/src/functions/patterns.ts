@@ -56,11 +56,16 @@ export function cachedPattern(source: string): Pattern {
 /** Go's error message if a pattern is invalid or too large, else undefined. Parses without compiling. */
 export function patternProblem(source: string): string | undefined {
   try {
-    if (patternSize(source) <= PATTERN_SIZE_MAX) new RE2Set().add(source);
-    else return `error parsing regexp: expression too large: more than ${PATTERN_SIZE_MAX} instructions`;
+    if (patternSize(source) <= PATTERN_SIZE_MAX) {
+      new RE2Set().add(source);
+    } else {
+      return `error parsing regexp: expression too large: more than ${PATTERN_SIZE_MAX} instructions`;
+    }
     return undefined;
   } catch (error) {
-    if (error instanceof RE2JSException) return error.message;
+    if (error instanceof RE2JSException) {
+      return error.message;
+    }
     throw error;
   }
 }

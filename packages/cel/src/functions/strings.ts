@@ -8,11 +8,15 @@ import { cachedPattern, patternProblem } from './patterns.ts';
 
 function compilePattern(source: string, text: string): RE2JS | Failure {
   const pattern = cachedPattern(source);
-  if (pattern.size > PATTERN_SIZE_MAX) return new Failure(patternProblem(source) ?? '');
+  if (pattern.size > PATTERN_SIZE_MAX) {
+    return new Failure(patternProblem(source) ?? '');
+  }
   try {
     return pattern.programFor(text);
   } catch (error) {
-    if (error instanceof RE2JSException) return new Failure(error.message);
+    if (error instanceof RE2JSException) {
+      return new Failure(error.message);
+    }
     throw error;
   }
 }
@@ -29,25 +33,36 @@ const outOfRange = (index: bigint): Failure => new Failure(`index out of range: 
 
 function characterAt(text: string, index: bigint): Value {
   const all = [...text];
-  if (index < 0n || index > BigInt(all.length)) return outOfRange(index);
+  if (index < 0n || index > BigInt(all.length)) {
+    return outOfRange(index);
+  }
   return all[Number(index)] ?? '';
 }
 
 /** An offset beyond the end finds nothing; only a negative one is an error. */
 function indexOf(text: string, part: string, from: bigint): Value {
-  if (part === '') return from;
-  if (from < 0n) return outOfRange(from);
+  if (part === '') {
+    return from;
+  }
+  if (from < 0n) {
+    return outOfRange(from);
+  }
   const start = [...text].slice(0, Number(from)).join('').length;
   const at = text.indexOf(part, start);
   return at < 0 ? -1n : BigInt(characters(text.slice(0, at)));
 }
 
 function lastIndexOf(text: string, part: string, from: bigint): Value {
-  if (part === '') return from;
-  if (from < 0n) return outOfRange(from);
+  if (part === '') {
+    return from;
+  }
+  if (from < 0n) {
+    return outOfRange(from);
+  }
   const before = [...text].slice(0, Number(from));
-  if (before.length < from || before.length === characters(text))
+  if (before.length < from || before.length === characters(text)) {
     return from > before.length ? -1n : lastIndexFrom(text, part, text.length);
+  }
   return lastIndexFrom(text, part, before.join('').length);
 }
 
@@ -59,16 +74,24 @@ function lastIndexFrom(text: string, part: string, from: number): bigint {
 function substring(text: string, start: bigint, end: bigint): Value {
   const all = [...text];
   const length = BigInt(all.length);
-  if (start > end) return new Failure(`invalid substring range. start: ${start}, end: ${end}`);
-  if (start < 0n || start > length) return outOfRange(start);
-  if (end < 0n || end > length) return outOfRange(end);
+  if (start > end) {
+    return new Failure(`invalid substring range. start: ${start}, end: ${end}`);
+  }
+  if (start < 0n || start > length) {
+    return outOfRange(start);
+  }
+  if (end < 0n || end > length) {
+    return outOfRange(end);
+  }
   return all.slice(Number(start), Number(end)).join('');
 }
 
 function replace(text: string, old: string, replacement: string, count: bigint): string {
   // An empty text would also be found inside a surrogate pair.
   const sought = old === '' ? /(?:)/gu : old;
-  if (count < 0n) return text.replaceAll(sought, () => replacement);
+  if (count < 0n) {
+    return text.replaceAll(sought, () => replacement);
+  }
   let done = 0n;
   return text.replaceAll(sought, (found) => {
     done += 1n;
@@ -78,8 +101,12 @@ function replace(text: string, old: string, replacement: string, count: bigint):
 
 function split(text: string, separator: string, count: bigint): Value {
   const parts = separator === '' ? [...text] : text.split(separator);
-  if (count === 0n) return new ArrayList([]);
-  if (count < 0n || BigInt(parts.length) <= count) return new ArrayList(parts);
+  if (count === 0n) {
+    return new ArrayList([]);
+  }
+  if (count < 0n || BigInt(parts.length) <= count) {
+    return new ArrayList(parts);
+  }
   const kept = parts.slice(0, Number(count) - 1);
   return new ArrayList([...kept, parts.slice(kept.length).join(separator)]);
 }
@@ -87,7 +114,9 @@ function split(text: string, separator: string, count: bigint): Value {
 function join(list: ListValue, separator: string): Value {
   const parts: string[] = [];
   for (const part of list) {
-    if (typeof part !== 'string') return new Failure('no such overload');
+    if (typeof part !== 'string') {
+      return new Failure('no such overload');
+    }
     parts.push(part);
   }
   return parts.join(separator);
@@ -137,7 +166,9 @@ export const stringFunctions: readonly Overload[] = declare({
   'strings.quote(string): string': quote,
   '(string).find(string): string': (text: string, source: string) => {
     const compiled = compilePattern(source, text);
-    if (compiled instanceof Failure) return compiled;
+    if (compiled instanceof Failure) {
+      return compiled;
+    }
     const matcher = compiled.matcher(text);
     return matcher.find() ? (matcher.group() ?? '') : '';
   },

@@ -115,9 +115,13 @@ export function admissionEnvironment({
 /** Compiles an expression and checks that its type is one of `expected`. An empty list accepts any type. */
 export function compileTo(environment: Environment, source: string, expected: readonly Type[]): Compiled {
   const compiled = environment.compile(source);
-  if ('error' in compiled) return compiled;
+  if ('error' in compiled) {
+    return compiled;
+  }
   const { type } = compiled.program;
-  if (expected.length === 0 || expected.some((candidate) => sameType(candidate, type))) return compiled;
+  if (expected.length === 0 || expected.some((candidate) => sameType(candidate, type))) {
+    return compiled;
+  }
   const names = expected.map(declaredName);
   const description = names.length === 1 ? names[0] : `one of [${names.join(' ')}]`;
   const issues = `must evaluate to ${description} but got ${declaredName(type)}`;

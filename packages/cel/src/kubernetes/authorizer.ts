@@ -95,8 +95,12 @@ const notBlank = (value: string, name: string, next: () => Value): Value =>
   value.trim() === '' ? new Failure(`${name} must not be empty`) : next();
 
 function serviceAccount(authorizer: CheckValue, namespace: string, name: string): Value {
-  if (dns1123SubdomainProblems(name).length > 0) return new Failure('Invalid service account name');
-  if (dns1123LabelProblems(namespace).length > 0) return new Failure('Invalid service account namespace');
+  if (dns1123SubdomainProblems(name).length > 0) {
+    return new Failure('Invalid service account name');
+  }
+  if (dns1123LabelProblems(namespace).length > 0) {
+    return new Failure('Invalid service account namespace');
+  }
   return authorizer.with('Authorizer', { serviceAccount: { namespace, name } });
 }
 

@@ -51,7 +51,9 @@ export type DeviceSelector = Compiled | { readonly isTooComplex: true };
 /** Compiles the CEL selector of a DeviceClass or ResourceClaim. */
 export function compileDeviceSelector(source: string): DeviceSelector {
   const compiled = environment.compile(source);
-  if ('error' in compiled) return compiled;
+  if ('error' in compiled) {
+    return compiled;
+  }
   const { type, checked } = compiled.program;
   if (type.kind !== BOOL.kind && type.kind !== ANY.kind) {
     return compileError(`must evaluate to bool or the unknown type, not ${typeName(type)}`);
@@ -86,7 +88,9 @@ export function deviceValue(driver: string, { attributes = {}, capacity = {} }: 
 }
 
 function attributeValue({ bool, int, string, version }: NonNullable<DeviceFacts['attributes']>[string]): Value {
-  if (version !== undefined) return parseVersion(version);
+  if (version !== undefined) {
+    return parseVersion(version);
+  }
   return int === undefined ? (bool ?? string ?? null) : BigInt(int);
 }
 

@@ -8,7 +8,9 @@ const environment = admissionEnvironment({ isMutation: true });
 function made(source: string): unknown {
   const type = source.startsWith('[') ? JSON_PATCHES : APPLY_CONFIGURATION;
   const compiled = compileTo(environment, source, [type]);
-  if ('error' in compiled) return compiled.error.split('\n')[0];
+  if ('error' in compiled) {
+    return compiled.error.split('\n')[0];
+  }
   const outcome = compiled.program.evaluate({ object: null });
   return 'value' in outcome ? toJson(outcome.value) : outcome.failure;
 }

@@ -15,7 +15,9 @@ export const JSON_PATCHES = listOf(JSON_PATCH);
 
 /** Resolves the object types that only mutations can construct. */
 export function mutationObjects(name: string): Type | undefined {
-  if (name === 'JSONPatch') return JSON_PATCH;
+  if (name === 'JSONPatch') {
+    return JSON_PATCH;
+  }
   return /^Object(\.[A-Za-z_]\w*)*$/.test(name) ? { kind: 'object', name, fields: anyFields } : undefined;
 }
 

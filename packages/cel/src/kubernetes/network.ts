@@ -85,7 +85,9 @@ function ip(text: string): IpValue | Failure {
       `IP Address ${quoted} parse error during conversion from string: ParseAddr(${quoted}): unable to parse IP`,
     );
   }
-  if (text.includes('%')) return new Failure(`IP address ${quoted} with zone value is not allowed`);
+  if (text.includes('%')) {
+    return new Failure(`IP address ${quoted} with zone value is not allowed`);
+  }
   return isMapped(address) ? new Failure(`IPv4-mapped IPv6 address ${quoted} is not allowed`) : new IpValue(address);
 }
 
@@ -94,9 +96,12 @@ const CIDR_ERROR = 'network address parse error during conversion from string';
 function cidr(text: string): CidrValue | Failure {
   const [, host = '', length = ''] = /^([^/%]+)\/(0|[1-9]\d{0,2})$/.exec(text) ?? [];
   const address = parseStrictIp(host);
-  if (address === undefined || Number(length) > address.length * 8) return new Failure(`${CIDR_ERROR}: ${CIDR_ERROR}`);
-  if (isMapped(address))
+  if (address === undefined || Number(length) > address.length * 8) {
+    return new Failure(`${CIDR_ERROR}: ${CIDR_ERROR}`);
+  }
+  if (isMapped(address)) {
     return new Failure(`${CIDR_ERROR}: IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed`);
+  }
   return new CidrValue(new IpValue(address), Number(length));
 }
 

@@ -27,7 +27,9 @@ export class Budget {
   /** @throws OutOfBudget */
   spend(units: number): void {
     this.#remaining -= units;
-    if (this.#remaining < 0) throw new OutOfBudget();
+    if (this.#remaining < 0) {
+      throw new OutOfBudget();
+    }
   }
 }
 
@@ -43,7 +45,9 @@ export type Variables = Readonly<Record<string, Value>>;
 
 /** @throws OutOfBudget */
 export function run({ source, compiled }: Expression, variables: Variables, budget: Budget): Result {
-  if ('error' in compiled) return { failure: `compilation error: ${compiled.error}` };
+  if ('error' in compiled) {
+    return { failure: `compilation error: ${compiled.error}` };
+  }
   const outcome = compiled.program.evaluate(variables);
   budget.spend(outcome.cost);
   return 'value' in outcome ? outcome : { failure: `expression '${source}' resulted in error: ${outcome.failure}` };
@@ -63,15 +67,22 @@ export function matchAll(conditions: readonly Condition[], variables: Variables)
   try {
     for (const condition of conditions) {
       const result = run(condition, variables, budget);
-      if ('failure' in result) failures.add(result.failure);
-      else if (result.value === false) return { matches: false };
+      if ('failure' in result) {
+        failures.add(result.failure);
+      } else if (result.value === false) {
+        return { matches: false };
+      }
     }
   } catch (error) {
-    if (error instanceof OutOfBudget) return { failure: error.message };
+    if (error instanceof OutOfBudget) {
+      return { failure: error.message };
+    }
     throw error;
   }
   const [first, ...rest] = failures;
-  if (first === undefined) return { matches: true };
+  if (first === undefined) {
+    return { matches: true };
+  }
   return { failure: rest.length === 0 ? first : `[${[first, ...rest].join(', ')}]` };
 }
 
@@ -96,7 +107,9 @@ export class LazyVariables extends MapValue {
 
   override get(name: Value): Value | undefined {
     const expression = typeof name === 'string' ? this.#expressions.get(name) : undefined;
-    if (typeof name !== 'string' || expression === undefined) return undefined;
+    if (typeof name !== 'string' || expression === undefined) {
+      return undefined;
+    }
     let value = this.#values.get(name);
     if (value === undefined) {
       value = this.#evaluate(name, expression);
@@ -115,7 +128,9 @@ export class LazyVariables extends MapValue {
 
   #evaluate(name: string, { compiled }: Expression): Value {
     const prefix = `composited variable ${JSON.stringify(name)} fails to`;
-    if ('error' in compiled) return new Failure(`${prefix} compile: ${compiled.error}`);
+    if ('error' in compiled) {
+      return new Failure(`${prefix} compile: ${compiled.error}`);
+    }
     const outcome = compiled.program.evaluate(this.#variables);
     this.#budget.spend(outcome.cost);
     return 'value' in outcome ? outcome.value : new Failure(`${prefix} evaluate: ${outcome.failure}`);

@@ -35,7 +35,9 @@ class UrlValue extends OpaqueValue {
  */
 export function parseUrl(text: string): Parts | string {
   const problem = requestUriProblem(text);
-  if (problem !== undefined) return `parse ${JSON.stringify(text)}: ${problem}`;
+  if (problem !== undefined) {
+    return `parse ${JSON.stringify(text)}: ${problem}`;
+  }
   const [, scheme = '', rest = ''] = /^(?:([a-zA-Z][a-zA-Z0-9+.-]*):)?(.*)$/s.exec(text) ?? [];
   const [, authority, path = '', query = ''] = /^(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?/.exec(rest) ?? [];
   const host = scheme === '' ? '' : (authority ?? '').replace(/^.*@/, '');

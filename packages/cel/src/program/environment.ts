@@ -95,12 +95,18 @@ export class Environment {
 
   compile(source: string): Compiled {
     const parsed = parse(source, this.#bind);
-    if ('issues' in parsed) return issuesError(source, parsed.issues);
+    if ('issues' in parsed) {
+      return issuesError(source, parsed.issues);
+    }
     const checked = check(parsed.expression, this.#declarations);
     const issues = checked.issues.length > 0 ? checked.issues : checkLiterals(checked);
-    if (issues.length > 0) return issuesError(source, issues);
+    if (issues.length > 0) {
+      return issuesError(source, issues);
+    }
     const failure = constantFailure(checked);
-    if (failure !== undefined) return compileError(`program instantiation failed: ${failure}`);
+    if (failure !== undefined) {
+      return compileError(`program instantiation failed: ${failure}`);
+    }
     const step = new Planner(checked).plan(parsed.expression);
     const type = checked.types.get(parsed.expression) ?? DYN;
     return { program: { type, checked, evaluate: (variables, costMax) => evaluate(step, variables, costMax) } };
@@ -127,14 +133,18 @@ function evaluate(step: Step, variables: Readonly<Record<string, Value>>, costMa
   try {
     const value = step(frame);
     // The caller may convert the result to JSON, which walks all of it.
-    if (typeof value === 'object') frame.charge(walkSurcharge([value]));
+    if (typeof value === 'object') {
+      frame.charge(walkSurcharge([value]));
+    }
     return value instanceof Failure
       ? { failure: value.message, cost: frame.cost, costExceeded: false }
       : { value, cost: frame.cost };
   } catch (error) {
     // V8 throws a RangeError before it allocates a string beyond its maximum length, which would exceed any cost limit.
     const exceeded = error instanceof RangeError ? new CostExceeded() : error;
-    if (!(exceeded instanceof CostExceeded)) throw error;
+    if (!(exceeded instanceof CostExceeded)) {
+      throw error;
+    }
     return { failure: exceeded.message, cost: frame.cost, costExceeded: true };
   }
 }

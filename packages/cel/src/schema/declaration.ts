@@ -66,7 +66,9 @@ export function sizeMaxAt(root: Declaration, path: readonly string[]): number | 
   let current: Declaration | undefined = root;
   for (const part of path.slice(1)) {
     // Keys have no declared length, which upstream counts as 0.
-    if (part === '@keys') return current?.type.kind === 'map' ? 0 : undefined;
+    if (part === '@keys') {
+      return current?.type.kind === 'map' ? 0 : undefined;
+    }
     const isInside = part === '@items' || part === '@values';
     current = isInside ? current?.element : current?.fields.get(part)?.declaration;
   }
@@ -119,7 +121,9 @@ type Declare = (more: Partial<Declaration> & Pick<Declaration, 'type'>) => Decla
 
 function declareList({ items, maxItems }: Schema, name: string, declare: Declare): Declaration | undefined {
   const element = items === undefined ? undefined : declareSchema(items, `${name}.@idx`);
-  if (element === undefined) return undefined;
+  if (element === undefined) {
+    return undefined;
+  }
   const sizeMax = Math.max(0, Number(maxItems ?? Math.floor((REQUEST_SIZE_MAX - 2) / (element.jsonSizeMin + 1))));
   return declare({ type: listOf(element.type), element, sizeMax, jsonSizeMin: 2 });
 }
@@ -131,7 +135,9 @@ function declareMap(
   declare: Declare,
 ): Declaration | undefined {
   const element = declareSchema(values, `${name}.@elem`);
-  if (element === undefined) return undefined;
+  if (element === undefined) {
+    return undefined;
+  }
   const sizeMax = Math.max(0, Number(maxProperties ?? Math.floor((REQUEST_SIZE_MAX - 2) / (element.jsonSizeMin + 6))));
   return declare({ type: mapOf(STRING, element.type), element, sizeMax, jsonSizeMin: 2 });
 }
@@ -141,17 +147,25 @@ function declareObject(schema: Schema, name: string, declare: Declare): Declarat
   let jsonSizeMin = 2;
   for (const [property, inner] of Object.entries(schema.properties ?? {})) {
     const declaration = declareSchema(inner, `${name}.${property}`);
-    if (declaration === undefined) continue;
+    if (declaration === undefined) {
+      continue;
+    }
     const escaped = escapeProperty(property);
-    if (escaped !== undefined) fields.set(escaped, { property, declaration });
+    if (escaped !== undefined) {
+      fields.set(escaped, { property, declaration });
+    }
     const isAlwaysPresent = schema.required?.includes(property) === true && inner.default === undefined;
-    if (isAlwaysPresent) jsonSizeMin += property.length + declaration.jsonSizeMin + 4;
+    if (isAlwaysPresent) {
+      jsonSizeMin += property.length + declaration.jsonSizeMin + 4;
+    }
   }
   const types = new Map<string, Type>();
   for (const [escaped, { property, declaration }] of fields) {
     types.set(escaped, declaration.type);
     // A reserved word also names its field as it is. As upstream, cost estimation knows no size under that name.
-    if (isReserved(property)) types.set(property, declaration.type);
+    if (isReserved(property)) {
+      types.set(property, declaration.type);
+    }
   }
   return declare({ type: objectType(name, types), schema, fields, jsonSizeMin });
 }
@@ -162,7 +176,9 @@ const STRING_SCHEMA: Schema = { type: 'string' };
 function withMetadata(schema: Schema): Schema {
   const { kind, apiVersion, metadata } = schema.properties ?? {};
   const names = [metadata?.properties?.['name'], metadata?.properties?.['generateName']];
-  if ([kind, apiVersion, ...names].every((property) => property?.type === 'string')) return schema;
+  if ([kind, apiVersion, ...names].every((property) => property?.type === 'string')) {
+    return schema;
+  }
   const named: Schema = { type: 'object', properties: { name: STRING_SCHEMA, generateName: STRING_SCHEMA } };
   return {
     ...schema,

@@ -14,7 +14,9 @@ const ESCAPES: Readonly<Record<string, string>> = {
 
 /** Escapes a property name to a CEL identifier; undefined if it cannot be escaped. */
 export function escapeProperty(name: string): string | undefined {
-  if (!/^[A-Za-z_./-][A-Za-z0-9_./-]*$/.test(name)) return undefined;
+  if (!/^[A-Za-z_./-][A-Za-z0-9_./-]*$/.test(name)) {
+    return undefined;
+  }
   return RESERVED.has(name) ? `__${name}__` : name.replace(/__|[./-]/g, (found) => ESCAPES[found] as string);
 }
 

@@ -14,7 +14,9 @@ type JsonObject = Readonly<Record<string, unknown>>;
  * @param declaration without one, values keep their JSON types, and integers become ints
  */
 export function fromJson(json: unknown, declaration?: Declaration): Value {
-  if (declaration !== undefined) return fromDeclared(json, declaration);
+  if (declaration !== undefined) {
+    return fromDeclared(json, declaration);
+  }
   switch (typeof json) {
     case 'string':
     case 'boolean':
@@ -23,7 +25,9 @@ export function fromJson(json: unknown, declaration?: Declaration): Value {
     case 'number':
       return isInt64(json) ? BigInt(json) : json;
     case 'object':
-      if (json === null) return null;
+      if (json === null) {
+        return null;
+      }
       return Array.isArray(json) ? new JsonList(json, undefined) : new JsonMap(json as JsonObject, undefined);
     default:
       return null;
@@ -78,7 +82,9 @@ function fromString(text: string, format: string | undefined): Value {
     case 'date-time':
       return parseTimestamp(text) ?? new Failure(`Invalid date-time formatted string ${text}`);
     case 'byte':
-      if (!BASE64.test(text)) return new Failure(`Invalid byte formatted string ${text}`);
+      if (!BASE64.test(text)) {
+        return new Failure(`Invalid byte formatted string ${text}`);
+      }
       return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
     default:
       return text;
@@ -141,11 +147,15 @@ class KeyedList extends ListValue {
   }
 
   override equals(other: ListValue): boolean {
-    if (other.size !== this.size) return false;
+    if (other.size !== this.size) {
+      return false;
+    }
     const byKey = new Map([...this].map((value) => [this.#keyOf(value), value]));
     for (const value of other) {
       const match = byKey.get(this.#keyOf(value));
-      if (match === undefined || !equal(match, value)) return false;
+      if (match === undefined || !equal(match, value)) {
+        return false;
+      }
     }
     return true;
   }
@@ -156,8 +166,11 @@ class KeyedList extends ListValue {
     for (const value of other) {
       const key = this.#keyOf(value);
       const index = indexes.get(key);
-      if (index === undefined) indexes.set(key, values.push(value) - 1);
-      else values[index] = value;
+      if (index === undefined) {
+        indexes.set(key, values.push(value) - 1);
+      } else {
+        values[index] = value;
+      }
     }
     return new KeyedList(new ArrayList(values), this.#keyOf);
   }
@@ -191,17 +204,23 @@ class JsonMap extends MapValue {
   }
 
   override get(key: Value): Value | undefined {
-    if (typeof key !== 'string') return undefined;
+    if (typeof key !== 'string') {
+      return undefined;
+    }
     const field = this.#declaration?.fields.get(isReserved(key) ? `__${key}__` : key);
     const property = field?.property ?? key;
-    if (!Object.hasOwn(this.#object, property) || this.#isAbsent(property)) return undefined;
+    if (!Object.hasOwn(this.#object, property) || this.#isAbsent(property)) {
+      return undefined;
+    }
     const json = this.#object[property];
     return json === undefined ? undefined : fromJson(json, field?.declaration ?? this.#declaration?.element);
   }
 
   override *keys(): Iterable<Value> {
     const fields = this.#declaration?.fields;
-    for (const property of this.#properties()) yield fields?.size ? (escapeProperty(property) ?? property) : property;
+    for (const property of this.#properties()) {
+      yield fields?.size ? (escapeProperty(property) ?? property) : property;
+    }
   }
 
   override get typeName(): string | undefined {

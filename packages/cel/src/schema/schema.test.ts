@@ -55,7 +55,9 @@ const old = { ...spec, set: ['b', 'a'], keyed: [...spec.keyed].reverse() };
 
 function outcome(source: string): unknown {
   const compiled = environment.compile(source);
-  if ('error' in compiled) return compiled.issues?.split('\n')[0];
+  if ('error' in compiled) {
+    return compiled.issues?.split('\n')[0];
+  }
   const asValue = (of: object) => fromJson({ metadata: { name: 'web' }, spec: of }, declaration);
   const result = compiled.program.evaluate({ self: asValue(spec), oldSelf: asValue(old) });
   return 'failure' in result ? result.failure : result.value;

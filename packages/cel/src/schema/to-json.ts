@@ -29,16 +29,33 @@ export class Misnamed extends NotJson {
  * @throws NotJson
  */
 export function toJson(value: Value, path = ''): unknown {
-  if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number')
+  if (value === null || typeof value === 'string' || typeof value === 'boolean' || typeof value === 'number') {
     return value;
-  if (typeof value === 'bigint') return jsonInteger(value);
-  if (value instanceof Uint) return jsonInteger(value.value);
-  if (value instanceof Uint8Array) return btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join(''));
-  if (value instanceof Timestamp) return formatTimestamp(value);
-  if (value instanceof Duration) return formatDuration(value);
-  if (value instanceof ListValue) return [...value].map((element) => toJson(element, path));
-  if (value instanceof MapValue) return mapToJson(value, path);
-  if (value instanceof Optional && value.value !== undefined) return toJson(value.value, path);
+  }
+  if (typeof value === 'bigint') {
+    return jsonInteger(value);
+  }
+  if (value instanceof Uint) {
+    return jsonInteger(value.value);
+  }
+  if (value instanceof Uint8Array) {
+    return btoa(Array.from(value, (byte) => String.fromCharCode(byte)).join(''));
+  }
+  if (value instanceof Timestamp) {
+    return formatTimestamp(value);
+  }
+  if (value instanceof Duration) {
+    return formatDuration(value);
+  }
+  if (value instanceof ListValue) {
+    return [...value].map((element) => toJson(element, path));
+  }
+  if (value instanceof MapValue) {
+    return mapToJson(value, path);
+  }
+  if (value instanceof Optional && value.value !== undefined) {
+    return toJson(value.value, path);
+  }
   const typeName =
     value instanceof TypeValue
       ? 'type'

@@ -86,8 +86,12 @@ export function call(name: string, offset: number, ...args: readonly Expression[
 
 /** The dotted name `a.b.c`, if the expression consists only of selections on an identifier. */
 export function qualifiedName(expression: Expression): string | undefined {
-  if (expression.kind === 'identifier') return expression.name;
-  if (expression.kind !== 'select' || expression.presence) return undefined;
+  if (expression.kind === 'identifier') {
+    return expression.name;
+  }
+  if (expression.kind !== 'select' || expression.presence) {
+    return undefined;
+  }
   const prefix = qualifiedName(expression.operand);
   return prefix === undefined ? undefined : `${prefix}.${expression.field}`;
 }
@@ -97,7 +101,9 @@ export function* walk(expression: Expression): Generator<Expression> {
   const waiting = [expression];
   for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
     yield next;
-    for (const child of children(next).toReversed()) waiting.push(child);
+    for (const child of children(next).toReversed()) {
+      waiting.push(child);
+    }
   }
 }
 

@@ -22,7 +22,9 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
     .sort((one, other) => one.line - other.line || one.column - other.column)
     .map(({ issue, line, column, text, before }) => {
       const heading = `ERROR: <input>:${line}:${column + 1}: ${issue.message}`;
-      if (line < 0 || utf8Length(text) > SHOWN_LINE_BYTES_MAX) return heading;
+      if (line < 0 || utf8Length(text) > SHOWN_LINE_BYTES_MAX) {
+        return heading;
+      }
       // Upstream treats every non-ASCII character as wide, and underlines it with full-width marks.
       const dots = before.replace(/(\p{ASCII}+)|./gsu, (_, narrow?: string) =>
         narrow === undefined ? '．' : '.'.repeat(narrow.length),
@@ -30,7 +32,9 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
       const mark = (text[before.length] ?? '') > '\u007f' ? '＾' : '^';
       return `${heading}\n | ${text.replaceAll('\t', ' ')}\n | ${dots}${mark}`;
     });
-  if (issues.length > ISSUES_MAX) shown.push(`${issues.length - ISSUES_MAX} more errors were truncated`);
+  if (issues.length > ISSUES_MAX) {
+    shown.push(`${issues.length - ISSUES_MAX} more errors were truncated`);
+  }
   return shown.join('\n');
 }
 
@@ -44,7 +48,9 @@ interface Position {
 }
 
 function position(source: string, offset: number): Position {
-  if (offset === NO_OFFSET) return { line: -1, column: -1, text: '', before: '' };
+  if (offset === NO_OFFSET) {
+    return { line: -1, column: -1, text: '', before: '' };
+  }
   const lines = source.slice(0, offset).split('\n');
   const before = lines.at(-1) ?? '';
   const end = source.indexOf('\n', offset);

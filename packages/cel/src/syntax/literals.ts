@@ -47,8 +47,12 @@ function unquote(text: string): string {
 function unescaped(content: string): string {
   return content.replace(ESCAPE, (_, hex?: string, short?: string, long?: string, octal?: string, named?: string) => {
     const digits = hex ?? short ?? long;
-    if (digits !== undefined) return codePoint(Number.parseInt(digits, 16));
-    if (octal !== undefined) return codePoint(Number.parseInt(octal, 8));
+    if (digits !== undefined) {
+      return codePoint(Number.parseInt(digits, 16));
+    }
+    if (octal !== undefined) {
+      return codePoint(Number.parseInt(octal, 8));
+    }
     return NAMED[named as string] ?? (named as string);
   });
 }
@@ -59,9 +63,13 @@ const codePoint = (value: number): string => (value > 0x10ffff ? '�' : String.
 function unquoteBytes(text: string): Uint8Array {
   const { content, raw } = body(text);
   const encoder = new TextEncoder();
-  if (raw || !content.includes('\\')) return encoder.encode(content);
+  if (raw || !content.includes('\\')) {
+    return encoder.encode(content);
+  }
   const bytes = [...content.matchAll(ESCAPE_OR_TEXT)].flatMap(([part, hex, , , octal]) => {
-    if (hex !== undefined) return Number.parseInt(hex, 16);
+    if (hex !== undefined) {
+      return Number.parseInt(hex, 16);
+    }
     return octal === undefined ? [...encoder.encode(unescaped(part))] : Number.parseInt(octal, 8);
   });
   return Uint8Array.from(bytes);

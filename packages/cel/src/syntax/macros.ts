@@ -16,26 +16,32 @@ import type { Issue } from './issue.ts';
  */
 export function expandMacro(call: Call, bind: boolean): Expression | Issue | undefined {
   const { target, arguments: args, name, offset } = call;
-  if (target === undefined)
+  if (target === undefined) {
     return name === 'has' && args.length === 1 ? presence(args[0] as Expression, offset) : undefined;
+  }
   if (bind && name === 'bind' && args.length === 3 && target.kind === 'identifier' && target.name === 'cel') {
     return binding(call);
   }
   const macro = MACROS.get(`${name}/${args.length}`);
-  if (macro === undefined) return undefined;
+  if (macro === undefined) {
+    return undefined;
+  }
   const names = args.slice(0, macro.variables);
   const invalid = names.find((argument) => argument.kind !== 'identifier' || argument.name.startsWith('.'));
-  if (invalid !== undefined) return { message: macro.invalidVariable, offset: invalid.offset };
+  if (invalid !== undefined) {
+    return { message: macro.invalidVariable, offset: invalid.offset };
+  }
   const variables = names.map((argument) => (argument as Identifier).name);
   if (variables.length === 2 && variables[0] === variables[1]) {
     return { message: `duplicate variable name: ${variables[1]}`, offset: (names[1] as Expression).offset };
   }
   const reservedIndex = variables.indexOf('__result__');
-  if (reservedIndex >= 0)
+  if (reservedIndex >= 0) {
     return {
       message: 'iteration variable overwrites accumulator variable',
       offset: (names[reservedIndex] as Expression).offset,
     };
+  }
   return macro.expand({ target, variables, rest: args.slice(macro.variables), offset });
 }
 

@@ -47,7 +47,9 @@ export function parse(source: string, bind: boolean): Parsed {
     };
   }
   const { tokens, issues } = tokenize(source);
-  if (issues.length >= ISSUES_MAX) return { issues };
+  if (issues.length >= ISSUES_MAX) {
+    return { issues };
+  }
   const parser = new Parser(tokens, [...issues], bind);
   const expression = parser.parseSource();
   return expression === undefined || parser.issues.length > 0 ? { issues: parser.issues } : { expression };
@@ -74,10 +76,14 @@ class Parser {
   parseSource(): Expression | undefined {
     try {
       const expression = this.#expression();
-      if (this.#next.kind === 'end') return this.#checkSize(expression);
+      if (this.#next.kind === 'end') {
+        return this.#checkSize(expression);
+      }
       return this.#unexpected('<EOF>', ({ kind }) => kind === 'end');
     } catch (error) {
-      if (error instanceof SyntaxStop) return undefined;
+      if (error instanceof SyntaxStop) {
+        return undefined;
+      }
       throw error;
     }
   }
@@ -88,9 +94,13 @@ class Parser {
     let nodes = 0;
     for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
       nodes += 1;
-      if (nodes > nodesMax) this.#tooLarge(`the expression has more than ${nodesMax} parts with its macros expanded`);
+      if (nodes > nodesMax) {
+        this.#tooLarge(`the expression has more than ${nodesMax} parts with its macros expanded`);
+      }
       const counted = next.countedAbove + (this.#counted.has(next.expression) ? 1 : 0);
-      if (counted > DEPTH_MAX || next.depth > TREE_DEPTH_MAX) this.#tooLarge('max recursion depth exceeded');
+      if (counted > DEPTH_MAX || next.depth > TREE_DEPTH_MAX) {
+        this.#tooLarge('max recursion depth exceeded');
+      }
       for (const expression of children(next.expression)) {
         waiting.push({ expression, depth: next.depth + 1, countedAbove: counted });
       }
@@ -119,23 +129,30 @@ class Parser {
 
   #accept(...symbols: readonly string[]): Token | undefined {
     const token = this.#next;
-    if (token.kind !== 'symbol' || !symbols.includes(token.text)) return undefined;
+    if (token.kind !== 'symbol' || !symbols.includes(token.text)) {
+      return undefined;
+    }
     this.#position += 1;
     return token;
   }
 
   #expect(symbol: string): Token {
     const token = this.#accept(symbol);
-    if (token !== undefined) return token;
+    if (token !== undefined) {
+      return token;
+    }
     const couldFollow = symbol === ':' ? startsOperand(this.#next) : this.#next.kind === 'end';
-    if (couldFollow) return this.#stop(`missing '${symbol}' at '${this.#next.text}'`);
+    if (couldFollow) {
+      return this.#stop(`missing '${symbol}' at '${this.#next.text}'`);
+    }
     return this.#unexpected(`'${symbol}'`, isSymbol(symbol));
   }
 
   /** Expects a comma, or the closing bracket of a literal. */
   #separate(close: string): void {
-    if (this.#accept(',') === undefined && !isSymbol(close)(this.#next))
+    if (this.#accept(',') === undefined && !isSymbol(close)(this.#next)) {
       this.#unexpected(`{'${close}', ','}`, isSymbol(close, ','));
+    }
   }
 
   /** As ANTLR: the next token is "extraneous" if the one after it is expected, else "mismatched". */
@@ -147,7 +164,9 @@ class Parser {
 
   #expression(): Expression {
     this.#depth += 1;
-    if (this.#depth > DEPTH_MAX) this.#tooLarge(`expression recursion limit exceeded: ${DEPTH_MAX}`);
+    if (this.#depth > DEPTH_MAX) {
+      this.#tooLarge(`expression recursion limit exceeded: ${DEPTH_MAX}`);
+    }
     const condition = this.#logical('||');
     const question = this.#accept('?');
     let result = condition;
@@ -189,11 +208,17 @@ class Parser {
 
   #unary(): Expression {
     const first = this.#accept('!', '-');
-    if (first === undefined) return this.#member(this.#primary());
+    if (first === undefined) {
+      return this.#member(this.#primary());
+    }
     const isNumber = this.#next.kind === 'int' || this.#next.kind === 'double';
-    if (first.text === '-' && isNumber) return this.#member(this.#literal(first));
+    if (first.text === '-' && isNumber) {
+      return this.#member(this.#literal(first));
+    }
     let count = 1;
-    while (this.#accept(first.text) !== undefined) count += 1;
+    while (this.#accept(first.text) !== undefined) {
+      count += 1;
+    }
     const operand = this.#member(this.#primary());
     return count % 2 === 0 ? operand : call(first.text === '!' ? '!_' : '-_', first.offset, operand);
   }
@@ -207,7 +232,9 @@ class Parser {
         continue;
       }
       const bracket = this.#accept('[');
-      if (bracket === undefined) return result;
+      if (bracket === undefined) {
+        return result;
+      }
       const optional = this.#accept('?') !== undefined;
       const index = this.#expression();
       this.#expect(']');
@@ -225,34 +252,55 @@ class Parser {
     }
     this.#position += 1;
     const open = optional ? undefined : this.#accept('(');
-    if (open !== undefined) return this.#call(name, open, operand);
-    if (!optional) return { kind: 'select', offset: dot.offset, operand, field: name.text, presence: false };
+    if (open !== undefined) {
+      return this.#call(name, open, operand);
+    }
+    if (!optional) {
+      return { kind: 'select', offset: dot.offset, operand, field: name.text, presence: false };
+    }
     return call('_?._', dot.offset, operand, { kind: 'literal', offset: name.offset, value: name.text });
   }
 
   #call(name: Token, open: Token, target: Expression | undefined): Expression {
     const args: Expression[] = [];
     if (this.#accept(')') === undefined) {
-      do args.push(this.#expression());
-      while (this.#accept(',') !== undefined);
+      do {
+        args.push(this.#expression());
+      } while (this.#accept(',') !== undefined);
       this.#expect(')');
     }
     const plain: Call = { kind: 'call', offset: open.offset, name: name.text, target, arguments: args };
     const expanded = expandMacro(plain, this.#bind);
-    if (expanded === undefined) return plain;
-    if ('kind' in expanded) return expanded;
+    if (expanded === undefined) {
+      return plain;
+    }
+    if ('kind' in expanded) {
+      return expanded;
+    }
     this.issues.push(expanded);
     return plain;
   }
 
   #primary(): Expression {
     const token = this.#next;
-    if (token.kind === 'identifier') return this.#name('');
-    if (token.kind !== 'symbol' || ['true', 'false', 'null'].includes(token.text)) return this.#literal(undefined);
-    if (this.#accept('.') !== undefined) return this.#name('.');
-    if (this.#accept('[') !== undefined) return this.#list(token.offset);
-    if (this.#accept('{') !== undefined) return this.#map(token.offset);
-    if (this.#accept('(') === undefined) return this.#literal(undefined);
+    if (token.kind === 'identifier') {
+      return this.#name('');
+    }
+    if (token.kind !== 'symbol' || ['true', 'false', 'null'].includes(token.text)) {
+      return this.#literal(undefined);
+    }
+    if (this.#accept('.') !== undefined) {
+      return this.#name('.');
+    }
+    if (this.#accept('[') !== undefined) {
+      return this.#list(token.offset);
+    }
+    if (this.#accept('{') !== undefined) {
+      return this.#map(token.offset);
+    }
+    if (this.#accept('(') === undefined) {
+      return this.#literal(undefined);
+    }
     const inner = this.#expression();
     this.#expect(')');
     return inner;
@@ -267,19 +315,26 @@ class Parser {
     this.#position += 1;
     const offset = minus?.offset ?? token.offset;
     const read = literalValue(token, minus !== undefined);
-    if ('value' in read) return { kind: 'literal', offset, value: read.value };
+    if ('value' in read) {
+      return { kind: 'literal', offset, value: read.value };
+    }
     this.issues.push({ message: read.error, offset });
     return { kind: 'literal', offset, value: null };
   }
 
   #name(leadingDot: string): Expression {
     const token = this.#next;
-    if (token.kind !== 'identifier') return this.#stop(`no viable alternative at input '.${token.text}'`);
+    if (token.kind !== 'identifier') {
+      return this.#stop(`no viable alternative at input '.${token.text}'`);
+    }
     this.#position += 1;
-    if (RESERVED.has(token.text))
+    if (RESERVED.has(token.text)) {
       this.issues.push({ message: `reserved identifier: ${token.text}`, offset: token.offset });
+    }
     const open = this.#accept('(');
-    if (open !== undefined) return this.#call(token, open, undefined);
+    if (open !== undefined) {
+      return this.#call(token, open, undefined);
+    }
     return this.#object(token) ?? { kind: 'identifier', offset: token.offset, name: leadingDot + token.text };
   }
 
@@ -292,14 +347,17 @@ class Parser {
       at += 2;
     }
     const brace = this.#tokens[at];
-    if (brace?.kind !== 'symbol' || brace.text !== '{') return undefined;
+    if (brace?.kind !== 'symbol' || brace.text !== '{') {
+      return undefined;
+    }
     this.#position = at + 1;
     const fields: ObjectLiteral['fields'][number][] = [];
     while (this.#accept('}') === undefined) {
       const optional = this.#accept('?') !== undefined;
       const name = this.#next;
-      if (name.kind !== 'identifier')
+      if (name.kind !== 'identifier') {
         return this.#stop(`mismatched input '${name.text}' expecting {'}', ',', '?', IDENTIFIER}`);
+      }
       this.#position += 1;
       const colon = this.#expect(':');
       fields.push({ offset: colon.offset, name: name.text, value: this.#expression(), optional });
@@ -311,7 +369,9 @@ class Parser {
   #list(offset: number): ListLiteral {
     const elements: ListLiteral['elements'][number][] = [];
     while (this.#accept(']') === undefined) {
-      if (this.#next.kind === 'end') this.#expect(']');
+      if (this.#next.kind === 'end') {
+        this.#expect(']');
+      }
       const optional = this.#accept('?') !== undefined;
       elements.push({ value: this.#expression(), optional });
       this.#separate(']');
@@ -322,7 +382,9 @@ class Parser {
   #map(offset: number): MapLiteral {
     const entries: MapLiteral['entries'][number][] = [];
     while (this.#accept('}') === undefined) {
-      if (this.#next.kind === 'end') this.#expect('}');
+      if (this.#next.kind === 'end') {
+        this.#expect('}');
+      }
       const optional = this.#accept('?') !== undefined;
       const key = this.#expression();
       this.#expect(':');
@@ -349,7 +411,9 @@ function balance(
   low: number,
   high: number,
 ): Expression {
-  if (offsets.length === 0) return terms[0] as Expression;
+  if (offsets.length === 0) {
+    return terms[0] as Expression;
+  }
   const middle = Math.floor((low + high + 1) / 2);
   const left = middle === low ? (terms[middle] as Expression) : balance(name, terms, offsets, low, middle - 1);
   const right = middle === high ? (terms[middle + 1] as Expression) : balance(name, terms, offsets, middle + 1, high);

@@ -43,7 +43,9 @@ export function tokenize(source: string): { readonly tokens: readonly Token[]; r
       const length = unknownLength(source, offset);
       const text = source.slice(offset, offset + length);
       const isEscapedName = text.startsWith('`') && text.length > 1;
-      if (isEscapedName) tokens.push({ kind: 'identifier', text: text.slice(1, -1), offset });
+      if (isEscapedName) {
+        tokens.push({ kind: 'identifier', text: text.slice(1, -1), offset });
+      }
       issues.push({
         message: isEscapedName ? "unsupported syntax: '`'" : `Syntax error: token recognition error at: '${text}'`,
         offset,
@@ -63,7 +65,9 @@ function tokenAt(source: string, offset: number): Token | undefined {
   for (const [kind, pattern] of TOKEN_PATTERNS) {
     pattern.lastIndex = offset;
     const text = pattern.exec(source)?.[0];
-    if (text === undefined) continue;
+    if (text === undefined) {
+      continue;
+    }
     return { kind: kind === 'identifier' && KEYWORDS.has(text) ? 'symbol' : kind, text, offset };
   }
   return undefined;
@@ -72,12 +76,22 @@ function tokenAt(source: string, offset: number): Token | undefined {
 /** The length of the unrecognized input. Upstream's lexer reports all that it consumed before it failed. */
 function unknownLength(source: string, offset: number): number {
   const character = source[offset] as string;
-  if (character === '=' || character === '&' || character === '|') return Math.min(2, source.length - offset);
-  if (character === '`') return Math.max(1, source.indexOf('`', offset + 1) + 1 - offset);
-  if (character !== '"' && character !== "'") return String.fromCodePoint(source.codePointAt(offset) as number).length;
+  if (character === '=' || character === '&' || character === '|') {
+    return Math.min(2, source.length - offset);
+  }
+  if (character === '`') {
+    return Math.max(1, source.indexOf('`', offset + 1) + 1 - offset);
+  }
+  if (character !== '"' && character !== "'") {
+    return String.fromCodePoint(source.codePointAt(offset) as number).length;
+  }
   for (let at = offset + 1; at < source.length; at += 1) {
-    if (source[at] === '\n' || source[at] === '\r') return at - offset;
-    if (source[at] === '\\') return Math.min(at + 2, source.length) - offset;
+    if (source[at] === '\n' || source[at] === '\r') {
+      return at - offset;
+    }
+    if (source[at] === '\\') {
+      return Math.min(at + 2, source.length) - offset;
+    }
   }
   return source.length - offset;
 }

@@ -8,7 +8,9 @@ const environment = admissionEnvironment({});
  */
 export function shownValue(source: string): string {
   const compiled = environment.compile(`'%s'.format([dyn(${source})])`);
-  if ('error' in compiled) throw new Error(compiled.error);
+  if ('error' in compiled) {
+    throw new Error(compiled.error);
+  }
   const outcome = compiled.program.evaluate({});
   // Upstream's values came in a Warning header, which is trimmed.
   return 'value' in outcome ? String(outcome.value).trim() : outcome.failure;

@@ -79,9 +79,15 @@ export const optionalValue = (type: Type): Type | undefined =>
 export const isDynamic = (type: Type): boolean => type.kind === 'dyn' || type.kind === 'any' || type.kind === 'error';
 
 export function sameType(one: Type, other: Type): boolean {
-  if (one === other) return true;
-  if (one.kind !== other.kind) return false;
-  if ('name' in one && one.name !== (other as { readonly name: string }).name) return false;
+  if (one === other) {
+    return true;
+  }
+  if (one.kind !== other.kind) {
+    return false;
+  }
+  if ('name' in one && one.name !== (other as { readonly name: string }).name) {
+    return false;
+  }
   const inner = parametersOf(one);
   const otherInner = parametersOf(other);
   return inner.length === otherInner.length && inner.every((type, at) => sameType(type, otherInner[at] as Type));

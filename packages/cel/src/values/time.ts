@@ -31,11 +31,15 @@ const RFC3339 = /^(\d{4}-\d\d-\d\d)T((?:[01]\d|2[0-3]):\d\d:\d\d)(?:\.(\d+))?(Z|
 
 export function parseTimestamp(text: string): Timestamp | undefined {
   const match = RFC3339.exec(text);
-  if (match === null) return undefined;
+  if (match === null) {
+    return undefined;
+  }
   const [, day, time, fraction = '', zone = 'Z'] = match;
   const milliseconds = Date.parse(`${day}T${time}${zone}`);
   // `Date` rolls over a day such as February 30 instead of rejecting it.
-  if (Number.isNaN(milliseconds) || new Date(`${day}T00:00:00Z`).toISOString().slice(0, 10) !== day) return undefined;
+  if (Number.isNaN(milliseconds) || new Date(`${day}T00:00:00Z`).toISOString().slice(0, 10) !== day) {
+    return undefined;
+  }
   const nanos = BigInt(milliseconds) * 1_000_000n + BigInt(fraction.slice(0, 9).padEnd(9, '0'));
   const read = timestamp(nanos, zone === 'Z' ? 0 : parseOffset(zone));
   return read instanceof Timestamp ? read : undefined;
@@ -67,8 +71,12 @@ const formatFraction = (nanos: bigint): string =>
 /** The local time in a time zone, as a Date to be read with its UTC getters. */
 export function localTimeIn({ nanos }: Timestamp, zone: string | undefined): Date | Failure {
   const milliseconds = Number(nanos / 1_000_000n);
-  if (zone === undefined || zone === '' || zone === 'UTC') return new Date(milliseconds);
-  if (/^[+-]?\d\d:\d\d$/.test(zone)) return new Date(milliseconds + parseOffset(zone) * 60_000);
+  if (zone === undefined || zone === '' || zone === 'UTC') {
+    return new Date(milliseconds);
+  }
+  if (/^[+-]?\d\d:\d\d$/.test(zone)) {
+    return new Date(milliseconds + parseOffset(zone) * 60_000);
+  }
   try {
     const parts = new Intl.DateTimeFormat('en-US', { timeZone: zone, timeZoneName: 'longOffset' }).formatToParts(
       milliseconds,

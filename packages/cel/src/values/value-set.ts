@@ -6,7 +6,9 @@ export class ValueSet {
   readonly #buckets = new Map<string, Value[]>();
 
   constructor(values: Iterable<Value> = []) {
-    for (const value of values) this.add(value);
+    for (const value of values) {
+      this.add(value);
+    }
   }
 
   has(value: Value): boolean {
@@ -17,21 +19,37 @@ export class ValueSet {
   add(value: Value): boolean {
     const key = hashKey(value);
     const bucket = this.#buckets.get(key);
-    if (bucket === undefined) this.#buckets.set(key, [value]);
-    else if (bucket.some((other) => equal(value, other))) return false;
-    else bucket.push(value);
+    if (bucket === undefined) {
+      this.#buckets.set(key, [value]);
+    } else if (bucket.some((other) => equal(value, other))) {
+      return false;
+    } else {
+      bucket.push(value);
+    }
     return true;
   }
 }
 
 /** Equal values have equal hash keys. Elements are sorted, because some lists are equal in any order. */
 function hashKey(value: Value): string {
-  if (typeof value === 'string') return `"${value}`;
-  if (typeof value === 'number') return Number.isInteger(value) ? String(BigInt(value)) : String(value);
-  if (value === null || typeof value !== 'object') return String(value);
-  if (value instanceof Uint) return String(value.value);
-  if (value instanceof Timestamp || value instanceof Duration) return `@${value.nanos}`;
-  if (value instanceof ListValue) return `[${[...value].map(hashKey).sort().join()}`;
+  if (typeof value === 'string') {
+    return `"${value}`;
+  }
+  if (typeof value === 'number') {
+    return Number.isInteger(value) ? String(BigInt(value)) : String(value);
+  }
+  if (value === null || typeof value !== 'object') {
+    return String(value);
+  }
+  if (value instanceof Uint) {
+    return String(value.value);
+  }
+  if (value instanceof Timestamp || value instanceof Duration) {
+    return `@${value.nanos}`;
+  }
+  if (value instanceof ListValue) {
+    return `[${[...value].map(hashKey).sort().join()}`;
+  }
   if (value instanceof MapValue) {
     return `{${[...value.keys()]
       .map((key) => `${hashKey(key)}:${hashKey(value.get(key) as Value)}`)

@@ -108,7 +108,9 @@ export abstract class ListValue implements Iterable<Value> {
   concat?(other: ListValue): ListValue;
 
   *[Symbol.iterator](): Iterator<Value> {
-    for (let index = 0; index < this.size; index += 1) yield this.at(index);
+    for (let index = 0; index < this.size; index += 1) {
+      yield this.at(index);
+    }
   }
 }
 
@@ -146,7 +148,9 @@ export class EntryMap extends MapValue {
 
   constructor(entries: Iterable<readonly [Value, Value]> = []) {
     super();
-    for (const [key, value] of entries) this.#entries.set(mapKey(key), { key, value });
+    for (const [key, value] of entries) {
+      this.#entries.set(mapKey(key), { key, value });
+    }
   }
 
   override get size(): number {
@@ -158,13 +162,17 @@ export class EntryMap extends MapValue {
   }
 
   override *keys(): Iterable<Value> {
-    for (const { key } of this.#entries.values()) yield key;
+    for (const { key } of this.#entries.values()) {
+      yield key;
+    }
   }
 
   /** Adds an entry in place, while the map is still being built. Returns false if the key exists. */
   insert(key: Value, value: Value): boolean {
     const at = mapKey(key);
-    if (this.#entries.has(at)) return false;
+    if (this.#entries.has(at)) {
+      return false;
+    }
     this.#entries.set(at, { key, value });
     return true;
   }
@@ -172,33 +180,67 @@ export class EntryMap extends MapValue {
 
 /** Equal numbers are one key, whatever their types. */
 function mapKey(key: Value): unknown {
-  if (key instanceof Uint) return key.value;
+  if (key instanceof Uint) {
+    return key.value;
+  }
   return typeof key === 'number' && Number.isInteger(key) ? BigInt(key) : key;
 }
 
 /** The name of a value's type, as in `type(x)` and in messages. */
 export function typeNameOf(value: Value): string {
-  if (typeof value === 'boolean') return 'bool';
-  if (typeof value === 'bigint') return 'int';
-  if (typeof value === 'number') return 'double';
-  if (typeof value === 'string') return 'string';
-  if (value === null) return 'null_type';
-  if (value instanceof Uint8Array) return 'bytes';
-  if (value instanceof Uint) return 'uint';
-  if (value instanceof ListValue) return 'list';
-  if (value instanceof MapValue) return value.typeName ?? 'map';
-  if (value instanceof Timestamp) return 'google.protobuf.Timestamp';
-  if (value instanceof Duration) return 'google.protobuf.Duration';
-  if (value instanceof Optional) return 'optional_type';
-  if (value instanceof TypeValue) return 'type';
-  if (value instanceof OpaqueValue && 'name' in value.type) return value.type.name;
+  if (typeof value === 'boolean') {
+    return 'bool';
+  }
+  if (typeof value === 'bigint') {
+    return 'int';
+  }
+  if (typeof value === 'number') {
+    return 'double';
+  }
+  if (typeof value === 'string') {
+    return 'string';
+  }
+  if (value === null) {
+    return 'null_type';
+  }
+  if (value instanceof Uint8Array) {
+    return 'bytes';
+  }
+  if (value instanceof Uint) {
+    return 'uint';
+  }
+  if (value instanceof ListValue) {
+    return 'list';
+  }
+  if (value instanceof MapValue) {
+    return value.typeName ?? 'map';
+  }
+  if (value instanceof Timestamp) {
+    return 'google.protobuf.Timestamp';
+  }
+  if (value instanceof Duration) {
+    return 'google.protobuf.Duration';
+  }
+  if (value instanceof Optional) {
+    return 'optional_type';
+  }
+  if (value instanceof TypeValue) {
+    return 'type';
+  }
+  if (value instanceof OpaqueValue && 'name' in value.type) {
+    return value.type.name;
+  }
   return 'error';
 }
 
 /** The size for `size()` and for costs: code points, bytes, elements or entries; 1 for any other value. */
 export function sizeOf(value: Value): number {
-  if (typeof value === 'string') return characters(value);
-  if (value instanceof ListValue || value instanceof MapValue || value instanceof OpaqueValue) return value.size;
+  if (typeof value === 'string') {
+    return characters(value);
+  }
+  if (value instanceof ListValue || value instanceof MapValue || value instanceof OpaqueValue) {
+    return value.size;
+  }
   return value instanceof Uint8Array ? value.length : 1;
 }
 

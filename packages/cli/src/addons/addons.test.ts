@@ -17,12 +17,15 @@ function fakeApi() {
   const writes = [];
   const client = {
     async get(resource, name) {
-      if (!objects.has(`${resource.resource}/${name}`)) throw notFound(resource, name);
+      if (!objects.has(`${resource.resource}/${name}`)) {
+        throw notFound(resource, name);
+      }
       return objects.get(`${resource.resource}/${name}`);
     },
     async create(resource, object) {
-      if (objects.has(`${resource.resource}/${object.metadata.name}`))
+      if (objects.has(`${resource.resource}/${object.metadata.name}`)) {
         throw alreadyExists(resource, object.metadata.name);
+      }
       writes.push(`create ${resource.resource}/${object.metadata.name}`);
       objects.set(`${resource.resource}/${object.metadata.name}`, object);
       return object;
@@ -60,7 +63,9 @@ it('creates the same objects in a new cluster, and can be repeated there', async
   const known = fakeApi();
   const fresh = fakeApi();
   await ensureAddons(context, known.client, info);
-  for (const _ of [1, 2]) await ensureAddons({ ...context, isNewCluster: true }, fresh.client, info);
+  for (const _ of [1, 2]) {
+    await ensureAddons({ ...context, isNewCluster: true }, fresh.client, info);
+  }
   expect(fresh.writes.sort()).toEqual(known.writes.sort());
 });
 
@@ -73,7 +78,9 @@ it('removes a disabled add-on once, and no object that the user has applied or c
     objects.set('storageclasses/standard', own);
     await ensureAddons(context, client, info, optionalAddons);
     expect(objects.has('services/kube-dns')).toBe(false);
-    for (const name of ['kube-dns', 'metrics-server']) objects.set(`services/${name}`, { metadata: { name } });
+    for (const name of ['kube-dns', 'metrics-server']) {
+      objects.set(`services/${name}`, { metadata: { name } });
+    }
     await ensureAddons(context, client, info, optionalAddons);
     expect(
       [...objects.keys()].filter((key) => /dns|ingress|gateway|local-path|metrics|standard/.test(key)).sort(),

@@ -33,6 +33,8 @@ async function publishClusterInfo(client: ApiClient, info: ClusterInfo, signal: 
   const data = { [CONTENT_KEY]: renderClusterInfo(info) };
   const wanted: ConfigMap = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { namespace, name }, data };
   const found = await getOrCreate(client, resources.configmaps, wanted, signal);
-  if (found.data?.[CONTENT_KEY] === data[CONTENT_KEY]) return;
+  if (found.data?.[CONTENT_KEY] === data[CONTENT_KEY]) {
+    return;
+  }
   await client.patch(resources.configmaps, name, { data }, { namespace, signal });
 }

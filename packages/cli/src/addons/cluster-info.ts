@@ -41,12 +41,16 @@ export function parseClusterInfo(text: string): ClusterInfo | undefined {
   try {
     file = readYaml(text).value as InfoFile | null;
   } catch (error) {
-    if (error instanceof YamlError) return undefined;
+    if (error instanceof YamlError) {
+      return undefined;
+    }
     throw error;
   }
   const cluster = file?.clusters?.[0]?.cluster;
   const { server, 'certificate-authority-data': data } = cluster ?? {};
-  if (typeof server !== 'string' || typeof data !== 'string') return undefined;
+  if (typeof server !== 'string' || typeof data !== 'string') {
+    return undefined;
+  }
   return { server, authority: Buffer.from(data, 'base64').toString('utf8') };
 }
 

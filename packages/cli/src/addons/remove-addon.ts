@@ -24,13 +24,17 @@ export async function removeAddon(
   const marker = objects.find(({ kind }) => kind === 'Role' || kind === 'ClusterRole');
   const call = (verb: 'get' | 'delete', object: ApiObject) =>
     unlessNotFound<unknown>(client[verb](findResource(object), object.metadata?.name ?? '', scopeOf(object, signal)));
-  if (marker === undefined || (await call('get', marker)) === undefined) return;
+  if (marker === undefined || (await call('get', marker)) === undefined) {
+    return;
+  }
   // A daemon that was killed has not withdrawn its endpoint, which would get a share of its successor's traffic.
   const labelSelector = `endpointslice.kubernetes.io/managed-by=wherry-${name}`;
   await client.deleteCollection(resources.endpointslices, { namespace: 'kube-system', labelSelector, signal });
   for (const object of objects.filter((each) => each !== marker)) {
     const found = (await call('get', object)) as ApiObject | undefined;
-    if (found !== undefined && wasCreatedByUp(found)) await call('delete', object);
+    if (found !== undefined && wasCreatedByUp(found)) {
+      await call('delete', object);
+    }
   }
   await call('delete', marker);
 }
@@ -42,6 +46,8 @@ export function wasCreatedByUp({ metadata = {} }: ApiObject): boolean {
     annotations?.['kubectl.kubernetes.io/last-applied-configuration'] !== undefined ||
     labels?.['app.kubernetes.io/managed-by'] !== undefined ||
     managedFields.some(({ operation }) => operation === 'Apply');
-  if (wasApplied) return false;
+  if (wasApplied) {
+    return false;
+  }
   return managedFields.length === 0 || managedFields.some(({ manager }) => manager === 'wherry');
 }

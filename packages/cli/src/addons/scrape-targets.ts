@@ -56,11 +56,15 @@ export async function publishScrapeTargets(
     ...slices.map((slice) => client.apply(resources.endpointslices, slice, options)),
     publishDns(client, specs, gateway, options),
   ]);
-  if (context.isNewCluster) return;
+  if (context.isNewCluster) {
+    return;
+  }
   const labelSelector = `endpointslice.kubernetes.io/managed-by=${MANAGER}`;
   const published = await client.list(resources.endpointslices, { namespace: NAMESPACE, labelSelector, signal });
   for (const { metadata } of published.items) {
-    if (slices.some((slice) => slice.metadata?.name === metadata.name)) continue;
+    if (slices.some((slice) => slice.metadata?.name === metadata.name)) {
+      continue;
+    }
     await unlessNotFound(client.delete(resources.endpointslices, metadata.name, { namespace: NAMESPACE, signal }));
   }
 }
@@ -86,10 +90,14 @@ async function publishDns(
   options: Parameters<ApiClient['apply']>[2] & { readonly signal: AbortSignal },
 ): Promise<void> {
   const ports = specs.filter(({ kind }) => kind === 'dns').map(dnsPorts);
-  if (ports.length === 0) return;
+  if (ports.length === 0) {
+    return;
+  }
   const { spec } = await client.get(resources.services, 'kube-dns', options);
   // With a selector it is the user's, and the controllers write its endpoints.
-  if (spec?.selector !== undefined) return;
+  if (spec?.selector !== undefined) {
+    return;
+  }
   const known = spec?.ports ?? [];
   // Not applied, because `removeAddon` takes an applied object for the user's.
   if (!known.some(({ name, port }) => name === METRICS_PORT.name || port === METRICS_PORT.port)) {

@@ -48,7 +48,9 @@ interface Compiled {
 
 function digestOf(files: readonly BundleFile[]): string {
   const hash = createHash('sha256');
-  for (const { path, text } of files.toSorted((a, b) => (a.path < b.path ? -1 : 1))) hash.update(path).update(text);
+  for (const { path, text } of files.toSorted((a, b) => (a.path < b.path ? -1 : 1))) {
+    hash.update(path).update(text);
+  }
   return hash.digest('hex').slice(0, 16);
 }
 
@@ -101,7 +103,9 @@ export async function ensureCached(
   fill: (draft: string) => Promise<void>,
 ): Promise<string> {
   const folder = join(cache, `${name}-${digest}`);
-  if (existsSync(folder)) return folder;
+  if (existsSync(folder)) {
+    return folder;
+  }
   const draft = join(cache, `draft-${randomUUID()}`);
   await mkdir(draft, { recursive: true });
   try {
@@ -110,7 +114,9 @@ export async function ensureCached(
   } catch (error) {
     await rm(draft, { recursive: true });
     // It is no failure if another process has made the same folder meanwhile.
-    if (!existsSync(folder)) throw error;
+    if (!existsSync(folder)) {
+      throw error;
+    }
   }
   await pruneOldBundles(cache, name, basename(folder));
   return folder;

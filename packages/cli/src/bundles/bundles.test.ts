@@ -12,7 +12,9 @@ let root: string;
 
 beforeEach(async () => {
   root = await mkdtemp(join(tmpdir(), 'wherry-bundles-'));
-  for (const folder of ['node_modules', 'packages']) await symlink(join(repository, folder), join(root, folder));
+  for (const folder of ['node_modules', 'packages']) {
+    await symlink(join(repository, folder), join(root, folder));
+  }
   await mkdir(join(root, 'src'));
   await writeFile(join(root, 'package-lock.json'), '{}');
   await writeFile(
@@ -103,7 +105,9 @@ test('compiled code is saved by the first runs, and is replaced if it is cut off
   const rest = "leaveWebAssemblyUnoptimized();\nconsole.log((await import('./word.ts')).word);";
   await writeFile(join(root, 'src/main.ts'), `${main}\n${rest}`);
   // A fourth would be counted if V8 rejected the code, as it does after a change of flags.
-  for (const runs of '1233') expect(await run()).toMatchObject({ printed: 'one', runs });
+  for (const runs of '1233') {
+    expect(await run()).toMatchObject({ printed: 'one', runs });
+  }
   await writeFile(join(root, 'src/word.ts'), "export const word: string = 'two'; \n");
   const { path, ...changed } = await run();
   expect(changed).toEqual({ printed: 'two', runs: '1' });

@@ -35,10 +35,14 @@ export interface BundleManifest {
 export function freshBundle(root: string, name: string): Bundle | undefined {
   const cache = bundleCache(root);
   const manifest = readManifest(join(cache, `${name}.json`));
-  if (manifest?.bundler !== BUNDLER_VERSION) return undefined;
+  if (manifest?.bundler !== BUNDLER_VERSION) {
+    return undefined;
+  }
   for (const [path, modifiedMs, sizeBytes] of manifest.inputs) {
     const found = statSync(`${root}/${path}`, { throwIfNoEntry: false });
-    if (found === undefined || found.mtimeMs !== modifiedMs || found.size !== sizeBytes) return undefined;
+    if (found === undefined || found.mtimeMs !== modifiedMs || found.size !== sizeBytes) {
+      return undefined;
+    }
   }
   const file = join(cache, manifest.file);
   return statSync(file, { throwIfNoEntry: false }) === undefined
@@ -49,7 +53,9 @@ export function freshBundle(root: string, name: string): Bundle | undefined {
 /** Returns the bundle, rebuilding it if a source has changed. esbuild is loaded only for a rebuild. */
 export async function ensureBundle(root: string, name: string, entry: string): Promise<Bundle> {
   const fresh = freshBundle(root, name);
-  if (fresh !== undefined) return fresh;
+  if (fresh !== undefined) {
+    return fresh;
+  }
   const key = `${root}\0${name}`;
   const running = building.get(key) ?? import('./build.ts').then(({ buildBundle }) => buildBundle(root, name, entry));
   building.set(key, running);
@@ -68,8 +74,9 @@ function readManifest(path: string): BundleManifest | undefined {
     return JSON.parse(readFileSync(path, 'utf8'));
   } catch (error) {
     // A missing or partly written manifest means that the bundle must be built.
-    if (error instanceof SyntaxError || (error instanceof Error && 'code' in error && error.code === 'ENOENT'))
+    if (error instanceof SyntaxError || (error instanceof Error && 'code' in error && error.code === 'ENOENT')) {
       return undefined;
+    }
     throw error;
   }
 }

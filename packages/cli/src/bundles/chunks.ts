@@ -48,8 +48,11 @@ function rejectReassigned(name: string, chunk: string, exportList: string): void
   const exported = new Set(exportList.match(/(?<=^|,)\s*[\w$]+/g)?.map((each) => each.trim()));
   // Only declarations without a value, or with a literal one, can be an `export let`.
   for (const [, variable = ''] of chunk.matchAll(/^var ([\w$]+)(?:;| = (?:[\d"[{]|true|false|null|void))/gm)) {
-    if (!exported.has(variable)) continue;
-    if (new RegExp(`^ +${variable.replaceAll('$', '\\$')}(?: [-+?|&]*= |\\+\\+|--)`, 'm').test(chunk))
+    if (!exported.has(variable)) {
+      continue;
+    }
+    if (new RegExp(`^ +${variable.replaceAll('$', '\\$')}(?: [-+?|&]*= |\\+\\+|--)`, 'm').test(chunk)) {
       throw new Error(`Cannot bundle ${name}: it exports the variable ${variable}, and assigns to it`);
+    }
   }
 }

@@ -9,9 +9,15 @@ test('the command is named in a form that the user can run again', () => {
   onTestFinished(() => rmSync(project, { recursive: true }));
   const root = join(project, 'node_modules/wherry');
   const [own, npms, other] = ['bin', 'node_modules/.bin', 'other'].map((name) => join(project, name));
-  for (const folder of [root, own, npms, other]) mkdirSync(folder, { recursive: true });
-  for (const folder of [root, other]) writeFileSync(join(folder, 'wherry'), '', { mode: 0o755 });
-  for (const folder of [own, npms]) symlinkSync(join(root, 'wherry'), join(folder, 'wherry'));
+  for (const folder of [root, own, npms, other]) {
+    mkdirSync(folder, { recursive: true });
+  }
+  for (const folder of [root, other]) {
+    writeFileSync(join(folder, 'wherry'), '', { mode: 0o755 });
+  }
+  for (const folder of [own, npms]) {
+    symlinkSync(join(root, 'wherry'), join(folder, 'wherry'));
+  }
   const typed = (PATH: string, cwd: string) => typedCommand({ root, environment: { PATH } }, cwd);
   expect(typed(own, '/')).toBe('wherry');
   expect(typed(npms, project)).toBe('npx wherry');

@@ -15,13 +15,19 @@ const runners: Readonly<Record<string, string>> = {
 /** What the user types to run this installation: `wherry`, `./wherry`, `npx wherry`, the like of pnpm and Yarn, or its path. */
 export function typedCommand({ root, environment }: Installation, cwd = process.cwd()): string {
   const launcher = join(root, 'wherry');
-  if (cwd === root) return './wherry';
+  if (cwd === root) {
+    return './wherry';
+  }
   // npm puts `.bin` folders on PATH only for the command that it runs.
   const folders = (environment['PATH'] ?? '').split(delimiter).filter((folder) => !folder.endsWith('/.bin'));
   const onPath = findProgram('wherry', { PATH: folders.join(delimiter) });
-  if (onPath !== undefined && realpathSync(onPath) === launcher) return 'wherry';
+  if (onPath !== undefined && realpathSync(onPath) === launcher) {
+    return 'wherry';
+  }
   const [, project, folder = ''] = /^(.*?)\/(\.yarn\/unplugged|node_modules\/\.pnpm|node_modules)\//.exec(root) ?? [];
-  if (project !== undefined && `${cwd}/`.startsWith(`${project}/`)) return `${runners[folder]} wherry`;
+  if (project !== undefined && `${cwd}/`.startsWith(`${project}/`)) {
+    return `${runners[folder]} wherry`;
+  }
   return shellWord(launcher);
 }
 

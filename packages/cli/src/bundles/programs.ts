@@ -27,8 +27,12 @@ export async function programFile(root: string, name: ProgramName): Promise<stri
 }
 
 export function programBundle(checkout: string, name: ProgramName): Promise<Bundle> {
-  if (name === 'console-page') return ensureBundle(checkout, name, 'packages/console/page/main.tsx');
-  if (name === 'simulation') return ensureBundle(checkout, name, 'packages/playground/src/main.ts');
+  if (name === 'console-page') {
+    return ensureBundle(checkout, name, 'packages/console/page/main.tsx');
+  }
+  if (name === 'simulation') {
+    return ensureBundle(checkout, name, 'packages/playground/src/main.ts');
+  }
   const folder = name === 'hollow-nodes' ? 'kubelet/src/hollow' : `${name}/src`;
   return ensureBundle(checkout, name, `packages/${folder}/main.ts`);
 }

@@ -24,10 +24,14 @@ export const RELEASE_FILE = 'lib/release.json';
 const ARCHIVED_COMMIT = '$Format:%H$';
 
 export function releaseVersion(root: string): ReleaseVersion {
-  if (!isCheckout(root)) return readRelease(root);
+  if (!isCheckout(root)) {
+    return readRelease(root);
+  }
   const { version }: { version: string } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
   const commit = git(root, ['rev-parse', 'HEAD']) ?? ARCHIVED_COMMIT;
-  if (!/^[0-9a-f]+$/.test(commit)) return { version, isDirty: false };
+  if (!/^[0-9a-f]+$/.test(commit)) {
+    return { version, isDirty: false };
+  }
   return { version, commit, isDirty: Boolean(git(root, ['status', '--porcelain', '--untracked-files=no'])) };
 }
 
@@ -47,7 +51,9 @@ export function versionWithCommit({ version, commit, isDirty }: ReleaseVersion):
 
 /** @returns undefined when git is not installed, or the folder is not the root of a repository */
 function git(root: string, args: readonly string[]): string | undefined {
-  if (!existsSync(join(root, '.git'))) return undefined;
+  if (!existsSync(join(root, '.git'))) {
+    return undefined;
+  }
   // Git refuses a repository owned by another user. Trusting it is safe: this process already runs its code.
   const settings = ['-c', `safe.directory=${root}`, '--no-optional-locks', `--git-dir=${join(root, '.git')}`];
   const { status, stdout } = spawnSync('git', [...settings, ...args], { cwd: root, encoding: 'utf8' });

@@ -19,7 +19,9 @@ beforeEach(() => {
   root = join(folder, 'release');
   write('package.json', JSON.stringify({ files: ['wherry', 'lib', 'deploy', '!deploy/compose'] }));
   write('lib/release.json', '{ "digest": "one" }');
-  for (const path of ['wherry', 'deploy/worker.sh', 'deploy/compose/kubeconfig', 'bin/node']) write(path, '');
+  for (const path of ['wherry', 'deploy/worker.sh', 'deploy/compose/kubeconfig', 'bin/node']) {
+    write(path, '');
+  }
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 

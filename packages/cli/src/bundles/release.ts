@@ -36,7 +36,9 @@ export async function releaseDigest(root: string): Promise<string> {
 
 /** The files of `writeRelease`, in memory. */
 export async function releaseFiles(root: string): Promise<readonly ReleaseFile[]> {
-  if (!isCheckout(root)) return [...listedFiles(root), ...readTree(root, BUILT_FOLDER, [SITE_FOLDER])];
+  if (!isCheckout(root)) {
+    return [...listedFiles(root), ...readTree(root, BUILT_FOLDER, [SITE_FOLDER])];
+  }
   const { files, record } = await build(root);
   return [...files, releaseEntry(RELEASE_FILE, `${JSON.stringify(record, undefined, 2)}\n`)];
 }
@@ -47,9 +49,15 @@ export async function releaseFiles(root: string): Promise<readonly ReleaseFile[]
  */
 export async function writeFiles(out: string, files: readonly ReleaseFile[]): Promise<void> {
   const folders = new Set(['.']);
-  for (const { path } of files) for (let at = dirname(path); !folders.has(at); at = dirname(at)) folders.add(at);
+  for (const { path } of files) {
+    for (let at = dirname(path); !folders.has(at); at = dirname(at)) {
+      folders.add(at);
+    }
+  }
   for (const folder of [...folders].sort()) {
-    if ((await mkdir(join(out, folder), { recursive: true })) !== undefined) await chmod(join(out, folder), 0o755);
+    if ((await mkdir(join(out, folder), { recursive: true })) !== undefined) {
+      await chmod(join(out, folder), 0o755);
+    }
   }
   for (const { path, mode, content } of files) {
     await writeFile(join(out, path), content);
@@ -70,7 +78,9 @@ async function build(root: string): Promise<{ files: readonly ReleaseFile[]; rec
   ];
   const version = releaseVersion(root);
   const hash = createHash('sha256').update(JSON.stringify(version));
-  for (const { path, content } of files) hash.update(`${path}\0${content.length}\0`).update(content);
+  for (const { path, content } of files) {
+    hash.update(`${path}\0${content.length}\0`).update(content);
+  }
   return { files, record: { ...version, digest: hash.digest('hex') } };
 }
 
@@ -83,9 +93,13 @@ function listedFiles(root: string): readonly ReleaseFile[] {
 }
 
 export function readTree(root: string, path: string, excluded: readonly string[] = []): readonly ReleaseFile[] {
-  if (excluded.includes(path) || basename(path) === 'node_modules') return [];
+  if (excluded.includes(path) || basename(path) === 'node_modules') {
+    return [];
+  }
   const at = join(root, path);
-  if (!statSync(at).isDirectory()) return [releaseEntry(path, readFileSync(at))];
+  if (!statSync(at).isDirectory()) {
+    return [releaseEntry(path, readFileSync(at))];
+  }
   return readdirSync(at)
     .filter((name) => !name.startsWith('.'))
     .sort()

@@ -37,7 +37,9 @@ export async function ensureSite(
 function sourcesIn(root: string, folder: string): string[] {
   return readdirSync(root + folder, { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    if (ignored.test(path) || entry.isSymbolicLink()) return [];
+    if (ignored.test(path) || entry.isSymbolicLink()) {
+      return [];
+    }
     return entry.isDirectory() ? sourcesIn(root, path) : [path];
   });
 }

@@ -31,9 +31,14 @@ export function list(context: Context, output: 'json' | undefined): void {
     ...(name === last?.name && { state: last.state }),
   }));
   const rows = entries.map(({ name, title, difficulty, state = '' }) => [name, difficulty, title, state]);
-  if (output === 'json') context.terminal.out(JSON.stringify(entries, undefined, 2));
-  else context.terminal.out(table(['NAME', 'DIFFICULTY', 'PROBLEM', 'STATE'], rows));
-  if (output === undefined) context.terminal.err('\nWith --drills, this lists the drills on machines of kubeadm.');
+  if (output === 'json') {
+    context.terminal.out(JSON.stringify(entries, undefined, 2));
+  } else {
+    context.terminal.out(table(['NAME', 'DIFFICULTY', 'PROBLEM', 'STATE'], rows));
+  }
+  if (output === undefined) {
+    context.terminal.err('\nWith --drills, this lists the drills on machines of kubeadm.');
+  }
 }
 
 export function show(context: Context, name: string | undefined): void {
@@ -70,7 +75,9 @@ export async function showNextHint(
   const next = hints[progress.hintsShown];
   const noMore = `There are no more hints. "${typedCommand(context)} lab challenge solution" explains the cause.`;
   context.terminal.out(next ?? [...hints, noMore].join('\n\n'));
-  if (next !== undefined) await writeProgress(layout, { ...progress, hintsShown: progress.hintsShown + 1 });
+  if (next !== undefined) {
+    await writeProgress(layout, { ...progress, hintsShown: progress.hintsShown + 1 });
+  }
 }
 
 /** @throws Exit if a symptom remains */
@@ -81,10 +88,13 @@ export async function check(context: Context, name: string | undefined, verbose:
   // Read again, because another terminal may have asked for a hint or ended the challenge meanwhile.
   const { progress } = requireStarted(context, challenge.name);
   await writeProgress(layout, { ...progress, state: remaining === undefined ? 'solved' : 'started' });
-  if (remaining === undefined)
+  if (remaining === undefined) {
     return out(`✓ Repaired. "${typedCommand(context)} lab challenge solution" has the explanation.`);
+  }
   out(`✗ Not repaired. ${remaining.symptom}`);
-  if (verbose) out(`  ${remaining.failed.what}: ${remaining.failed.problem}`);
+  if (verbose) {
+    out(`  ${remaining.failed.what}: ${remaining.failed.problem}`);
+  }
   throw new Exit(SYMPTOM_REMAINS);
 }
 
@@ -98,13 +108,17 @@ export async function solution(context: Context, name: string | undefined, apply
   out(`${challenge.solution.cause.trimEnd()}\n\n${exportLine(layout)}`);
   for (const command of commands) {
     out(command);
-    if (apply) await runInShell(context, `${exportLine(layout)}\n${command}`);
+    if (apply) {
+      await runInShell(context, `${exportLine(layout)}\n${command}`);
+    }
   }
 }
 
 async function runInShell({ environment, signal }: Context, script: string): Promise<void> {
   const child = spawn('sh', ['-c', script], { stdio: ['ignore', 'inherit', 'inherit'], env: environment, signal });
   const [code] = await once(child, 'close');
-  if (code === 0) return;
+  if (code === 0) {
+    return;
+  }
   throw new Failure('That command failed. The solution is for the cluster as it was at the start of the challenge');
 }

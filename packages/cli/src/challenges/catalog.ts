@@ -28,7 +28,9 @@ export function findChallenge(
 ): Challenge {
   const files = challengeFiles(context);
   const path = files.get(name);
-  if (path !== undefined) return readChallenge(name, readLabFile(path));
+  if (path !== undefined) {
+    return readChallenge(name, readLabFile(path));
+  }
   const names = [...files.keys()];
   const listed = `: there are ${names.join(', ')}, and the drills of "list --drills"`;
   const advice = didYouMean(name, [...names, ...drillNames]) ?? listed;

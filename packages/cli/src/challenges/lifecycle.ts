@@ -33,7 +33,9 @@ export async function start(context: Context, name: string, reuse: boolean): Pro
   const earlier = reuse && last !== undefined ? reusable(context, last, challenge) : undefined;
   const played = [...(earlier?.played ?? []), name];
   const progress: Progress = { name, state: 'starting', hintsShown: 0, played, variables: {} };
-  if (last !== undefined && earlier === undefined) await runDown(context, last.name, true);
+  if (last !== undefined && earlier === undefined) {
+    await runDown(context, last.name, true);
+  }
   // Written first, so that the cluster of an interrupted start is not taken for one of the user's.
   await writeProgress(layout, progress);
   try {
@@ -64,8 +66,9 @@ async function prepare(
   }
   context.terminal.err('Preparing the challenge\n');
   const { failed, variables } = await playSetUp(challenge, playOptions(context, layout));
-  if (failed !== undefined)
+  if (failed !== undefined) {
     throw new Failure(`Cannot prepare "${name}"; start it again. The step "${failed.what}" failed: ${failed.problem}`);
+  }
   await writeProgress(layout, { ...progress, state: 'started', variables });
 }
 
@@ -73,14 +76,22 @@ async function prepare(
 function reusable(context: Context, layout: ClusterLayout, { name, cluster }: Challenge): Progress | undefined {
   const progress = readProgress(layout);
   const obstacle = (): string | undefined => {
-    if (progress?.state !== 'solved') return 'its challenge is not solved';
-    if (progress.played.includes(name)) return 'it has had this challenge';
-    if (requireConfig(layout).stores !== (cluster?.stores ?? 1)) return 'this challenge needs another size';
+    if (progress?.state !== 'solved') {
+      return 'its challenge is not solved';
+    }
+    if (progress.played.includes(name)) {
+      return 'it has had this challenge';
+    }
+    if (requireConfig(layout).stores !== (cluster?.stores ?? 1)) {
+      return 'this challenge needs another size';
+    }
     const daemons = observeDaemons(layout);
     return daemons.length > 0 && daemons.every(({ state }) => state === 'running') ? undefined : 'it is not running';
   };
   const why = obstacle();
-  if (why === undefined) return progress;
+  if (why === undefined) {
+    return progress;
+  }
   context.terminal.err(`Cannot reuse the last cluster: ${why}`);
   return undefined;
 }

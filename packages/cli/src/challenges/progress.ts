@@ -51,7 +51,9 @@ export const challengeCluster = (context: Context): ClusterLayout | undefined =>
  */
 export function unusedCluster(context: Context): ClusterLayout {
   const free = candidates(context).find(({ folder }) => !existsSync(folder));
-  if (free !== undefined) return free;
+  if (free !== undefined) {
+    return free;
+  }
   throw new Failure(`Cannot make a cluster: the names "challenge" to "challenge-${CLUSTER_NAMES_MAX}" are taken`);
 }
 
@@ -81,9 +83,11 @@ export function requireStarted(context: Context, name: string | undefined): Star
     throw new Failure(`${problem}: ${advice(name ?? '<challenge>')}`);
   }
   rejectCopy(layout);
-  if (name !== undefined && name !== progress.name)
+  if (name !== undefined && name !== progress.name) {
     throw new Failure(`The challenge "${name}" is not started, "${progress.name}" is. To change, ${advice(name)}`);
-  if (progress.state === 'starting')
+  }
+  if (progress.state === 'starting') {
     throw new Failure(`The start of "${progress.name}" has not finished. If it was stopped, ${advice(progress.name)}`);
+  }
   return { challenge: named ?? findChallenge(context, progress.name), layout, progress };
 }

@@ -62,17 +62,22 @@ export function checkPacketFilters(
     ', ',
   );
   const install = 'install the package nftables, then restart the cluster';
-  if (nft === undefined && iptables === undefined)
+  if (nft === undefined && iptables === undefined) {
     return warn('nft', `${found}: no NetworkPolicies, host ports or traffic out of the cluster`, install);
-  if (nft === undefined) return warn('nft', `${found}: NetworkPolicies are not enforced`, install);
-  if (plane?.networkPolicy.enforced === false)
+  }
+  if (nft === undefined) {
+    return warn('nft', `${found}: NetworkPolicies are not enforced`, install);
+  }
+  if (plane?.networkPolicy.enforced === false) {
     return warn(
       'nft',
       `${found}: NetworkPolicies are not enforced (${plane.networkPolicy.reason})`,
       'use a kernel with nf_tables',
     );
-  if (!hasConntrack)
+  }
+  if (!hasConntrack) {
     return warn('nft', `${found}, no conntrack: UDP flows outlast their endpoints`, 'install the package conntrack');
+  }
   return ok('nft', found);
 }
 
@@ -83,7 +88,9 @@ export interface Cgroups {
 
 export function checkCgroups({ version, controllers }: Cgroups): Check {
   const missing = ['cpu', 'memory', 'pids'].filter((name) => !controllers.includes(name));
-  if (missing.length === 0) return ok('cgroups', `v${version} with the controllers cpu, memory and pids`);
+  if (missing.length === 0) {
+    return ok('cgroups', `v${version} with the controllers cpu, memory and pids`);
+  }
   const cure = missing.includes('memory')
     ? "add cgroup_enable=memory to the kernel's command line, or delegate the controllers to the engine"
     : 'delegate the controllers to the engine (systemd: Delegate=yes)';
@@ -92,7 +99,9 @@ export function checkCgroups({ version, controllers }: Cgroups): Check {
 
 /** @param problem the error code with which a watch failed */
 export function checkInotify(problem: 'EMFILE' | 'ENOSPC' | undefined, whose = "this user's"): Check {
-  if (problem === undefined) return ok('inotify', 'files can be watched');
+  if (problem === undefined) {
+    return ok('inotify', 'files can be watched');
+  }
   const limit = problem === 'EMFILE' ? 'instances' : 'watches';
   return warn(
     'inotify',
@@ -106,8 +115,12 @@ const INOTIFY_INSTANCES_MIN = 512;
 
 /** All machines run as root, and share that user's limit. */
 export function checkMachinesInotify(problem: 'EMFILE' | 'ENOSPC' | undefined, instancesMax: number): Check {
-  if (problem !== undefined) return checkInotify(problem, "root's");
-  if (instancesMax >= INOTIFY_INSTANCES_MIN) return checkInotify(undefined);
+  if (problem !== undefined) {
+    return checkInotify(problem, "root's");
+  }
+  if (instancesMax >= INOTIFY_INSTANCES_MIN) {
+    return checkInotify(undefined);
+  }
   return warn(
     'inotify',
     `all machines share ${instancesMax} instances, so pods may fail with "too many open files"`,
@@ -138,7 +151,9 @@ export function firewallFix(hasUfw: boolean, networks: readonly string[], outer:
 
 /** It names no range, since only a cluster that runs is sure to have its own. */
 export function checkFirewall({ hasUfw, dropsInput }: Firewall, cluster = DEFAULT_CLUSTER): Check {
-  if (!hasUfw && dropsInput !== true) return ok('firewall', 'none found that drops what nodes send to this host');
+  if (!hasUfw && dropsInput !== true) {
+    return ok('firewall', 'none found that drops what nodes send to this host');
+  }
   const finding = hasUfw ? 'ufw is enabled' : 'input is dropped by default';
   const cure = `run ${hintFor(cluster, 'up')}, which tries it and prints the rules that its nodes need`;
   return warn('firewall', `${finding}, which may keep nodes from the API server`, cure);
@@ -187,8 +202,9 @@ export interface Resolver {
 }
 
 export function checkResolver({ servers, uplinks }: Resolver): Check {
-  if (servers.length === 0)
+  if (servers.length === 0) {
     return warn('resolver', 'no name server: pods resolve only names of the cluster', 'name one in /etc/resolv.conf');
+  }
   const behind =
     servers.includes('127.0.0.53') && uplinks.length > 0 ? `, systemd-resolved for ${uplinks.join(', ')}` : '';
   return ok('resolver', `${servers.join(', ')}${behind}`);
@@ -210,18 +226,28 @@ const EVICTION_SHARE = 0.01;
 
 export function checkDisk({ folder, freeBytes, sizeBytes, isWritable }: Disk): Check {
   const elsewhere = 'set WHERRY_HOME to another folder';
-  if (!isWritable) return fail('disk', `${folder} is not writable`, `change its owner, or ${elsewhere}`);
+  if (!isWritable) {
+    return fail('disk', `${folder} is not writable`, `change its owner, or ${elsewhere}`);
+  }
   const free = `${(freeBytes / 2 ** 30).toFixed(1)} GiB free in ${folder}`;
   const cure = `free some space, or ${elsewhere}`;
-  if (freeBytes < DISK_BYTES_MIN) return fail('disk', `${free}: too little for the store`, cure);
-  if (freeBytes < sizeBytes * EVICTION_SHARE) return warn('disk', `${free}, under 1 %: kubelets evict pods`, cure);
+  if (freeBytes < DISK_BYTES_MIN) {
+    return fail('disk', `${free}: too little for the store`, cure);
+  }
+  if (freeBytes < sizeBytes * EVICTION_SHARE) {
+    return warn('disk', `${free}, under 1 %: kubelets evict pods`, cure);
+  }
   return freeBytes < DISK_BYTES_GOOD ? warn('disk', `${free}: little room for images`, cure) : ok('disk', free);
 }
 
 /** @param pinned the newest Node.js 26 that this release knows of */
 export function checkNodeJs(version: string, pinned: string, cluster = DEFAULT_CLUSTER): Check {
-  if (!version.startsWith('26.')) return ok('node.js', `${version}; Wherry is tested with ${pinned}`);
-  if (version.localeCompare(pinned, 'en', { numeric: true }) >= 0) return ok('node.js', version);
+  if (!version.startsWith('26.')) {
+    return ok('node.js', `${version}; Wherry is tested with ${pinned}`);
+  }
+  if (version.localeCompare(pinned, 'en', { numeric: true }) >= 0) {
+    return ok('node.js', version);
+  }
   return warn(
     'node.js',
     `${version} is older than ${pinned}, and may lack security fixes`,

@@ -10,7 +10,9 @@ const CGROUP = '/sys/fs/cgroup';
 
 export function readCgroups(): Cgroups {
   const unified = `${CGROUP}/cgroup.controllers`;
-  if (existsSync(unified)) return { version: 2, controllers: readOrEmpty(unified).trim().split(' ') };
+  if (existsSync(unified)) {
+    return { version: 2, controllers: readOrEmpty(unified).trim().split(' ') };
+  }
   return { version: 1, controllers: existsSync(CGROUP) ? readdirSync(CGROUP).flatMap((name) => name.split(',')) : [] };
 }
 
@@ -20,8 +22,12 @@ export function probeInotify(): 'EMFILE' | 'ENOSPC' | undefined {
     watch('/').close();
     return undefined;
   } catch (error) {
-    if (hasCode(error, 'EMFILE')) return 'EMFILE';
-    if (hasCode(error, 'ENOSPC')) return 'ENOSPC';
+    if (hasCode(error, 'EMFILE')) {
+      return 'EMFILE';
+    }
+    if (hasCode(error, 'ENOSPC')) {
+      return 'ENOSPC';
+    }
     throw error;
   }
 }
@@ -34,7 +40,9 @@ export function readResolver(): Resolver {
 
 /** Disk usage of the folder, or of its nearest existing ancestor. */
 export function readDisk(folder: string): Disk {
-  if (!existsSync(folder)) return readDisk(dirname(folder));
+  if (!existsSync(folder)) {
+    return readDisk(dirname(folder));
+  }
   const { bavail, blocks, bsize } = statfsSync(folder);
   return { folder, freeBytes: bavail * bsize, sizeBytes: blocks * bsize, isWritable: isWritable(folder) };
 }
@@ -43,7 +51,9 @@ export const hasUfw = (): boolean => /^ENABLED=yes/m.test(readOrEmpty('/etc/ufw/
 
 /** Only root can read the rules. */
 export async function readFirewall(context: Context): Promise<Firewall> {
-  if (context.userId !== 0) return { hasUfw: hasUfw(), dropsInput: undefined };
+  if (context.userId !== 0) {
+    return { hasUfw: hasUfw(), dropsInput: undefined };
+  }
   const [nft = '', iptables = ''] = await Promise.all([
     tryProgram(context, 'nft', ['list', 'chains']),
     tryProgram(context, 'iptables', ['-w', '5', '-S', 'INPUT']),
@@ -61,11 +71,15 @@ export async function readPacketFilters(context: Context): Promise<PacketFilters
 /** @returns undefined if the program is missing; its error message if it fails */
 async function tryProgram(context: Context, name: string, args: readonly string[]): Promise<string | undefined> {
   const program = findSystemProgram(name, context.environment);
-  if (program === undefined) return undefined;
+  if (program === undefined) {
+    return undefined;
+  }
   try {
     return (await runProgram(program, args, context)).trim();
   } catch (error) {
-    if (error instanceof Failure) return describeError(error);
+    if (error instanceof Failure) {
+      return describeError(error);
+    }
     throw error;
   }
 }
@@ -77,7 +91,9 @@ function isWritable(folder: string): boolean {
     accessSync(folder, constants.W_OK);
     return true;
   } catch (error) {
-    if (hasCode(error, 'EACCES', 'EROFS', 'EPERM')) return false;
+    if (hasCode(error, 'EACCES', 'EROFS', 'EPERM')) {
+      return false;
+    }
     throw error;
   }
 }

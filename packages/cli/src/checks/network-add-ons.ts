@@ -12,7 +12,9 @@ function installsCni({ spec }: DaemonSet): boolean {
 /** The kubelets of virtual nodes read the CNI configuration from the cluster's folder. */
 export function checkNetworkAddOns(daemonSets: readonly DaemonSet[]): Check | undefined {
   const names = daemonSets.filter(installsCni).map(objectKey);
-  if (names.length === 0) return undefined;
+  if (names.length === 0) {
+    return undefined;
+  }
   return warn(
     'cni',
     `the DaemonSet ${names.join(', ')} has no effect: virtual nodes do not read /etc/cni/net.d`,

@@ -25,18 +25,24 @@ interface Peer {
 export async function checkPodNetwork(context: Context, enter: readonly string[] = []): Promise<Check | undefined> {
   const run = commandRunner(enter);
   const found = await checkPeers(context, run);
-  if (found !== undefined && found.verdict !== 'ok') return found;
+  if (found !== undefined && found.verdict !== 'ok') {
+    return found;
+  }
   return (await checkTunnelSupport(run)) ?? found;
 }
 
 /** Without VXLAN the routes to far nodes are missing, so no probe of a peer shows it. */
 export async function checkTunnelSupport(run: RunCommand): Promise<Check | undefined> {
   const isNode = (await run(['ip', 'route', 'show', 'proto', String(ROUTE_PROTOCOL)])).stdout !== '';
-  if (!isNode) return undefined;
+  if (!isNode) {
+    return undefined;
+  }
   // The device goes with its network namespace. Only root can make one; for others nothing is found.
   const device = ['probe', 'type', 'vxlan', 'id', '1', 'dstport', `${OVERLAY_PORT}`];
   const { stderr } = await run(['unshare', '--net', 'ip', 'link', 'add', ...device]);
-  if (!stderr.includes('Unknown device type')) return undefined;
+  if (!stderr.includes('Unknown device type')) {
+    return undefined;
+  }
   return warn(
     'network',
     'the kernel has no VXLAN: pods do not reach nodes on other links, nor any with --pod-network=vxlan',
@@ -56,16 +62,24 @@ async function probePeer(context: Context, run: RunCommand, peer: Peer): Promise
     return stdout;
   };
   const [nodeProblem, podProblem] = await Promise.all([connect(peer.node), connect(peer.podAddress)]);
-  if (!hasAnswered(nodeProblem)) return 'down';
-  if (hasAnswered(podProblem)) return 'ok';
-  if (peer.isTunnelled) return 'blocked';
+  if (!hasAnswered(nodeProblem)) {
+    return 'down';
+  }
+  if (hasAnswered(podProblem)) {
+    return 'ok';
+  }
+  if (peer.isTunnelled) {
+    return 'blocked';
+  }
   // A node without pods has no gateway address, and reports its pod CIDR as unreachable.
   return /E(HOST|NET)UNREACH/.test(podProblem) ? 'ok' : 'dropped';
 }
 
 async function checkPeers(context: Context, run: RunCommand): Promise<Check | undefined> {
   const peers = (await readPeers(run)).slice(0, PEERS_MAX);
-  if (peers.length === 0) return undefined;
+  if (peers.length === 0) {
+    return undefined;
+  }
   const outcomes = await Promise.all(peers.map((peer) => probePeer(context, run, peer)));
   const nodesThatAre = (outcome: PeerOutcome): string => {
     const matching = peers.filter((_, index) => outcomes[index] === outcome);
@@ -114,12 +128,16 @@ async function readPeers(run: RunCommand): Promise<readonly Peer[]> {
     const forwarding = tunnel === undefined ? [] : await list('bridge', 'fdb', 'show', 'dev', tunnel);
     for (const { dst = '', gateway, dev } of routes) {
       const first = parseIpBlock(dst)?.first;
-      if (gateway === undefined || first === undefined) continue;
+      if (gateway === undefined || first === undefined) {
+        continue;
+      }
       const remoteMac = neighbours.find((neighbour) => neighbour['dst'] === gateway)?.['lladdr'];
       const isTunnelled = dev === tunnel;
       const node = isTunnelled ? forwarding.find(({ mac }) => mac === remoteMac)?.['dst'] : gateway;
       const podAddress = isTunnelled ? gateway : formatIpNumber(familyOf(dst), first + 1n);
-      if (node !== undefined) peers.push({ node, podAddress, isTunnelled });
+      if (node !== undefined) {
+        peers.push({ node, podAddress, isTunnelled });
+      }
     }
   }
   return peers;

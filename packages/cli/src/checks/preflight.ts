@@ -19,8 +19,12 @@ export function preflight(context: Context, config: ClusterConfig, progress: Pro
   const nodeChecks =
     nodeNetwork(config) === undefined ? [] : [checkCgroups(readCgroups()), checkResolver(readResolver())];
   for (const check of [checkDisk(readDisk(context.home)), ...nodeChecks]) {
-    if (check.verdict === 'fail') throw new Failure(`${check.name}: ${describeCheck(check)}`);
-    if (check.verdict === 'warn') progress.note(`${check.name}: ${describeCheck(check)}`);
+    if (check.verdict === 'fail') {
+      throw new Failure(`${check.name}: ${describeCheck(check)}`);
+    }
+    if (check.verdict === 'warn') {
+      progress.note(`${check.name}: ${describeCheck(check)}`);
+    }
   }
 }
 
@@ -38,9 +42,13 @@ export async function checkApiReachable(context: Context, config: ClusterConfig,
     context.node,
     ...connect,
   ]);
-  if (code !== 0 && stdout === '') throw new Failure(`Cannot enter a node's network namespace: ${stderr.trim()}`);
+  if (code !== 0 && stdout === '') {
+    throw new Failure(`Cannot enter a node's network namespace: ${stderr.trim()}`);
+  }
   const api = `the API server at ${gateway}:${config.ports.apiserver}`;
-  if (code === 0) return ok('firewall', `nodes reach ${api}`);
+  if (code === 0) {
+    return ok('firewall', `nodes reach ${api}`);
+  }
   const cure = firewallFix(hasUfw(), [cidr, ...clusterCidrFlag(config).split(',', 1)], await readOuterRanges(context));
   return fail('firewall', `nodes cannot reach ${api} (${stdout}): this host's firewall blocks it`, cure);
 }

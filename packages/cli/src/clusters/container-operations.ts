@@ -25,12 +25,16 @@ export async function forwardStatus(
   container: ClusterContainer,
   output: 'json' | undefined,
 ): Promise<void> {
-  if (!(await container.isRunning())) return;
+  if (!(await container.isRunning())) {
+    return;
+  }
   const { record } = container;
   const code = await container.wherry(['status', ...(output === undefined ? [] : ['-o', output])]);
   const published = hostPorts(record).map((port) => `${LOOPBACK}:${port}`);
   const note = `These are processes and addresses inside container ${record.container}. Published: ${published.join(', ')}`;
-  if (output === undefined) printWrapped(context, `\n${note}`);
+  if (output === undefined) {
+    printWrapped(context, `\n${note}`);
+  }
   throw new Exit(code);
 }
 
@@ -51,7 +55,9 @@ async function checkInside(container: ClusterContainer, info: EngineInfo, engine
   const code = await container.wherry(['doctor', '-o', 'json'], (bytes) => {
     output.push(bytes);
   });
-  if (code !== 0 && code !== checks.FAILED) throw new Exit(code);
+  if (code !== 0 && code !== checks.FAILED) {
+    throw new Exit(code);
+  }
   const inside: readonly Check[] = JSON.parse(Buffer.concat(output).toString()).checks;
   const listening = await checks.checkPorts(container.layout, hostPorts(container.record), true);
   const ports = checkLoopback(listening, info, await acceptsAnyClient(container.handle), container.layout);
@@ -78,7 +84,9 @@ export async function importFolder(
 }
 
 async function innerEngine(container: ClusterContainer, name: string): Promise<Docker> {
-  if (await container.isRunning()) return dockerThrough(() => dialIn(container.handle, '/var/run/docker.sock'));
+  if (await container.isRunning()) {
+    return dockerThrough(() => dialIn(container.handle, '/var/run/docker.sock'));
+  }
   throw new Failure(`Cluster "${name}" is down: ${hintFor({ name }, 'up')} resumes it`);
 }
 
@@ -86,5 +94,7 @@ export async function copyLogs(container: ClusterContainer, folder: string): Pro
   const logs = join(container.folder, 'logs');
   const names = (await container.shell('ls "$1"', [logs])).split('\n').filter((name) => /^[\w.-]+$/.test(name));
   await mkdir(folder, { recursive: true });
-  for (const name of names) await container.copyOut(join(logs, name), join(folder, name));
+  for (const name of names) {
+    await container.copyOut(join(logs, name), join(folder, name));
+  }
 }

@@ -34,14 +34,18 @@ export async function runDown(context: Context, name: string, remove: boolean): 
   rejectOtherKinds(layout, name);
   const noCluster = `There is no cluster "${name}" in ${context.home}`;
   const isForeign = isForeignFolder(layout);
-  if (isForeign && remove) throw new Failure(`${noCluster}: ${layout.folder} is not a cluster's folder, and stays`);
+  if (isForeign && remove) {
+    throw new Failure(`${noCluster}: ${layout.folder} is not a cluster's folder, and stays`);
+  }
   const hasFolder = existsSync(layout.folder) && !isForeign;
   // With --delete, continue: the engine may hold leftovers of a cluster whose folder was deleted by hand.
   if (!hasFolder && !remove) {
     terminal.err(noCluster + similarCluster(layout));
     return;
   }
-  if (remove) rejectSecondLink(join(context.home, name), layout, 'down --delete');
+  if (remove) {
+    rejectSecondLink(join(context.home, name), layout, 'down --delete');
+  }
   const origin = findOrigin(layout);
   // The folder of a cluster inside a container holds no data, so no copy of it stands for the cluster.
   const isCopy = origin?.kind === 'copied' || (origin?.kind === 'restored' && hasRecord(layout, 'container'));
@@ -50,37 +54,54 @@ export async function runDown(context: Context, name: string, remove: boolean): 
     // The command that held the lock may have made the folder.
     rejectOtherKinds(layout, name);
     // A folder without location.json has its path only in the daemons' records, which are about to go.
-    if (!remove && origin === undefined && observeDaemons(layout).length > 0) await recordLocation(layout, progress);
-    if (isCopy) progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
-    else if (remove) removeSharedKubeconfig(context, layout);
+    if (!remove && origin === undefined && observeDaemons(layout).length > 0) {
+      await recordLocation(layout, progress);
+    }
+    if (isCopy) {
+      progress.note(`this folder is a copy of ${origin.layout.folder}, whose cluster is left alone`);
+    } else if (remove) {
+      removeSharedKubeconfig(context, layout);
+    }
     if (isCopy && hasRecord(layout, 'container')) {
-      if (remove) await removeClusterFolder(context, layout, true);
+      if (remove) {
+        await removeClusterFolder(context, layout, true);
+      }
       return;
     }
     const container = isCopy ? undefined : await findContainer(context, layout, origin?.layout ?? layout, remove);
     if (container !== undefined) {
       const done = () => `container ${container.record.container} ${remove ? 'removed with its volumes' : 'stopped'}`;
       await progress.step("stopping the cluster's container", () => downContainer(context, container, remove), done);
-      if (remove) await removeClusterFolder(context, layout, false);
+      if (remove) {
+        await removeClusterFolder(context, layout, false);
+      }
       return;
     }
     const killed = await down(context, layout, remove, progress);
-    if (killed.length > 0) terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
+    if (killed.length > 0) {
+      terminal.err(`  ! did not exit on SIGTERM, and were killed: ${killed.join(', ')}`);
+    }
   };
-  if (!remove && !isCopy) await endRunsOn(context, layout);
+  if (!remove && !isCopy) {
+    await endRunsOn(context, layout);
+  }
   await withLockInTurn(context, layout, stopCluster, { freesSpace: true });
-  if (!hasFolder) terminal.err(noCluster + similarCluster(layout));
-  else
+  if (!hasFolder) {
+    terminal.err(noCluster + similarCluster(layout));
+  } else {
     terminal.err(
       remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; ${hintFor({ name }, 'up')} resumes it`,
     );
+  }
 }
 
 function rejectOtherKinds(layout: ClusterLayout, name: string): void {
-  if (hasRecord(layout, 'joined'))
+  if (hasRecord(layout, 'joined')) {
     throw new Failure(`"${name}" is a node that joined a cluster elsewhere: ${hintFor({ name }, 'reset')} undoes that`);
-  if (hasRecord(layout, 'machines'))
+  }
+  if (hasRecord(layout, 'machines')) {
     throw new Failure(`"${name}" has become a cluster of machines: run the command again`);
+  }
 }
 
 /** @param former where the folder was when the cluster last started */
@@ -91,8 +112,12 @@ async function findContainer(
   remove: boolean,
 ): Promise<ClusterContainer | undefined> {
   const record = unlessDamaged(() => readContainerRecord(layout));
-  if (record !== undefined) return new ClusterContainer(context, former, record);
-  if (hasRecord(layout, 'cluster') || (!remove && hasClusterData(layout))) return undefined;
+  if (record !== undefined) {
+    return new ClusterContainer(context, former, record);
+  }
+  if (hasRecord(layout, 'cluster') || (!remove && hasClusterData(layout))) {
+    return undefined;
+  }
   const engine = findEndpoint(context);
   return (await engineVersion(engine.host)) === undefined ? undefined : findLostContainer(context, former, engine);
 }

@@ -20,9 +20,12 @@ export async function targetClusters(context: Context): Promise<readonly string[
   const names = [...onEngine.slice(0, 1), ...onContainerd].map(({ name }) => name);
   for (const layout of layouts) {
     const record = readContainerRecord(layout);
-    if (record !== undefined && (await new ClusterContainer(context, layout, record).isRunning()))
+    if (record !== undefined && (await new ClusterContainer(context, layout, record).isRunning())) {
       names.push(layout.name);
-    if (await hasRunningMachines(context, layout)) names.push(layout.name);
+    }
+    if (await hasRunningMachines(context, layout)) {
+      names.push(layout.name);
+    }
   }
   return names.length === 0 ? ['default'] : names;
 }

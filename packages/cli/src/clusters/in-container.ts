@@ -21,8 +21,12 @@ export function inContainer(target: Target, record: ContainerRecord): Provider {
     copyLogs: async (folder) => (await outside()).copyLogs(await container(), folder),
     cluster: async () => (await import('../processes/process-cluster.ts')).processCluster(context, layout),
     async enter({ refusal, status, needsOnlyFolder: _, ...command } = {}) {
-      if (status !== undefined) return (await outside()).forwardStatus(context, await container(), status.output);
-      if (refusal !== undefined) throw new Failure(refusal);
+      if (status !== undefined) {
+        return (await outside()).forwardStatus(context, await container(), status.output);
+      }
+      if (refusal !== undefined) {
+        throw new Failure(refusal);
+      }
       rejectCopy(layout);
       const { forward } = await import('../container/forward.ts');
       throw new Exit(await forward(context, layout, record, { words: context.words, ...command }));

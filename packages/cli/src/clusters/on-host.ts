@@ -10,13 +10,15 @@ const images = () => import('../operations/image.ts');
 export const onHost = ({ context, name, layout }: Target): Provider => ({
   kind: 'processes',
   async up(flags) {
-    if ([flags.controlPlanes, flags.bare, flags.addons, flags.upgradable].some((flag) => flag !== undefined))
+    if ([flags.controlPlanes, flags.bare, flags.addons, flags.upgradable].some((flag) => flag !== undefined)) {
       throw new Failure('--control-planes, --bare, --addons and --upgradable need --kubeadm');
+    }
     await (await import('./up.ts')).runUp(context, name, flags);
   },
   async down(remove) {
-    if (remove && !hasAnyRecord(layout))
+    if (remove && !hasAnyRecord(layout)) {
       await (await import('../machines/down.ts')).removeLostMachines(context, layout);
+    }
     await (await import('./down.ts')).runDown(context, name, remove);
   },
   doctor: async (output) => (await import('../operations/doctor.ts')).doctor(context, layout, output),
@@ -28,7 +30,9 @@ export const onHost = ({ context, name, layout }: Target): Provider => ({
   loadImage: async (source) => (await images()).loadImage(context, name, source),
   importFolder: async (...args) => (await images()).importFolder(context, name, ...args),
   async copyLogs(folder) {
-    if (existsSync(layout.logs)) await cp(layout.logs, folder, { recursive: true });
+    if (existsSync(layout.logs)) {
+      await cp(layout.logs, folder, { recursive: true });
+    }
   },
   requireOwnDaemons: async () => undefined,
   makeSamples: async () => (await images()).makeSamples(context, name),

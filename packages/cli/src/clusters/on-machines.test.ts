@@ -56,8 +56,9 @@ test('the record stays while the engine cannot remove the machines', async () =>
 
 test('a copy of the folder neither starts nor stops the machines, and is deleted alone', async () => {
   cpSync(join(home, 'm'), join(home, 'copy'), { recursive: true });
-  for (const command of ['up', 'down', 'node kill node-1'])
+  for (const command of ['up', 'down', 'node kill node-1']) {
     await expect(wherry(`${command} --name copy`)).rejects.toThrow('is a copy of');
+  }
   await wherry('down --delete --name copy');
   expect([existsSync(join(home, 'copy')), existsSync(join(home, 'm'))]).toEqual([false, true]);
 });

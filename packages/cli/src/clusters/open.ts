@@ -34,7 +34,9 @@ interface OpenOptions {
  */
 export function openCluster(context: Context, command: Command, options: OpenOptions = {}): Provider {
   const target = targetOf(context, command.opts<{ name: string }>().name);
-  if (!options.acceptsAnyFolder && !options.hasOtherTarget) rejectDisplaced(target.layout);
+  if (!options.acceptsAnyFolder && !options.hasOtherTarget) {
+    rejectDisplaced(target.layout);
+  }
   warnAboutHollowNodes(context, target.layout);
   const provider = providerOf(target);
   return options.hasOtherTarget ? onHost(target) : provider;
@@ -73,15 +75,23 @@ export async function targetOfKubeconfig(context: Context, flags: ConnectionFlag
 /** @throws Damaged */
 export function providerOf(target: Target): Provider {
   const record = readContainerRecord(target.layout);
-  if (record !== undefined) return inContainer(target, record);
-  if (hasRecord(target.layout, 'compose')) return onCompose(target);
+  if (record !== undefined) {
+    return inContainer(target, record);
+  }
+  if (hasRecord(target.layout, 'compose')) {
+    return onCompose(target);
+  }
   return hasRecord(target.layout, 'machines') ? onMachines(target) : onHost(target);
 }
 
 /** For operations that a container shares with the host, and that must work without its record, such as `down`. */
 export function providerEvenIfDamaged(target: Target): Provider {
-  if (hasRecord(target.layout, 'machines')) return onMachines(target);
-  if (hasRecord(target.layout, 'compose')) return onCompose(target);
+  if (hasRecord(target.layout, 'machines')) {
+    return onMachines(target);
+  }
+  if (hasRecord(target.layout, 'compose')) {
+    return onCompose(target);
+  }
   const record = hasRecord(target.layout, 'container')
     ? unlessDamaged(() => readContainerRecord(target.layout))
     : undefined;
@@ -90,7 +100,11 @@ export function providerEvenIfDamaged(target: Target): Provider {
 
 /** If nodes fell back to the hollow runtime, commands warn, so that simulated containers are not taken for real. */
 export function warnAboutHollowNodes(context: Context, layout: ClusterLayout): void {
-  if (!isOwnCluster(layout) || unknownFormat(layout.folder) !== undefined) return;
+  if (!isOwnCluster(layout) || unknownFormat(layout.folder) !== undefined) {
+    return;
+  }
   const config = unlessDamaged(() => readConfig(layout));
-  if (config?.hollowReason !== undefined) context.terminal.err(hollowWarning(config.hollowReason));
+  if (config?.hollowReason !== undefined) {
+    context.terminal.err(hollowWarning(config.hollowReason));
+  }
 }

@@ -46,15 +46,18 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const progress = new Progress(terminal, clock);
   const findEngine = engineFinder(context, progress, flags.yes);
   const summary = await withLockInTurn(context, layout, async () => {
-    if (hasRecord(layout, 'joined'))
+    if (hasRecord(layout, 'joined')) {
       throw new Failure(`"${name}" is a node that joined a cluster elsewhere: choose another --name`);
+    }
     if (needsStop(layout)) {
       throw new Failure(
         `Cannot upgrade cluster "${name}" while it runs, since its daemons are older than the previous release: run ${hintFor(layout, 'down')} first. Nothing was changed`,
       );
     }
     const hasContainer = hasRecord(layout, 'container');
-    if (hasContainer) checkContainerFolder(layout);
+    if (hasContainer) {
+      checkContainerFolder(layout);
+    }
     const ownFlags = hasContainer ? flags : await takeOverFolder(context, layout, flags, progress, findEngine);
     try {
       return await upInItsPlace(context, layout, ownFlags, progress, findEngine);
@@ -66,13 +69,21 @@ export async function runUp(context: Context, name: string, flags: UpFlags): Pro
   const kubeconfig = await shareKubeconfig(context, layout);
   const seconds = ((clock.monotonicMs() - startedMs) / 1000).toFixed(1);
   terminal.err(`Cluster "${name}" is up (${seconds} s)\n`);
-  if (summary.config.hollowReason !== undefined) terminal.err(hollowWarning(summary.config.hollowReason));
-  if (summary.config.hollowReason !== undefined && flags.publish !== undefined)
+  if (summary.config.hollowReason !== undefined) {
+    terminal.err(hollowWarning(summary.config.hollowReason));
+  }
+  if (summary.config.hollowReason !== undefined && flags.publish !== undefined) {
     terminal.err('Warning: no port is published, since no container runs that could answer');
-  for (const bug of summary.config.bugs ?? []) terminal.err(`Warning: the bug ${bug} is switched on`);
-  if (summary.config.disabled !== undefined) terminal.err(`Disabled add-ons: ${summary.config.disabled.join(', ')}`);
-  for (const [program, version] of Object.entries(officialVersions(summary.config.official)))
+  }
+  for (const bug of summary.config.bugs ?? []) {
+    terminal.err(`Warning: the bug ${bug} is switched on`);
+  }
+  if (summary.config.disabled !== undefined) {
+    terminal.err(`Disabled add-ons: ${summary.config.disabled.join(', ')}`);
+  }
+  for (const [program, version] of Object.entries(officialVersions(summary.config.official))) {
     terminal.err(`Official: ${program} ${version}`);
+  }
   showSummary(context, summary, kubeconfig, readContainerRecord(layout)?.container);
 }
 
@@ -121,20 +132,26 @@ async function containerEngine(
   flags: UpFlags,
   findEngine: FindEngine,
 ): Promise<Endpoint | undefined> {
-  if (hasRecord(layout, 'container'))
+  if (hasRecord(layout, 'container')) {
     return unlessDamaged(() => readContainerRecord(layout))?.engine ?? findEndpoint(context);
+  }
   if (hasRecord(layout, 'cluster') || hasClusterData(layout)) {
-    if (flags.inContainer !== true) return undefined;
+    if (flags.inContainer !== true) {
+      return undefined;
+    }
     throw new Failure(
       `Cannot move cluster "${layout.name}" into a container: use another --name, or start over with ${hintFor(layout, 'down --delete')}`,
     );
   }
   checkFlags(flags, undefined);
   const hasRealNodes = (flags.nodes ?? NODES_DEFAULT) > 0 && flags.runtime !== 'hollow';
-  if (!hasRealNodes && flags.inContainer !== true) return undefined;
+  if (!hasRealNodes && flags.inContainer !== true) {
+    return undefined;
+  }
   const outcome = await findEngine();
-  if (outcome.kind === 'unavailable' && flags.inContainer === true)
+  if (outcome.kind === 'unavailable' && flags.inContainer === true) {
     throw new Failure(`Cannot run the cluster inside a container: ${outcome.reason}`);
+  }
   return outcome.kind === 'container' || flags.inContainer === true ? findEndpoint(context) : undefined;
 }
 
@@ -146,7 +163,9 @@ async function upOnHost(
   findEngine: FindEngine,
 ): Promise<UpSummary> {
   // First, since a fault may make the start wait, and again afterwards, since the cluster is not whole.
-  for (const line of faultLines(context, layout)) progress.note(line);
+  for (const line of faultLines(context, layout)) {
+    progress.note(line);
+  }
   const start = () => upWithReadableSecrets(context, layout, flags, progress, findEngine);
   const result = await start()
     .catch(async (error: unknown) => {
@@ -156,13 +175,20 @@ async function upOnHost(
       return start();
     })
     .finally(() => warnOfFaults(context, layout));
-  if (nodeNetwork(result.config) !== undefined)
+  if (nodeNetwork(result.config) !== undefined) {
     await ensureSampleImages(context, progress, imageLoader(context, layout, result.config));
+  }
   // A fault may keep a daemon down.
   const isTold = result.actions.length > 0 || readFaults(layout).length === 0;
-  for (const line of isTold ? describeActions(result) : []) context.terminal.err(`  ✓ ${line}`);
-  for (const note of await dataPlaneNotes(layout)) progress.note(note);
-  for (const line of interruptedRunLines(context, layout)) context.terminal.err(`Warning: ${line}`);
+  for (const line of isTold ? describeActions(result) : []) {
+    context.terminal.err(`  ✓ ${line}`);
+  }
+  for (const note of await dataPlaneNotes(layout)) {
+    progress.note(note);
+  }
+  for (const line of interruptedRunLines(context, layout)) {
+    context.terminal.err(`Warning: ${line}`);
+  }
   return summarizeUp(result);
 }
 

@@ -24,7 +24,9 @@ export const addonsCommands: CommandDefinition = (parent, context) => {
     .option('--timeout <duration>', 'how long to wait for the API server; 0s waits forever', '2m0s')
     .action(async (flags: AddonsFlags, command) => {
       const target = await targetOfKubeconfig(context, flags);
-      if (target !== undefined) await providerEvenIfDamaged(target).requireOwnDaemons(command, ON_MACHINES);
+      if (target !== undefined) {
+        await providerEvenIfDamaged(target).requireOwnDaemons(command, ON_MACHINES);
+      }
       await applyAddons(context, flags);
     });
 };
@@ -36,13 +38,17 @@ async function applyAddons(context: Context, flags: AddonsFlags): Promise<void> 
     import('@wherry/presets/addons'),
   ]);
   const timeoutMs = durationMs('--timeout', flags.timeout);
-  if (timeoutMs < 0) throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);
+  if (timeoutMs < 0) {
+    throw new Failure(`--timeout ${flags.timeout} is negative: give a duration such as 2m`);
+  }
   await withSession(context, flags, (session) =>
     whenReady(context, session, timeoutMs, async (signal) => {
       const { client, connection } = session;
       const info = { server: flags.advertiseServer ?? connection.server, authority: connection.ca ?? '' };
       await ensureAddons({ root: context.root, signal }, client, info);
-      if (flags.metrics) await ensureMetricsApi(client, info, signal);
+      if (flags.metrics) {
+        await ensureMetricsApi(client, info, signal);
+      }
     }),
   );
   context.terminal.out('add-ons are there');

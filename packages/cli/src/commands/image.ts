@@ -17,7 +17,9 @@ export const imageCommands: CommandDefinition = (parent, context) => {
   const group = parent.command('image').description('build and load images without a registry');
   async function receivers(command: Command): Promise<readonly Provider[]> {
     const named = openCluster(context, command);
-    if (command.getOptionValueSource('name') !== 'default') return [named];
+    if (command.getOptionValueSource('name') !== 'default') {
+      return [named];
+    }
     const names = await (await import('../clusters/image-targets.ts')).targetClusters(context);
     return names.map((name) => providerOf(targetOf(context, name)));
   }
@@ -36,14 +38,17 @@ export const imageCommands: CommandDefinition = (parent, context) => {
     'load <image-or-archive>',
     'load an image from your Docker engine, or a "docker save" archive, into the nodes',
   ).action(async (source: string, _, command: Command) => {
-    for (const cluster of await receivers(command)) await cluster.loadImage(source);
+    for (const cluster of await receivers(command)) {
+      await cluster.loadImage(source);
+    }
   });
   clusterCommand(group, 'import <folder> <reference>', 'build an image from the files in a folder')
     .requiredOption('--entrypoint <words>', 'program and arguments, separated by spaces')
     .option('--env <name=value>', 'environment variable; may be repeated', collectArray, [])
     .action(async (folder: string, reference: string, flags: ImportFlags, command: Command) => {
       const entrypoint = flags.entrypoint.split(' ').filter((word) => word !== '');
-      for (const cluster of await receivers(command))
+      for (const cluster of await receivers(command)) {
         await cluster.importFolder(folder, reference, { entrypoint, env: flags.env });
+      }
     });
 };

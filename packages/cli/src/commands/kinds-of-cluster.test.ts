@@ -87,7 +87,9 @@ beforeAll(async () => {
       const path = implementations
         .split(/\s+/)
         .find((each) => sources.some((folder) => url === `${folder}${each}.ts${QUERY}`));
-      if (path === undefined) return next(url, options);
+      if (path === undefined) {
+        return next(url, options);
+      }
       const names = readFileSync(new URL(url), 'utf8').match(/(?<=^export (async function|function|const) )\w+/gm);
       const lines = names.map((name) => `export const ${name} = recorder('${path}', '${name}');`);
       return { format: 'module', source: lines.join('\n'), shortCircuit: true };
@@ -109,16 +111,24 @@ function recorder(path: string, name: string) {
   return (...args) => {
     calls.push(`${path} ${name}(${args.flatMap(describeArgument).join(', ')})`);
     // There is no store to go on with.
-    if (name === 'storeSite' || name === 'forwardStatus') throw new Exit(0);
+    if (name === 'storeSite' || name === 'forwardStatus') {
+      throw new Exit(0);
+    }
     return ['forward', 'runShell'].includes(name) ? 0 : name;
   };
 }
 
 /** Leaves out the context, the layout and the records. */
 function describeArgument(value): string[] {
-  if (value?.terminal) return value.environment.WHERRY_TIMEOUT ? [`timeout ${value.environment.WHERRY_TIMEOUT}`] : [];
-  if (typeof value === 'function') return [];
-  if (value === undefined || value.folder || value.layout || value.engine || value.host === engine.host) return [];
+  if (value?.terminal) {
+    return value.environment.WHERRY_TIMEOUT ? [`timeout ${value.environment.WHERRY_TIMEOUT}`] : [];
+  }
+  if (typeof value === 'function') {
+    return [];
+  }
+  if (value === undefined || value.folder || value.layout || value.engine || value.host === engine.host) {
+    return [];
+  }
   const isObject = typeof value === 'object' && !Array.isArray(value);
   const sorted = isObject ? Object.fromEntries(Object.entries(value).sort()) : value;
   return [JSON.stringify(sorted).replaceAll('"', '')];
@@ -132,7 +142,9 @@ async function homeWith(label: string, file: string, record: object, isCopy = fa
   writeFileSync(join(folder, file), JSON.stringify(record));
   writeFileSync(join(folder, 'kubeconfig'), '{}');
   await writeLocation(folder);
-  if (isCopy) cpSync(folder, join(home, 'c'), { recursive: true });
+  if (isCopy) {
+    cpSync(folder, join(home, 'c'), { recursive: true });
+  }
   return home;
 }
 
@@ -145,7 +157,9 @@ async function outcome(home: string, line: string): Promise<string> {
   try {
     await program.parseAsync(words, { from: 'user' });
   } catch (error) {
-    if (!(error instanceof Exit && error.code === 0)) calls.push(`fails: ${error.message}`);
+    if (!(error instanceof Exit && error.code === 0)) {
+      calls.push(`fails: ${error.message}`);
+    }
   }
   return calls
     .join('; ')
@@ -178,13 +192,17 @@ test('each kind of cluster runs a command, or says what to do instead', async ()
   const usual = new Map<string, string>();
   const text: string[] = [];
   const homes = {};
-  for (const [kind, [file, record]] of Object.entries(kinds)) homes[kind] = await homeWith(kind, file, record);
+  for (const [kind, [file, record]] of Object.entries(kinds)) {
+    homes[kind] = await homeWith(kind, file, record);
+  }
   for (const line of lines) {
     text.push(line);
     for (const kind of Object.keys(kinds)) {
       const found = await outcome(homes[kind], line);
       usual.set(`${kind} ${line}`, found);
-      if (kind === 'host' || found !== usual.get(`host ${line}`)) text.push(`  ${kind.padEnd(9)} ${found}`);
+      if (kind === 'host' || found !== usual.get(`host ${line}`)) {
+        text.push(`  ${kind.padEnd(9)} ${found}`);
+      }
     }
   }
 
@@ -197,7 +215,9 @@ test('each kind of cluster runs a command, or says what to do instead', async ()
     const most = Math.max(...[...groups.values()].map((group) => group.length));
     const rest = groups.size === 1 ? 'all' : 'the rest';
     text.push('', `# ${title}`);
-    for (const [found, group] of groups) text.push(group.length === most ? rest : group.join(' | '), `  ${found}`);
+    for (const [found, group] of groups) {
+      text.push(group.length === most ? rest : group.join(' | '), `  ${found}`);
+    }
   };
   for (const [kind, [file, record]] of Object.entries(kinds)) {
     await compare(`${kind}, a copy of the folder`, kind, await homeWith(`${kind}-copy`, file, record, true));

@@ -18,7 +18,9 @@ import type { MachineFlags } from '../machines/settings.ts';
 import { type ClusterFlag, clusterCommand } from './options.ts';
 
 function parseAddress(text: string): string {
-  if (!isIPv4(text)) throw new InvalidArgumentError('It must be an IPv4 address, such as 127.0.0.1.');
+  if (!isIPv4(text)) {
+    throw new InvalidArgumentError('It must be an IPv4 address, such as 127.0.0.1.');
+  }
   return text;
 }
 
@@ -160,12 +162,13 @@ export const upCommand: CommandDefinition = (parent, context) => {
       const provider = flags.kubeadm ? onMachines(target) : providerEvenIfDamaged(target);
       return provider.up(flags);
     });
-  for (const { option, kind } of extraFlagOptions)
+  for (const { option, kind } of extraFlagOptions) {
     command.option(
       `--${option} <flag=value>`,
       `extra flag for ${kind.endsWith('s') ? 'the' : 'each'} ${kind}, see below`,
       collectArray,
     );
+  }
 };
 
 const examples = `Examples:

@@ -53,7 +53,9 @@ export const withClusterCommand: CommandDefinition = (parent, context) => {
 function copyUpOptions(parent: Command, command: Command, onArgument: (argument: string) => void): void {
   const up = parent.commands.find((each) => each.name() === 'up');
   for (const option of up?.options ?? []) {
-    if (option.name() === 'name') continue;
+    if (option.name() === 'name') {
+      continue;
+    }
     const description = described[option.name()];
     const appearance = description ? { description, helpGroupHeading: undefined } : { hidden: true };
     command.addOption(Object.assign(new Option(option.flags), option, appearance));
@@ -102,8 +104,11 @@ export const envtestCommand: CommandDefinition = (parent, context) => {
         const { execDaemon } = await import('../daemons/exec.ts');
         // A suite's own flags come later, so they win.
         const common = ['--stand-in', '--max-startup-wait=0s'];
-        if (name === 'etcd') await execDaemon(context, 'store', [...common, '--allow-unsafe-tls=false', ...args]);
-        else await execDaemon(context, 'apiserver', [...common, ...envtestServerFlags, ...args]);
+        if (name === 'etcd') {
+          await execDaemon(context, 'store', [...common, '--allow-unsafe-tls=false', ...args]);
+        } else {
+          await execDaemon(context, 'apiserver', [...common, ...envtestServerFlags, ...args]);
+        }
       });
   }
 };

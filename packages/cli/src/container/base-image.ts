@@ -30,7 +30,9 @@ const isNative = ({ Architecture: found }: Docker.ImageInspectInfo, architecture
 export async function refuseForeignImage(docker: Docker, reference: string): Promise<void> {
   const image = await unlessMissing(docker.getImage(reference).inspect());
   const architecture = await engineArchitecture(docker);
-  if (image === undefined || isNative(image, architecture)) return;
+  if (image === undefined || isNative(image, architecture)) {
+    return;
+  }
   throw new Failure(
     `${reference} is for ${image.Architecture}, and the engine needs ${architecture}: pull or build it with --platform linux/${architecture}`,
   );
@@ -48,11 +50,15 @@ export async function pullBase(context: Context, engine: Endpoint, image: string
     const target = engine.context === undefined ? ['--host', engine.host] : ['--context', engine.context];
     const pull = [...target, 'pull', '--quiet', `--platform=${platform}`, '--', image];
     await runProgram('docker', pull, context).catch((error: unknown) => {
-      if (!(error instanceof Failure)) throw error;
+      if (!(error instanceof Failure)) {
+        throw error;
+      }
       progress.note(`${error.message}. Trying without credentials`);
     });
   }
-  if (await hasNativeImage(docker, image)) return;
+  if (await hasNativeImage(docker, image)) {
+    return;
+  }
   await readProgress(await docker.pull(image, { platform, abortSignal: context.signal }));
   await refuseForeignImage(docker, image);
 }

@@ -77,7 +77,9 @@ export class ClusterContainer {
       .update(`${release} ${hostPorts(this.record)}${hostFolders(this.record)}`)
       .digest('hex');
     const found = await this.inspect();
-    if (found?.State.Paused) await this.handle.unpause();
+    if (found?.State.Paused) {
+      await this.handle.unpause();
+    }
     const network = await unlessMissing(this.docker.getNetwork(this.record.prefix).inspect());
     const isAttached = network !== undefined && found?.NetworkSettings.Networks[this.record.prefix] !== undefined;
     // A container that was never started may not have received the release.
@@ -96,30 +98,41 @@ export class ClusterContainer {
     }
     await this.start();
     const address = (await this.inspect())?.NetworkSettings.Networks[this.record.prefix]?.IPAddress;
-    if (!address) throw new Failure(`The cluster's container ended: see "docker logs ${this.record.container}"`);
+    if (!address) {
+      throw new Failure(`The cluster's container ended: see "docker logs ${this.record.container}"`);
+    }
     return address;
   }
 
   async start(): Promise<void> {
     await this.handle.start().catch((cause: unknown) => {
-      if (!hasStatus(cause, NOT_MODIFIED))
+      if (!hasStatus(cause, NOT_MODIFIED)) {
         throw new Failure(`Cannot start container ${this.record.container}`, { cause });
+      }
     });
   }
 
   async stop(): Promise<void> {
-    if (!(await this.isRunning())) return;
+    if (!(await this.isRunning())) {
+      return;
+    }
     await this.handle.stop({ t: STOP_SECONDS }).catch((error: unknown) => {
-      if (!hasStatus(error, NOT_MODIFIED)) throw error;
+      if (!hasStatus(error, NOT_MODIFIED)) {
+        throw error;
+      }
     });
   }
 
   /** Removes the container, its network and its volumes, and so all of the cluster's data. */
   async remove(): Promise<void> {
     const { prefix } = this.record;
-    if ((await this.inspect()) !== undefined) await unlessMissing(this.handle.remove({ force: true }));
+    if ((await this.inspect()) !== undefined) {
+      await unlessMissing(this.handle.remove({ force: true }));
+    }
     await unlessMissing(this.docker.getNetwork(prefix).remove());
-    for (const name of volumes) await unlessMissing(this.docker.getVolume(`${prefix}-${name}`).remove());
+    for (const name of volumes) {
+      await unlessMissing(this.docker.getVolume(`${prefix}-${name}`).remove());
+    }
   }
 
   /**
@@ -158,7 +171,9 @@ export class ClusterContainer {
       },
       ...options,
     });
-    if (code !== 0) throw new Failure(`In container ${this.record.container}: ${errorLine || `exit code ${code}`}`);
+    if (code !== 0) {
+      throw new Failure(`In container ${this.record.container}: ${errorLine || `exit code ${code}`}`);
+    }
     return Buffer.concat(output).toString();
   }
 

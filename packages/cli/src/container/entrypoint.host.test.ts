@@ -17,8 +17,12 @@ const functions = entrypoint.slice(0, entrypoint.indexOf('\nrole='));
 function delegate(pause: string) {
   const group = mkdtempSync(join(tmpdir(), 'wherry-cgroup-'));
   onTestFinished(() => rmSync(group, { recursive: true }));
-  for (const name of ['bin', 'cgroup.subtree_control']) mkdirSync(join(group, name));
-  for (const name of requiredPrograms) symlinkSync(findProgram(name) ?? name, join(group, 'bin', name));
+  for (const name of ['bin', 'cgroup.subtree_control']) {
+    mkdirSync(join(group, name));
+  }
+  for (const name of requiredPrograms) {
+    symlinkSync(findProgram(name) ?? name, join(group, 'bin', name));
+  }
   writeFileSync(join(group, 'cgroup.controllers'), 'cpu memory\n');
   writeFileSync(join(group, 'cgroup.procs'), '1\n');
   const script = `${functions.replace('/sys/fs/cgroup', '.')}\nsleep() { ${pause}; }\ndelegate_cgroups`;

@@ -36,28 +36,39 @@ export async function execIn(
   signal?.throwIfAborted();
   detachSignal?.throwIfAborted();
   const { exec, socket } = await startExec(container, command, environment);
-  if (detachSignal !== undefined) addAbortSignal(detachSignal, socket);
+  if (detachSignal !== undefined) {
+    addAbortSignal(detachSignal, socket);
+  }
   const endInput = (): void => {
     socket.end();
   };
-  if (signal?.aborted) endInput();
+  if (signal?.aborted) {
+    endInput();
+  }
   signal?.addEventListener('abort', endInput, { once: true });
   const receive = async (): Promise<void> => {
     const decoder = new TextDecoder();
     let rest = '';
     for await (const { isError, bytes } of demultiplex(socket)) {
-      if (!isError) await onOutput(bytes);
-      else {
+      if (!isError) {
+        await onOutput(bytes);
+      } else {
         const lines = (rest + decoder.decode(bytes, { stream: true })).split('\n');
         rest = (lines.at(-1)?.length ?? 0) > LINE_CHARACTERS_MAX ? '' : (lines.pop() ?? '');
-        for (const line of lines) onError(line);
+        for (const line of lines) {
+          onError(line);
+        }
       }
     }
-    if (rest !== '') onError(rest);
+    if (rest !== '') {
+      onError(rest);
+    }
   };
   const send = async (chunks: AsyncIterable<Uint8Array>): Promise<void> => {
     // Write errors are ignored: if the command stops reading, its exit code says why.
-    for await (const bytes of chunks) await new Promise((resolve) => socket.write(bytes, resolve));
+    for await (const bytes of chunks) {
+      await new Promise((resolve) => socket.write(bytes, resolve));
+    }
     endInput();
   };
   try {
@@ -77,7 +88,9 @@ export async function exitCodeOf(
 ): Promise<number> {
   for (const deadlineMs = clock.monotonicMs() + EXIT_MS_MAX; clock.monotonicMs() < deadlineMs;) {
     const { Running: isRunning, ExitCode: code } = await exec.inspect();
-    if (!isRunning && code !== null) return code;
+    if (!isRunning && code !== null) {
+      return code;
+    }
     await clock.sleep(EXIT_POLL_MS);
   }
   throw new Failure(`Lost the connection to "${command.join(' ')}" in the cluster's container`);
@@ -95,7 +108,9 @@ export async function dialIn(
   const { socket } = await startExec(container, command, []);
   async function* output(): AsyncGenerator<Buffer> {
     for await (const { isError, bytes } of demultiplex(socket)) {
-      if (isError) throw new Failure(`Cannot reach ${target} in the cluster's container: ${bytes.toString().trim()}`);
+      if (isError) {
+        throw new Failure(`Cannot reach ${target} in the cluster's container: ${bytes.toString().trim()}`);
+      }
       yield bytes;
     }
   }
@@ -124,9 +139,12 @@ export async function* demultiplex(
     pending = pending.length === 0 ? chunk : Buffer.concat([pending, chunk]);
     while (pending.length >= HEADER_BYTES) {
       const end = HEADER_BYTES + pending.readUInt32BE(4);
-      if (pending.length < end) break;
-      if (end > HEADER_BYTES)
+      if (pending.length < end) {
+        break;
+      }
+      if (end > HEADER_BYTES) {
         yield { isError: pending[0] !== STANDARD_OUTPUT, bytes: pending.subarray(HEADER_BYTES, end) };
+      }
       pending = pending.subarray(end);
     }
   }

@@ -43,9 +43,12 @@ export async function forward(
 ): Promise<number> {
   const container = new ClusterContainer(context, layout, record);
   const found = await container.inspect();
-  if (found?.State.Running) return run(context, container, command);
-  if (found === undefined || !command.worksWhenDown)
+  if (found?.State.Running) {
+    return run(context, container, command);
+  }
+  if (found === undefined || !command.worksWhenDown) {
     throw new Failure(`Cluster "${layout.name}" is down: ${hintFor(layout, 'up')} resumes it`);
+  }
   return withLock(layout, context.pid, async () => {
     await container.start();
     return run(context, container, command).finally(() => container.stop());
@@ -56,33 +59,49 @@ async function run(context: Context, container: ClusterContainer, command: Forwa
   const reads = command.reads && resolve(command.reads);
   const writes = command.writes && resolve(command.writes);
   const keys = command.keysFile && resolve(command.keysFile);
-  if (reads && !existsSync(reads)) throw new Failure(`There is no file ${reads}`);
+  if (reads && !existsSync(reads)) {
+    throw new Failure(`There is no file ${reads}`);
+  }
   const { pagePort } = command;
   const port = pagePort === 0 ? await chooseApiserverPort(false, context.random) : pagePort;
   const closeTunnel = port === undefined ? undefined : await openTunnel(container, [port], context.terminal.err);
   try {
-    if (reads) await container.copyIn(reads);
-    if (keys && existsSync(keys)) await container.copyIn(keys);
-    if (writes) await container.shell('mkdir -p "$(dirname "$1")"', [writes]);
+    if (reads) {
+      await container.copyIn(reads);
+    }
+    if (keys && existsSync(keys)) {
+      await container.copyIn(keys);
+    }
+    if (writes) {
+      await container.shell('mkdir -p "$(dirname "$1")"', [writes]);
+    }
     const words = [...command.words, ...(port === undefined ? [] : ['--port', String(port)])];
     const code = await container.wherry(words, command.onOutput);
     if (writes && code === 0) {
-      if (keys && (await container.hasFile(keys))) await container.copyOut(keys, keys);
+      if (keys && (await container.hasFile(keys))) {
+        await container.copyOut(keys, keys);
+      }
       if (command.writesKubeconfig) {
         await exportKubeconfig(writes, await container.shell('cat "$1"', [writes]), context.terminal.err);
       } else {
         await container.copyOut(writes, writes);
       }
     }
-    if (command.changes === 'kubeconfig') await copyKubeconfig(context, container);
-    if (command.changes === 'runs') await copyRuns(context, container);
+    if (command.changes === 'kubeconfig') {
+      await copyKubeconfig(context, container);
+    }
+    if (command.changes === 'runs') {
+      await copyRuns(context, container);
+    }
     return code;
   } finally {
     closeTunnel?.();
     const copies = [reads, writes, keys].filter(
       (path): path is string => !!path && !path.startsWith(`${container.folder}/`),
     );
-    if (copies.length > 0) await container.shell('rm -f "$@"', copies);
+    if (copies.length > 0) {
+      await container.shell('rm -f "$@"', copies);
+    }
   }
 }
 
@@ -94,8 +113,9 @@ async function copyRuns(context: Context, container: ClusterContainer): Promise<
     const outside = join(context.home, '.lab', run);
     await mkdir(outside, { recursive: true, mode: 0o700 });
     await noteWriter(outside, context.pid);
-    for (const file of ['run.json', 'report.html'])
+    for (const file of ['run.json', 'report.html']) {
       await container.copyOut(join(inside, run, file), join(outside, file));
+    }
     await container.shell('rm -r "$1"', [join(inside, run)]);
   }
 }
@@ -104,11 +124,15 @@ async function copyRuns(context: Context, container: ClusterContainer): Promise<
 export async function runTunnel(context: Context, name: string): Promise<void> {
   const layout = clusterLayout(context.home, name);
   const record = readContainerRecord(layout);
-  if (record === undefined) throw new Failure(`Cluster "${name}" does not run inside a container`);
+  if (record === undefined) {
+    throw new Failure(`Cluster "${name}" does not run inside a container`);
+  }
   let last = '';
   // Repeated errors are logged once.
   const close = await openTunnel(new ClusterContainer(context, layout, record), hostPorts(record), (problem) => {
-    if (problem !== last) context.terminal.err(problem);
+    if (problem !== last) {
+      context.terminal.err(problem);
+    }
     last = problem;
   });
   await once(context.signal, 'abort').finally(close);

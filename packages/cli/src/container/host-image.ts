@@ -41,7 +41,9 @@ export function hostImage(context: Pick<Context, 'environment' | 'signal'>): Hos
   const programs = new Map<string, string>();
   for (const name of [...requiredPrograms, ...recommended, ...optional]) {
     const found = findSystemProgram(name, { PATH: path });
-    if (found !== undefined) programs.set(name, realpathSync(found));
+    if (found !== undefined) {
+      programs.set(name, realpathSync(found));
+    }
   }
   return {
     lacking: requiredPrograms.filter((name) => !programs.has(name)),
@@ -56,7 +58,9 @@ async function buildSource(
 ): Promise<ImageSource> {
   const { files, links } = await filesOfPrograms(context, programs);
   const certificates = trustedCertificates.find(existsSync);
-  if (certificates !== undefined) files.set('etc/ssl/certs/ca-certificates.crt', certificates);
+  if (certificates !== undefined) {
+    files.set('etc/ssl/certs/ca-certificates.crt', certificates);
+  }
   const stamps = [...files].map(([to, from]) => [to, statSync(from).size, statSync(from).mtimeMs]);
   const contentKey = createHash('sha256')
     .update(JSON.stringify([stamps, links, skeleton]))

@@ -42,7 +42,9 @@ export async function ensureClusterImage(context: Context, engine: Endpoint, pro
     return build(chosen);
   }
   const host = (await canRunHostPrograms(context, docker)) ? hostImage(context) : undefined;
-  if (host?.isComplete) return buildOnHost(host);
+  if (host?.isComplete) {
+    return buildOnHost(host);
+  }
   try {
     return await build(registryBase(context.root));
   } catch (error) {
@@ -94,11 +96,15 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
     files.push({ kind: 'file', path, mode: 0o755, content });
   }
   const reference = `wherry/cluster:${hash.digest('hex').slice(0, 16)}`;
-  if (await hasNativeImage(docker, reference)) return reference;
+  if (await hasNativeImage(docker, reference)) {
+    return reference;
+  }
   const platform = await enginePlatform(docker);
   const options = { t: reference, platform, dockerfile: 'deploy/Dockerfile', target: 'base', forcerm: true };
   const build = async (): Promise<void> => {
-    if (!(await hasNativeImage(docker, base))) await pullBase(context, engine, base, progress);
+    if (!(await hasNativeImage(docker, base))) {
+      await pullBase(context, engine, base, progress);
+    }
     const buildargs = { ...containerProxies(context, engine.host), BASE_IMAGE: base };
     const output = await docker.buildImage(await tarStream(files), {
       ...options,
@@ -107,7 +113,9 @@ async function buildOn(context: Context, engine: Endpoint, base: string, progres
     });
     await readProgress(output, ({ stream, status }) => {
       const line = (stream ?? status ?? '').replace(/\p{Cc}+/gu, ' ').trim();
-      if (line !== '') progress.detail(line.slice(0, 70));
+      if (line !== '') {
+        progress.detail(line.slice(0, 70));
+      }
     });
   };
   try {

@@ -67,9 +67,13 @@ export async function upInContainer(
   // Without a record the volumes may still exist, and then they hold a cluster.
   const hasData = await container.hasData();
   const isNew = recorded === undefined && !hasData;
-  if (recorded !== undefined && !hasData && !hasRecord(layout, 'cluster')) warnOfLostVolumes(context, layout);
+  if (recorded !== undefined && !hasData && !hasRecord(layout, 'cluster')) {
+    warnOfLostVolumes(context, layout);
+  }
   // Written before anything is created, so that `down` can clean up.
-  if (recorded === undefined) await writeContainerRecord(layout, wanted);
+  if (recorded === undefined) {
+    await writeContainerRecord(layout, wanted);
+  }
   try {
     const address = await progress.step(
       "starting the cluster's container",
@@ -108,7 +112,9 @@ export async function upInContainer(
     const code = await container.wherry(['container', 'up', JSON.stringify(inner)], (bytes) => {
       output.push(bytes);
     });
-    if (code !== 0) throw new Exit(code);
+    if (code !== 0) {
+      throw new Exit(code);
+    }
     await connectHost(context, container, before);
     return JSON.parse(Buffer.concat(output).toString());
   } catch (error) {
@@ -142,11 +148,14 @@ async function officialProgramsOnHost(
   flags: UpFlags,
   progress: Progress,
 ): Promise<readonly string[]> {
-  if (chosenComponents(flags.official).length === 0) return [];
-  if (context.platform !== 'linux')
+  if (chosenComponents(flags.official).length === 0) {
+    return [];
+  }
+  if (context.platform !== 'linux') {
     throw new Failure(
       `Cannot copy official programs from ${context.platform} into the cluster's container: use --runtime hollow, which needs none`,
     );
+  }
   checkOfficialFlags(flags, undefined);
   const found = await findOfficialPrograms(context, flags, undefined, {
     say: (what) => progress.note(what),
@@ -158,8 +167,12 @@ async function officialProgramsOnHost(
 /** Stops the container, or removes it with its volumes. */
 export async function downContainer(context: Context, container: ClusterContainer, remove: boolean): Promise<void> {
   const { record } = container;
-  if (record.tunnel !== undefined) await killProcess(context, record.tunnel);
-  if (!remove) return container.stop();
+  if (record.tunnel !== undefined) {
+    await killProcess(context, record.tunnel);
+  }
+  if (!remove) {
+    return container.stop();
+  }
   await container.remove();
 }
 
@@ -178,10 +191,12 @@ function rejectHostOnlyFlags({ bindAddress = LOOPBACK, etcdServers, runtime, cni
     const flag = runtime === 'containerd' ? '--runtime containerd' : '--cni';
     throw new Failure(`Cannot use ${flag} for a cluster inside a container: it needs root on the engine's own Linux`);
   }
-  if (bindAddress !== LOOPBACK)
+  if (bindAddress !== LOOPBACK) {
     throw new Failure(`Cannot listen on ${bindAddress}: a cluster inside a container is published on ${LOOPBACK} only`);
-  if (etcdServers !== undefined)
+  }
+  if (etcdServers !== undefined) {
     throw new Failure('Cannot use --etcd-servers for a cluster inside a container: use --nodes 0, or run as root');
+  }
 }
 
 async function newRecord(
@@ -216,7 +231,9 @@ async function checkPorts(container: ClusterContainer, recorded: ContainerRecord
   const tunnelled = recorded !== undefined && hasTunnel(recorded) ? hostPorts(recorded) : [];
   for (const port of hostPorts(container.record)) {
     // The engine can bind a privileged port, which this user cannot even test.
-    if (port < 1024 || bound[`${port}/tcp`] || tunnelled.includes(port) || (await isFree(port))) continue;
+    if (port < 1024 || bound[`${port}/tcp`] || tunnelled.includes(port) || (await isFree(port))) {
+      continue;
+    }
     throw portInUse(port, port === container.record.port ? '--port' : '--publish');
   }
 }
@@ -227,11 +244,13 @@ const hasTunnel = ({ tunnel }: ContainerRecord): boolean => tunnel !== undefined
 async function connectHost(context: Context, container: ClusterContainer, before: ContainerRecord): Promise<void> {
   const { layout, record } = container;
   await copyKubeconfig(context, container);
-  if (before.tunnel !== undefined && `${hostPorts(before)}` !== `${hostPorts(record)}`)
+  if (before.tunnel !== undefined && `${hostPorts(before)}` !== `${hostPorts(record)}`) {
     await killProcess(context, before.tunnel);
+  }
   await writeContainerRecord(layout, record);
-  if (!(await accepts(record.port)))
+  if (!(await accepts(record.port))) {
     await writeContainerRecord(layout, { ...record, tunnel: await startTunnel(context, container) });
+  }
 }
 
 export async function copyKubeconfig(context: Context, container: ClusterContainer): Promise<void> {
@@ -246,8 +265,9 @@ async function rollBack(context: Context, container: ClusterContainer): Promise<
     !isStillOnHost &&
     (await container.isRunning()) &&
     (await container.hasFile(join(container.folder, 'cluster.json')))
-  )
+  ) {
     return connectHost(context, container, container.record);
+  }
   await container.remove();
   await removeContainerRecord(container.layout);
 }

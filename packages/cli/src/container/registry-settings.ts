@@ -39,8 +39,9 @@ export async function copyRegistrySettings(context: Context, container: ClusterC
   for (const folder of folders) {
     for (const name of globSync('*/*.crt', { cwd: folder })) {
       const authority = unlessCode(['EACCES', 'ENOENT'], () => readFileSync(join(folder, name), 'utf8'));
-      if (authority !== undefined)
+      if (authority !== undefined) {
         await container.copyIn(join(CERTIFICATES, name), Readable.from([authority], { objectMode: false }));
+      }
     }
   }
 }

@@ -37,7 +37,9 @@ export async function openTunnel(
       await Promise.all([pipeline(client, inside), pipeline(inside, client)]).finally(() => inside.destroy());
     } catch (error) {
       // A connection that either side closes is not a tunnel error.
-      if (!client.destroyed || error instanceof Failure) onProblem(`port ${port}: ${describeError(error)}`);
+      if (!client.destroyed || error instanceof Failure) {
+        onProblem(`port ${port}: ${describeError(error)}`);
+      }
     } finally {
       clients.delete(client);
       client.destroy();
@@ -51,8 +53,12 @@ export async function openTunnel(
     return server.listen(port, LOOPBACK);
   });
   const close = (): void => {
-    for (const server of servers) server.close();
-    for (const client of clients) client.destroy();
+    for (const server of servers) {
+      server.close();
+    }
+    for (const client of clients) {
+      client.destroy();
+    }
   };
   try {
     await Promise.all(servers.map((server) => once(server, 'listening')));
@@ -71,16 +77,22 @@ export async function startTunnel(context: Context, { layout, record }: ClusterC
   const child = await spawnDetached(command, { cwd: '/', env }, { path, flags: 'w' });
   const identity = identify(child.pid ?? 0);
   try {
-    if (identity === undefined) throw new Failure('the tunnel ended at once');
+    if (identity === undefined) {
+      throw new Failure('the tunnel ended at once');
+    }
     const watched = () => [{ name: 'the tunnel', process: identity, log: path }];
     await waitWhileProgressing(context, { what: 'the tunnel', watched, idleMsMax: START_IDLE_MS_MAX }, async () => {
-      if (stateOf(identity) === 'gone') throw new Failure('the tunnel ended');
+      if (stateOf(identity) === 'gone') {
+        throw new Failure('the tunnel ended');
+      }
       return { done: await accepts(record.port), detail: '' };
     });
     return identity;
   } catch (error) {
     child.kill('SIGKILL');
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof Failure)) {
+      throw error;
+    }
     // The rollback of a new cluster removes the log.
     const lastLine = (await readFile(path, 'utf8')).trim().split('\n').at(-1) || 'it wrote nothing';
     throw new Failure(`Cannot forward the cluster's ports to this machine: ${error.message}; ${lastLine}`);

@@ -9,15 +9,21 @@ const remedies = [
 
 /** What a failed command prints. Only a mistake in the program has a stack trace. */
 export function failureText(error: unknown, cluster = DEFAULT_CLUSTER): string {
-  if (isServerError(error) || error instanceof CommandError) return errorText(error);
+  if (isServerError(error) || error instanceof CommandError) {
+    return errorText(error);
+  }
   const message = describeError(error);
   const engine = unixSocketOf(error);
-  if (engine !== undefined)
+  if (engine !== undefined) {
     return `wherry: Cannot reach the Docker engine at ${engine}: ${message}. See ${hintFor(cluster, 'doctor')}`;
-  if (isUnreachable(error))
+  }
+  if (isUnreachable(error)) {
     return `wherry: Cannot reach the API server: ${message}. Does it run? See ${hintFor(cluster, 'status')}`;
+  }
   const isBug = error instanceof TypeError || error instanceof RangeError || error instanceof ReferenceError;
-  if (isBug) return `wherry: ${message}\n${error.stack}`;
+  if (isBug) {
+    return `wherry: ${message}\n${error.stack}`;
+  }
   const remedy = remedies.find(({ codes }) => hasCode(error, ...codes));
   return `wherry: ${message}${remedy === undefined ? '' : `. ${remedy.text}`}`;
 }

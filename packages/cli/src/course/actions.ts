@@ -62,7 +62,9 @@ export async function publish(context: Context, folder: string, out: string): Pr
 /** Hidden ones do not count, so that the work tree of a branch for a static host is empty. */
 function hasFiles(path: string): boolean {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) return false;
+  if (found === undefined) {
+    return false;
+  }
   return !found.isDirectory() || readdirSync(path).some((name) => !name.startsWith('.'));
 }
 

@@ -26,8 +26,12 @@ export async function withFolder<T>(
   read: (playground: Playground, folder: Folder) => T,
 ): Promise<T> {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new Failure(`There is no folder ${path}`);
-  if (!found.isDirectory()) throw new Failure(`${path} is a file: name the folder of the course`);
+  if (found === undefined) {
+    throw new Failure(`There is no folder ${path}`);
+  }
+  if (!found.isDirectory()) {
+    throw new Failure(`${path} is a file: name the folder of the course`);
+  }
   const { root } = context;
   const playground = await loadPlayground(context);
   // A release has the sources only as pages of its site.

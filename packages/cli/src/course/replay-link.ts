@@ -24,7 +24,8 @@ export async function replayLink(context: Context, link: string, folder: string 
     .catch((error: unknown) => {
       throw new Failure(escapeControls(messageOf(error)));
     });
-  if (run.version !== version)
+  if (run.version !== version) {
     terminal.err(`This link is from Wherry ${run.version}. In ${version} its run may differ.`);
+  }
   terminal.out(`Trace: ${run.trace}`);
 }

@@ -25,7 +25,9 @@ export async function runPlayground(
   { port, open }: PlaygroundFlags,
 ): Promise<void> {
   const { terminal, signal } = context;
-  if (folder !== undefined) await readCourse(context, folder);
+  if (folder !== undefined) {
+    await readCourse(context, folder);
+  }
   const site = await siteFolder(context);
   const readPage = async (course: string): Promise<string> => {
     try {
@@ -38,13 +40,21 @@ export async function runPlayground(
   const page = folder === undefined ? undefined : () => readPage(folder);
   const listen = (port: number) => siteServer(site, page).listen({ host: LOOPBACK, port, signal });
   const origin = await listen(port ?? DEFAULT_PORT).catch((cause: unknown) => {
-    if (!hasCode(cause, 'EADDRINUSE', 'EACCES')) throw cause;
-    if (port === undefined) return listen(0);
+    if (!hasCode(cause, 'EADDRINUSE', 'EACCES')) {
+      throw cause;
+    }
+    if (port === undefined) {
+      return listen(0);
+    }
     throw new Failure(`Cannot serve the page on port ${port}; choose another with --port`, { cause });
   });
   terminal.out(`${origin}/`);
   terminal.err(`The playground. The manual is at ${origin}/docs/. Press Ctrl-C to stop.`);
   // Without a browser the link is still of use.
-  if (open) await openBrowser(context, `${origin}/`).catch((error: unknown) => terminal.err(describeError(error)));
-  if (!signal.aborted) await once(signal, 'abort');
+  if (open) {
+    await openBrowser(context, `${origin}/`).catch((error: unknown) => terminal.err(describeError(error)));
+  }
+  if (!signal.aborted) {
+    await once(signal, 'abort');
+  }
 }

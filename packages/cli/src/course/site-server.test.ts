@@ -8,8 +8,9 @@ import { siteServer } from './site-server.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-site-'));
 mkdirSync(join(folder, 'site/docs'), { recursive: true });
-for (const path of ['private.txt', 'site/index.html', 'site/main.js', 'site/docs/index.html'])
+for (const path of ['private.txt', 'site/index.html', 'site/main.js', 'site/docs/index.html']) {
   writeFileSync(join(folder, path), path);
+}
 const server = siteServer(join(folder, 'site'));
 const origin = await server.listen({ host: '127.0.0.1', port: 0 });
 afterAll(async () => {

@@ -12,7 +12,9 @@ const HEADERS = { 'cache-control': 'no-cache', 'x-content-type-options': 'nosnif
 export function siteServer(root: string, page?: () => Promise<string>): FastifyInstance {
   return fastify({ forceCloseConnections: true }).get('/*', async (request, reply) => {
     const refusal = foreignSite(request);
-    if (refusal !== undefined) return reply.code(403).send(refusal);
+    if (refusal !== undefined) {
+      return reply.code(403).send(refusal);
+    }
     const path = request.url.replace(/\?.*/, '');
     if (page !== undefined && ['/', '/index.html'].includes(path)) {
       reply.headers(HEADERS);

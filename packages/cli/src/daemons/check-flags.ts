@@ -13,7 +13,9 @@ import { daemonEnvironment, daemonProgram } from './start.ts';
  */
 export async function tryFlags(context: Context, { kind, flags, official }: DaemonSpec): Promise<readonly string[]> {
   // The script that starts it is not written yet. It reports a wrong flag at its start.
-  if (official !== undefined && kind === 'kubelet') return [];
+  if (official !== undefined && kind === 'kubelet') {
+    return [];
+  }
   const args = official ? [...flags, '--version'] : [await daemonProgram(context, kind), ...flags, '--check-flags'];
   try {
     const { stdout } = await promisify(execFile)(official?.path ?? context.node, args, {
@@ -27,7 +29,9 @@ export async function tryFlags(context: Context, { kind, flags, official }: Daem
     const lines = stderr.split('\n').filter((line) => line !== '' && !line.startsWith('See '));
     // Upstream's programs print their usage too.
     const problems = official ? lines.filter((line) => /^(Error:|flag |invalid )/.test(line)) : lines;
-    if (problems.length === 0) throw error;
+    if (problems.length === 0) {
+      throw error;
+    }
     throw new Failure(
       `${problems.join('; ')}. Nothing was changed; "${official ? shellWord(official.path) : `wherry daemon exec ${kind}`} --help" lists its flags`,
     );

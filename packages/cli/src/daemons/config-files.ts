@@ -11,7 +11,9 @@ import type { DaemonSpec } from '../state/daemon-spec.ts';
 const FILE_BYTES_MAX = 1024 * 1024;
 
 export function configPaths({ kind, flags }: DaemonSpec): readonly string[] {
-  if (kind !== 'kubelet' && kind !== 'proxy') return [];
+  if (kind !== 'kubelet' && kind !== 'proxy') {
+    return [];
+  }
   return flags.flatMap((flag) => {
     const [, name = '', path = ''] = /^--([a-z-]+)=(.+)$/s.exec(flag) ?? [];
     return configFlags.includes(name) ? [path] : [];
@@ -34,14 +36,20 @@ export async function readConfigFiles(named: string): Promise<readonly ConfigFil
   const read = async (path: string): Promise<readonly ConfigFile[]> => {
     try {
       const found = await stat(path);
-      if (found.isFile() && found.size <= FILE_BYTES_MAX) return [{ path, text: await readFile(path, 'utf8') }];
-      if (path !== named || !found.isDirectory()) return [];
+      if (found.isFile() && found.size <= FILE_BYTES_MAX) {
+        return [{ path, text: await readFile(path, 'utf8') }];
+      }
+      if (path !== named || !found.isDirectory()) {
+        return [];
+      }
       const names = (await readdir(path, { recursive: true })).filter((name) => name.endsWith('.conf'));
       // The files of a subfolder stand in its place.
       names.sort((a, b) => byBytes(a.replaceAll('/', '\0'), b.replaceAll('/', '\0')));
       return (await Promise.all(names.map((name) => read(join(path, name))))).flat();
     } catch (error) {
-      if (hasCode(error, 'ENOENT')) return [];
+      if (hasCode(error, 'ENOENT')) {
+        return [];
+      }
       throw error;
     }
   };

@@ -22,7 +22,9 @@ export async function readDataPlane(layout: ClusterLayout): Promise<DataPlane | 
 /** Warnings for the user when the proxies cannot use nftables. */
 export async function dataPlaneNotes(layout: ClusterLayout): Promise<readonly string[]> {
   const plane = await readDataPlane(layout);
-  if (plane === undefined) return [];
+  if (plane === undefined) {
+    return [];
+  }
   const { enforced, reason = 'see the log of a proxy' } = plane.networkPolicy;
   return [
     ...(plane.proxyMode === 'nftables' ? [] : [`Services use proxy mode ${plane.proxyMode}`]),

@@ -17,8 +17,9 @@ export async function execDaemon(context: Context, kind: string, flags: readonly
     throw new Failure(`There is no daemon "${kind}"${advice}`);
   }
   const program = await daemonProgram(context, known);
-  if (process.execve === undefined)
+  if (process.execve === undefined) {
     throw new Failure(`Cannot run ${kind}: Node.js has no execve on ${context.platform}`);
+  }
   const command = [context.node, ...nodeFlags(known), program, ...flags];
   return process.execve(context.node, command, { ...daemonSettings, ...context.environment });
 }

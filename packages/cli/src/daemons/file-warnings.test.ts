@@ -12,7 +12,9 @@ it('finds the new warnings about files, each once', async () => {
   log('first', { configFile: '/a.yaml', msg: 'of an earlier start' });
 
   const warnings = new FileWarnings({ logs }, ['first', 'second', 'without-a-log']);
-  for (const daemon of ['first', 'second']) log(daemon, { configFile: '/a.yaml', msg: 'unknown field "user"' });
+  for (const daemon of ['first', 'second']) {
+    log(daemon, { configFile: '/a.yaml', msg: 'unknown field "user"' });
+  }
   log('first', { msg: 'a client has sent "configFile":"/b.yaml"' });
   log('second', { switchedOffBy: '--flag', msg: 'a policy is not applied' });
 

@@ -27,7 +27,9 @@ export class FileWarnings {
   async read(): Promise<readonly string[]> {
     const warnings = new Set<string>();
     for (const [path, start] of this.#sizesByLog) {
-      if (!existsSync(path)) continue;
+      if (!existsSync(path)) {
+        continue;
+      }
       const logged = await text(createReadStream(path, { start, end: start + START_BYTES_MAX }));
       const wholeLines = logged.slice(0, logged.lastIndexOf('\n') + 1);
       for (const [line] of wholeLines.matchAll(FILE_WARNING)) {

@@ -71,7 +71,9 @@ export function requestAsClient(
   path: string,
   limit?: number | AbortSignal,
 ): Promise<ProbeResponse | undefined> {
-  if (probe.client === undefined) return requestProbe(probe, path, limit);
+  if (probe.client === undefined) {
+    return requestProbe(probe, path, limit);
+  }
   return Promise.all([readFile(probe.client.cert, 'utf8'), readFile(probe.client.key, 'utf8')]).then(
     ([cert, key]) => requestProbe(probe, path, limit, { cert, key }),
     () => undefined,
@@ -84,7 +86,9 @@ export const isLeader = (probe: Probe, timeoutMs?: number): Promise<boolean> => 
 export const isStandby = (probe: Probe): Promise<boolean> => hasLeaderMetric(probe, 0);
 
 async function hasLeaderMetric(probe: Probe, value: 0 | 1, timeoutMs?: number): Promise<boolean> {
-  if (probe.leaderMetric === undefined) return false;
+  if (probe.leaderMetric === undefined) {
+    return false;
+  }
   const response = await requestAsClient(probe, '/metrics', timeoutMs);
   return response !== undefined && reportsLeader(probe, response.body, value);
 }
@@ -108,7 +112,9 @@ export async function requestProbe(
   limit: number | AbortSignal = PROBE_TIMEOUT_MS,
   client: { cert?: string; key?: string } = {},
 ): Promise<ProbeResponse | undefined> {
-  if (probe.socket !== undefined && !existsSync(probe.socket)) return undefined;
+  if (probe.socket !== undefined && !existsSync(probe.socket)) {
+    return undefined;
+  }
   using socket = probe.socket === undefined ? undefined : shortSocketPath(probe.socket);
   // The certificate is not verified, because a health check sends nothing secret.
   const options = {
@@ -128,7 +134,9 @@ export async function requestProbe(
       let body = '';
       response.setEncoding('utf8');
       response.on('data', (text: string) => {
-        if (body.length < BODY_BYTES_MAX) body += text;
+        if (body.length < BODY_BYTES_MAX) {
+          body += text;
+        }
       });
       response.on('end', () => resolve({ status: response.statusCode ?? 0, body }));
       response.on('error', () => resolve(undefined));

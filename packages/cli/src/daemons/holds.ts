@@ -14,5 +14,7 @@ export const holdOf = ({ clock }: Context, layout: ClusterLayout, spec: DaemonSp
 export function rejectFaultsOnApi(layout: ClusterLayout, faults: readonly StoredFault[]): void {
   const daemons = observeDaemons(layout).map(({ record }) => record.spec);
   const hold = holdOnApi(faults, daemons) ?? holdOn(faults, { name: 'docker', kind: 'docker' });
-  if (hold !== undefined) throw new Failure(heldMessage(hold, layout));
+  if (hold !== undefined) {
+    throw new Failure(heldMessage(hold, layout));
+  }
 }

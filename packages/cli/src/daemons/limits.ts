@@ -19,7 +19,9 @@ export function limitsOf(layout: ClusterLayout, daemon?: string): readonly Daemo
 export function limitNewProcess(limits: readonly DaemonLimit[], pid: number): void {
   // A limit without its cgroup is about to begin, or has just ended.
   const active = limits.filter(({ cgroup }) => existsSync(cgroup.folder));
-  for (const { cgroup } of active) removeCgroup(cgroup);
+  for (const { cgroup } of active) {
+    removeCgroup(cgroup);
+  }
   for (const { cgroup, resource, amount } of active) {
     setLimit(cgroup, resource, amount);
     enterCgroup(cgroup.folder, pid);

@@ -9,8 +9,14 @@ export function listeningOn(spec: DaemonSpec): readonly string[] {
     flagValue(spec, flag)
       .split(',')
       .map((host) => `${host.includes(':') ? `[${host}]` : host}:${flagValue(spec, port)}`);
-  if (['apiserver', 'scheduler', 'controller-manager'].includes(spec.kind)) return hosts('bind-address', 'secure-port');
-  if (spec.kind === 'balancer') return flagValue(spec, 'listen').split(',');
-  if (spec.kind === 'hollow-nodes' && spec.flags.includes('--address=0.0.0.0')) return hosts('address', 'port');
+  if (['apiserver', 'scheduler', 'controller-manager'].includes(spec.kind)) {
+    return hosts('bind-address', 'secure-port');
+  }
+  if (spec.kind === 'balancer') {
+    return flagValue(spec, 'listen').split(',');
+  }
+  if (spec.kind === 'hollow-nodes' && spec.flags.includes('--address=0.0.0.0')) {
+    return hosts('address', 'port');
+  }
   return spec.addresses;
 }

@@ -20,9 +20,13 @@ export function logPath(layout: ClusterLayout, daemon: string): string {
 /** For the start of a program that does not rotate its own log, as Wherry's daemons do. */
 export async function rotateLargeLog(path: string): Promise<void> {
   try {
-    if ((await stat(path)).size > LOG_BYTES_MAX) await renameDurably(path, `${path}.1`);
+    if ((await stat(path)).size > LOG_BYTES_MAX) {
+      await renameDurably(path, `${path}.1`);
+    }
   } catch (error) {
-    if (!hasCode(error, 'ENOENT')) throw error;
+    if (!hasCode(error, 'ENOENT')) {
+      throw error;
+    }
   }
 }
 
@@ -31,7 +35,9 @@ export async function lastLogMessage(layout: ClusterLayout, daemon: string): Pro
   const path = logPath(layout, daemon);
   // The reason is the line before the hint for an invalid flag or field, and the one before "stopped".
   const line = (await lastLines(path)).findLast((each) => !/^See \S+ --help$|"msg":"stopped"\}$/.test(each)) ?? '';
-  if (line === '') return `it wrote nothing to ${path}`;
+  if (line === '') {
+    return `it wrote nothing to ${path}`;
+  }
   const { level = ERROR_LEVEL, message } = parseLine(line);
   const gaveUp = /"code":[1-9]\d*,.*"msg":"stopping"\}$/.test(line);
   // The last message of a daemon that was killed is not the reason.
@@ -43,7 +49,9 @@ export async function exitReason(layout: ClusterLayout, daemon: string): Promise
   const lines = await lastLines(logPath(layout, daemon));
   const ofLastRun = lines.slice(lines.findLastIndex((line) => line.includes(RESTARTING_MESSAGE)) + 1);
   const line = ofLastRun.findLast((each) => namesCause.test(each)) ?? ofLastRun.findLast((each) => /^[^{]/.test(each));
-  if (line === undefined) return 'it logged no error';
+  if (line === undefined) {
+    return 'it logged no error';
+  }
   const reason = parseLine(line).message.replace(/^stopping: /, '');
   return reason
     .replace(/\p{Cc}+/gu, ' ')
@@ -68,7 +76,9 @@ export class LogFollower {
   /** The last whole lines that were appended since the previous call; none at the first call. */
   read(path: string): DaemonSample['logged'] {
     const file = unlessCode(['ENOENT'], () => openSync(path, 'r'));
-    if (file === undefined) return [];
+    if (file === undefined) {
+      return [];
+    }
     try {
       const { size } = fstatSync(file);
       const appended = Math.max(0, size - (this.#sizes.get(path) ?? size));
@@ -94,7 +104,9 @@ export async function lastWarning(layout: ClusterLayout, daemon: string): Promis
 
 async function lastLines(path: string): Promise<readonly string[]> {
   // The user may have deleted it, to free space.
-  if (!existsSync(path)) return [];
+  if (!existsSync(path)) {
+    return [];
+  }
   const file = await open(path, 'r');
   try {
     const { size } = await file.stat();
@@ -125,7 +137,9 @@ function parseLine(line: string): { readonly level?: number; readonly message: s
     const message = parts.filter((text) => text !== undefined).join(': ') || line;
     return typeof level === 'number' ? { level, message } : { message };
   } catch (error) {
-    if (error instanceof SyntaxError) return { message: line };
+    if (error instanceof SyntaxError) {
+      return { message: line };
+    }
     throw error;
   }
 }

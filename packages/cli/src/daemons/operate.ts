@@ -17,8 +17,12 @@ export async function operate<T extends object>(context: Context, request: objec
     out += text;
   });
   const [code] = await once(child, 'close');
-  if (code !== 0) throw new Failure(`The store's program ended with ${code ?? 'a signal'}`);
+  if (code !== 0) {
+    throw new Failure(`The store's program ended with ${code ?? 'a signal'}`);
+  }
   const result = JSON.parse(out) as T & { readonly error?: string };
-  if (result.error !== undefined) throw new Failure(result.error);
+  if (result.error !== undefined) {
+    throw new Failure(result.error);
+  }
   return result;
 }

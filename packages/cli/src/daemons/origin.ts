@@ -34,10 +34,14 @@ export interface Origin {
 export function findOrigin(layout: ClusterLayout): Origin | undefined {
   const location = readLocation(layout.folder);
   const folder = location?.folder ?? unlessCode(['EACCES'], () => inferFolder(layout));
-  if (folder === undefined || isSameFolder(folder, layout.folder)) return undefined;
+  if (folder === undefined || isSameFolder(folder, layout.folder)) {
+    return undefined;
+  }
   const former = layoutAt(folder);
   const isRunning = (unlessCode(['EACCES'], () => foreignDaemons(layout)) ?? []).length > 0;
-  if (isRunning || mayHoldCluster(former)) return { kind: 'copied', layout: former };
+  if (isRunning || mayHoldCluster(former)) {
+    return { kind: 'copied', layout: former };
+  }
   // Without location.json a move cannot be told from a copy. A new name suggests a copy beside its original.
   const isMoved = location === undefined ? former.name === layout.name : location.id === folderId(layout.folder);
   return { kind: isMoved ? 'moved' : 'restored', layout: former };
@@ -46,7 +50,9 @@ export function findOrigin(layout: ClusterLayout): Origin | undefined {
 /** @throws Failure for a copy that `up` has not yet made a cluster of its own: its files lead to the original */
 export function rejectCopy(layout: ClusterLayout): void {
   const origin = findOrigin(layout);
-  if (origin === undefined || origin.kind === 'moved') return;
+  if (origin === undefined || origin.kind === 'moved') {
+    return;
+  }
   const way = hasRecord(layout, 'joined')
     ? `${hintFor(layout, 'reset --force')} removes the copy`
     : `${hintFor(layout, 'up')} starts it as a cluster of its own`;
@@ -60,7 +66,9 @@ export function rejectDisplaced(layout: ClusterLayout): void {
   rejectCopy(layout);
   const origin = findOrigin(layout);
   const config = origin && unlessDamaged(() => readConfig(layout));
-  if (origin === undefined || config === undefined || nodeNetwork(config) === undefined) return;
+  if (origin === undefined || config === undefined || nodeNetwork(config) === undefined) {
+    return;
+  }
   throw new Failure(
     `${layout.folder} was moved here from ${origin.layout.folder}: ${hintFor(layout, 'up')} restarts its nodes here`,
   );
@@ -84,8 +92,12 @@ function mayHoldCluster(layout: ClusterLayout): boolean {
     accessSync(layout.config);
     return true;
   } catch (error) {
-    if (hasCode(error, 'EACCES')) return true;
-    if (!hasCode(error, 'ENOENT', 'ENOTDIR', 'ELOOP')) throw error;
+    if (hasCode(error, 'EACCES')) {
+      return true;
+    }
+    if (!hasCode(error, 'ENOENT', 'ENOTDIR', 'ELOOP')) {
+      throw error;
+    }
     return hasAnyRecord(layout) || readLocation(layout.folder) !== undefined;
   }
 }

@@ -39,22 +39,31 @@ export function listOrphans(layout: ClusterLayout): readonly ListedProcess[] {
  */
 export function rejectMovedDaemon(layout: ClusterLayout, { pid }: ProcessIdentity): void {
   const folder = unlessCode([...UNREACHABLE, 'ESRCH'], () => readlinkSync(`/proc/${pid}/cwd`));
-  if (folder === undefined || isSameFolder(folder, layout.folder)) return;
+  if (folder === undefined || isSameFolder(folder, layout.folder)) {
+    return;
+  }
   const moved = layoutOfKubeconfig(join(folder, 'kubeconfig'));
-  if (moved === undefined || !observeDaemons(moved).some(({ record }) => record.process.pid === pid)) return;
+  if (moved === undefined || !observeDaemons(moved).some(({ record }) => record.process.pid === pid)) {
+    return;
+  }
   throw new Failure(
     `The cluster of ${layout.folder} was moved to ${folder}, and its daemons still use the old path: stop them with "WHERRY_HOME=${shellWord(dirname(moved.folder))} ${commandFor(moved, 'down')}"`,
   );
 }
 
 export function isDaemonOf(layout: Pick<ClusterLayout, 'folder'>, command: readonly string[]): boolean {
-  if (isRestarter(command)) return false;
+  if (isRestarter(command)) {
+    return false;
+  }
   // Only by a directory of its own, because a user may start one of these by hand with the cluster's kubeconfig.
-  if (/\/(etcd|kube-[a-z-]+)$/.test(command[0] ?? ''))
+  if (/\/(etcd|kube-[a-z-]+)$/.test(command[0] ?? '')) {
     return command.some((argument) =>
       argument.replace(/^--(cert|data)-dir=/, '=').startsWith(`=${layout.folder}/data/`),
     );
-  if (command[0] === 'containerd') return command[1]?.startsWith(`--config=${layout.folder}/containerd/`) === true;
+  }
+  if (command[0] === 'containerd') {
+    return command[1]?.startsWith(`--config=${layout.folder}/containerd/`) === true;
+  }
   const runsBundle = command.some((argument) => daemonKindAt(argument) !== undefined);
   return runsBundle && command.some((argument) => argument.startsWith('--') && argument.includes(`=${layout.folder}/`));
 }

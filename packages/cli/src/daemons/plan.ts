@@ -33,18 +33,24 @@ export function planDaemons(
   for (const daemon of desired) {
     const found = byName.get(daemon.spec.name);
     byName.delete(daemon.spec.name);
-    if (found === undefined) actions.push({ kind: 'start', daemon, why: 'it was never started' });
-    else if (found.state === 'gone') actions.push({ kind: 'start', daemon, why: 'its process is gone' });
-    else if (stranded.includes(found))
+    if (found === undefined) {
+      actions.push({ kind: 'start', daemon, why: 'it was never started' });
+    } else if (found.state === 'gone') {
+      actions.push({ kind: 'start', daemon, why: 'its process is gone' });
+    } else if (stranded.includes(found)) {
       actions.push({ kind: 'replace', daemon, running: found, why: "the node's container was stopped or restarted" });
-    else if (found.record.digest !== daemon.digest) {
+    } else if (found.record.digest !== daemon.digest) {
       actions.push({ kind: 'replace', daemon, running: found, why: CHANGED });
     } else if (whyRestart !== undefined) {
       actions.push({ kind: 'replace', daemon, running: found, why: whyRestart });
-    } else if (found.state === 'paused') actions.push({ kind: 'resume', running: found, why: 'found paused' });
+    } else if (found.state === 'paused') {
+      actions.push({ kind: 'resume', running: found, why: 'found paused' });
+    }
   }
   for (const found of byName.values()) {
-    if (found.state !== 'gone') actions.push({ kind: 'stop', running: found, why: 'no longer part of the cluster' });
+    if (found.state !== 'gone') {
+      actions.push({ kind: 'stop', running: found, why: 'no longer part of the cluster' });
+    }
   }
   return actions;
 }

@@ -37,24 +37,33 @@ export class ProgressMeter {
     for (const { name, state, cpuTime, logged } of daemons) {
       let hasNewMessage = false;
       for (const { message } of logged) {
-        if (this.#remember(`${name} ${withoutNumbers(message)}`)) hasNewMessage = true;
+        if (this.#remember(`${name} ${withoutNumbers(message)}`)) {
+          hasNewMessage = true;
+        }
       }
       const isRepeating = logged.some(({ isWarning }) => isWarning) && !hasNewMessage;
       const hasRun = cpuTime !== (this.#cpuTimes.get(name) ?? cpuTime);
       this.#cpuTimes.set(name, cpuTime);
       const advanced = hasNewMessage || (state === 'paused' && hasRun && !isRepeating);
-      if (advanced || (state === 'busy' && !isRepeating)) working.push(name);
+      if (advanced || (state === 'busy' && !isRepeating)) {
+        working.push(name);
+      }
       hasNews ||= advanced;
     }
-    if (hasNews) this.idleMs = 0;
-    else if (working.length === 0) this.idleMs += Math.min(elapsedMs - this.#sampledMs, GAP_MS_MAX);
+    if (hasNews) {
+      this.idleMs = 0;
+    } else if (working.length === 0) {
+      this.idleMs += Math.min(elapsedMs - this.#sampledMs, GAP_MS_MAX);
+    }
     this.#sampledMs = elapsedMs;
     return working;
   }
 
   /** @returns whether the text is new */
   #remember(text: string): boolean {
-    if (this.#seen.has(text) || this.#seen.size >= SEEN_MAX) return false;
+    if (this.#seen.has(text) || this.#seen.size >= SEEN_MAX) {
+      return false;
+    }
     this.#seen.add(text);
     return true;
   }

@@ -105,7 +105,9 @@ export const recordedFolder = (layout: ClusterLayout): string | undefined =>
   folderInFlags(observeAll(layout).map(({ record }) => record));
 
 function isForeign(layout: ClusterLayout, daemon: StoredDaemon): boolean {
-  if (daemon.state === 'gone' && !isBackingOff(daemon)) return false;
+  if (daemon.state === 'gone' && !isBackingOff(daemon)) {
+    return false;
+  }
   return daemon.record.folderId !== folderId(layout.folder);
 }
 

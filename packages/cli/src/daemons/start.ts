@@ -55,10 +55,17 @@ export async function desiredDaemon(
   const command = [...enter, ...node, program, ...spec.flags];
   const hash = createHash('sha256').update(JSON.stringify(command));
   // In a checkout the bundle's path changes with its contents. In a release it does not, so add the release digest.
-  if (spec.official !== undefined) hash.update(spec.official.version);
-  else if (isBundle && !isCheckout(context.root)) hash.update(readRelease(context.root).digest);
-  for (const file of spec.files) hash.update(await readFile(file));
-  for (const text of await configContents(spec)) hash.update(text);
+  if (spec.official !== undefined) {
+    hash.update(spec.official.version);
+  } else if (isBundle && !isCheckout(context.root)) {
+    hash.update(readRelease(context.root).digest);
+  }
+  for (const file of spec.files) {
+    hash.update(await readFile(file));
+  }
+  for (const text of await configContents(spec)) {
+    hash.update(text);
+  }
   return { spec, command, digest: hash.digest('hex') };
 }
 
@@ -78,7 +85,9 @@ export async function startDaemon(
 ): Promise<DaemonRecord> {
   const { spec } = daemon;
   const earlier = findDaemon(layout, spec.name);
-  if (earlier !== undefined) await cancelRestart(context, earlier.record);
+  if (earlier !== undefined) {
+    await cancelRestart(context, earlier.record);
+  }
   await mkdir(layout.logs, { recursive: true, mode: 0o700 });
   const path = logPath(layout, spec.name);
   await rotateLargeLog(path);
@@ -109,13 +118,16 @@ async function recordStart(
   identity: ProcessIdentity | undefined,
   restarting: RestartHistory & Pick<DaemonRecord, 'restarter'>,
 ): Promise<DaemonRecord> {
-  if (identity === undefined)
+  if (identity === undefined) {
     throw new Failure(`${spec.name} ended at once: ${await lastLogMessage(layout, spec.name)}`);
+  }
   const startedAt = rfc3339(context.clock.now());
   const written: DaemonRecord = { spec, command, digest, process: identity, startedAt, ...restarting };
   try {
     limitNewProcess(limitsOf(layout, spec.name), identity.pid);
-    if (holdOf(context, layout, spec)?.state === 'paused') signalProcess(identity, 'SIGSTOP');
+    if (holdOf(context, layout, spec)?.state === 'paused') {
+      signalProcess(identity, 'SIGSTOP');
+    }
     await writeRecord(layout, written);
   } catch (error) {
     // No command would find it, and it would hold its ports.

@@ -60,7 +60,9 @@ export async function stopDaemons(
   for (const group of inStoppingOrder(daemons)) {
     await Promise.all(
       group.map(async (daemon) => {
-        if (!(await stopPromptly(context, daemon))) killed.push(daemon.record.spec.name);
+        if (!(await stopPromptly(context, daemon))) {
+          killed.push(daemon.record.spec.name);
+        }
         await removeRecord(layout, daemon.record.spec.name);
       }),
     );
@@ -88,10 +90,14 @@ export async function stopPromptly(context: Context, daemon: ObservedDaemon): Pr
  */
 export async function stopDaemon(context: Context, { record }: ObservedDaemon): Promise<boolean> {
   await cancelRestart(context, record);
-  if (!signalProcess(record.process, 'SIGTERM')) return true;
+  if (!signalProcess(record.process, 'SIGTERM')) {
+    return true;
+  }
   // A paused process handles SIGTERM only after it is resumed.
   signalProcess(record.process, 'SIGCONT');
-  if (await waitForExit(context, record.process, STOP_MS_MAX)) return true;
+  if (await waitForExit(context, record.process, STOP_MS_MAX)) {
+    return true;
+  }
   await killProcess(context, record.process);
   return false;
 }
@@ -125,26 +131,36 @@ export async function killOnRequest(
 
 /** Ends a daemon's restarter, unless that is this process. */
 export async function cancelRestart(context: Context, { restarter }: DaemonRecord): Promise<void> {
-  if (restarter !== undefined && restarter.pid !== context.pid) await killProcess(context, restarter);
+  if (restarter !== undefined && restarter.pid !== context.pid) {
+    await killProcess(context, restarter);
+  }
 }
 
 export async function killProcess(context: Context, identity: ProcessIdentity): Promise<void> {
-  if (signalProcess(identity, 'SIGKILL')) await waitForExit(context, identity, STOP_MS_MAX);
+  if (signalProcess(identity, 'SIGKILL')) {
+    await waitForExit(context, identity, STOP_MS_MAX);
+  }
 }
 
 /** Kills the daemons that `findOrphans` finds. Their state is unknown, so there is no graceful shutdown. */
 export async function killOrphans(context: Context, layout: ClusterLayout): Promise<void> {
   const orphans = findOrphans(layout);
-  for (const orphan of orphans) rejectMovedDaemon(layout, orphan);
+  for (const orphan of orphans) {
+    rejectMovedDaemon(layout, orphan);
+  }
   await Promise.all(orphans.map((identity) => killProcess(context, identity)));
-  for (const name of damagedRecords(layout)) await removeRecord(layout, name);
+  for (const name of damagedRecords(layout)) {
+    await removeRecord(layout, name);
+  }
 }
 
 /** @returns false if the process still runs after `msMax` */
 export async function waitForExit(context: Context, identity: ProcessIdentity, msMax: number): Promise<boolean> {
   const deadlineMs = context.clock.monotonicMs() + msMax;
   while (stateOf(identity) !== 'gone') {
-    if (context.clock.monotonicMs() > deadlineMs) return false;
+    if (context.clock.monotonicMs() > deadlineMs) {
+      return false;
+    }
     await context.clock.sleep(POLL_MS);
   }
   return true;

@@ -103,7 +103,9 @@ export async function waitWhileProgressing(
   try {
     for (;;) {
       const attempt = await check(signal);
-      if (attempt.done) return;
+      if (attempt.done) {
+        return;
+      }
       detail = attempt.detail || detail;
       await clock.sleep(wait.everyMs ?? POLL_MS, signal);
     }

@@ -37,8 +37,11 @@ export function list(context: Context, output: 'json' | undefined): void {
     each.title,
     each.state ?? '',
   ]);
-  if (output === 'json') context.terminal.out(JSON.stringify(entries, undefined, 2));
-  else context.terminal.out(table(['NAME', 'DIFFICULTY', 'CONTROL-PLANES', 'PROBLEM', 'STATE'], rows));
+  if (output === 'json') {
+    context.terminal.out(JSON.stringify(entries, undefined, 2));
+  } else {
+    context.terminal.out(table(['NAME', 'DIFFICULTY', 'CONTROL-PLANES', 'PROBLEM', 'STATE'], rows));
+  }
 }
 
 export function show(context: Context, name: string | undefined): void {
@@ -71,7 +74,9 @@ export async function hint(context: Context, name: string | undefined): Promise<
 /** @throws Exit if a symptom remains */
 export async function check(context: Context, name: string | undefined, verbose: boolean, wait = '30s'): Promise<void> {
   const waitMs = parseDuration(wait);
-  if (waitMs === undefined || waitMs < 0) throw new Failure(`--wait is "${wait}", and must be a duration such as 90s`);
+  if (waitMs === undefined || waitMs < 0) {
+    throw new Failure(`--wait is "${wait}", and must be a duration such as 90s`);
+  }
   const started = requireDrill(context, name);
   const { drill, cluster } = started;
   const { out, err } = context.terminal;
@@ -82,10 +87,14 @@ export async function check(context: Context, name: string | undefined, verbose:
   const { progress } = requireDrill(context, started.progress.name);
   rejectGivenUp(context, progress);
   await writeDrillProgress(cluster.layout, { ...progress, state: remaining === undefined ? 'solved' : 'started' });
-  if (remaining === undefined) return out(`✓ Repaired.\n\n${explanationOf(started)}`);
+  if (remaining === undefined) {
+    return out(`✓ Repaired.\n\n${explanationOf(started)}`);
+  }
   const place = remaining.machines.length === 0 ? '' : ` The check failed on ${remaining.machines.join(', ')}.`;
   out(`✗ Not repaired. ${remaining.symptom}${place}`);
-  if (verbose) out(indent(remaining.detail));
+  if (verbose) {
+    out(indent(remaining.detail));
+  }
   throw new Exit(SYMPTOM_REMAINS);
 }
 
@@ -93,7 +102,9 @@ export async function solution(context: Context, name: string | undefined, apply
   const started = requireDrill(context, name);
   const { drill, cluster, progress } = started;
   context.terminal.out(explanationOf(started));
-  if (!apply) return;
+  if (!apply) {
+    return;
+  }
   rejectGivenUp(context, progress);
   for (const [index, step] of drill.solution.entries()) {
     context.terminal.err(`  · step ${index + 1} of ${drill.solution.length}, on ${step.at.join(', ')}`);
@@ -111,7 +122,9 @@ export function explanationOf({ drill, cluster, progress }: StartedDrill): strin
 }
 
 function rejectGivenUp(context: Context, { hasGivenUp, name, seed }: DrillProgress): void {
-  if (!hasGivenUp) return;
+  if (!hasGivenUp) {
+    return;
+  }
   const again = challengeCommand(context, `start ${shellWord(name)} --seed ${seed}`);
   throw new Failure(`You have given this drill up: "${again}" repeats it`);
 }

@@ -27,7 +27,9 @@ export const isDrillName = (context: Root, word: string): boolean =>
 
 /** The name of a built-in drill or the absolute path of a file, for the argument of `start`. */
 export function sourceOf(context: Root, word: string, seed: number): string {
-  if (word === RANDOM) return drillOfSeed(drillNames(context), seed) ?? word;
+  if (word === RANDOM) {
+    return drillOfSeed(drillNames(context), seed) ?? word;
+  }
   return isFileName(word) ? resolve(word) : word;
 }
 

@@ -99,7 +99,9 @@ async function firstRemaining(
         throw error;
       }),
     );
-    if (detail !== undefined) return { symptom, machines, detail };
+    if (detail !== undefined) {
+      return { symptom, machines, detail };
+    }
   }
   return undefined;
 }
@@ -107,7 +109,9 @@ async function firstRemaining(
 async function verifyObjects(cluster: MachineCluster, before: Fingerprints): Promise<void> {
   const now = await withApi(cluster, readFingerprints);
   const lost = Object.keys(before).filter((name) => now[name] !== before[name]);
-  if (lost.length > 0) throw new Failure(`Not as before the fault: ${lost.join(', ')}`);
+  if (lost.length > 0) {
+    throw new Failure(`Not as before the fault: ${lost.join(', ')}`);
+  }
 }
 
 const machineNames = ({ machines }: MachineCluster): readonly string[] => machines.map(({ name }) => name);
@@ -148,7 +152,9 @@ function verifyRequests(cluster: MachineCluster, jobs: Map<string, string>): Pro
     await verifyEach([...jobs.keys()], async (node) => {
       const { items } = await client.list(resources.pods, { ...scope, labelSelector: `job-name=${jobs.get(node)}` });
       const phases = items.map(({ status }) => status?.phase);
-      if (phases.includes('Succeeded')) return undefined;
+      if (phases.includes('Succeeded')) {
+        return undefined;
+      }
       return `The pod that asks the Service web from ${node} is still ${phases[0] ?? 'not created'}`;
     });
   });
@@ -159,6 +165,8 @@ function verifyShop(cluster: MachineCluster): Promise<void> {
     const { spec, status } = await client.get(resources.deployments, 'web', { namespace: SHOP, signal });
     const wanted = Math.max(SHOP_REPLICAS, spec?.replicas ?? 0);
     const ready = status?.readyReplicas ?? 0;
-    if (ready < wanted) throw new Failure(`The Deployment web has ${ready} of ${wanted} ready pods`);
+    if (ready < wanted) {
+      throw new Failure(`The Deployment web has ${ready} of ${wanted} ready pods`);
+    }
   });
 }

@@ -12,14 +12,20 @@ export const meansDrill = (context: Context, name: string | undefined): boolean 
   drillCluster(context) !== undefined || (name !== undefined && isDrillName(context, name));
 
 export async function start(context: Context, name: string, flags: StartFlags): Promise<void> {
-  if (flags.difficulty !== undefined && name !== RANDOM)
+  if (flags.difficulty !== undefined && name !== RANDOM) {
     throw new Failure(`--difficulty is for "${RANDOM}", and cannot be used with "${name}"`);
-  if (isDrillName(context, name)) return startDrill(context, name, flags);
+  }
+  if (isDrillName(context, name)) {
+    return startDrill(context, name, flags);
+  }
   // First, so that a mistyped name removes nothing.
   findChallenge(context, name, [...drillNames(context), RANDOM]);
-  if (flags.seed !== undefined || flags.official !== undefined)
+  if (flags.seed !== undefined || flags.official !== undefined) {
     throw new Failure(`--seed and --official are for drills, and "${name}" is a challenge on hollow nodes`);
+  }
   const machines = drillCluster(context);
-  if (machines !== undefined) await removeCluster(context, machines);
+  if (machines !== undefined) {
+    await removeCluster(context, machines);
+  }
   await startChallenge(context, name, flags.reuse === true);
 }

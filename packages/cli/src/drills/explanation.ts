@@ -27,7 +27,9 @@ function listSteps(steps: readonly DrillStep[]): string {
   const needsEtcdctl = steps.some(({ run }) => run.includes('etcdctl'));
   const lines = needsEtcdctl ? ['# In each shell:', ETCDCTL_EXPORTS] : [];
   for (const [index, { run, at, repeats }] of steps.entries()) {
-    if (at.join() !== steps[index - 1]?.at.join()) lines.push(`# On ${at.join(', ')}:`);
+    if (at.join() !== steps[index - 1]?.at.join()) {
+      lines.push(`# On ${at.join(', ')}:`);
+    }
     lines.push(repeats ? `until ${run}; do sleep 2; done` : run);
   }
   return lines.join('\n');

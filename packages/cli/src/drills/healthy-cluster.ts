@@ -36,7 +36,9 @@ export async function makeHealthyCluster(
 ): Promise<MachineCluster> {
   const isRestored = await withLockInTurn(context, layout, () => replaceVolumes(context, layout, flags, progress));
   const wait = describeWait(flags, isRestored);
-  if (wait !== undefined) progress.note(wait);
+  if (wait !== undefined) {
+    progress.note(wait);
+  }
   const { cluster } = await upMachines(context, layout, flags, progress);
   const prepare = async (): Promise<void> => {
     if (isRestored) {
@@ -54,8 +56,9 @@ export async function makeHealthyCluster(
 }
 
 function describeWait({ controlPlanes, upgradable }: DrillSize, isRestored: boolean): string | undefined {
-  if (isRestored)
+  if (isRestored) {
     return controlPlanes > 1 ? 'three control planes have to boot, which takes a minute or two' : undefined;
+  }
   const size = controlPlanes > 1 ? 'three control planes' : 'one control plane';
   const kind = upgradable ? ' for an upgrade' : '';
   const minutes = controlPlanes > 1 ? '3 to 10' : '2 to 5';
@@ -89,7 +92,9 @@ async function replaceVolumes(
   progress: Progress,
 ): Promise<boolean> {
   const before = readMachinesRecord(layout);
-  if (before === undefined) return false;
+  if (before === undefined) {
+    return false;
+  }
   await machineEngine(context, before.engine, yes, progress);
   const cluster = new MachineCluster(context, layout, { ...before, controlPlanes, nodes });
   const replace = async (): Promise<boolean> => {
@@ -105,11 +110,14 @@ async function replaceVolumes(
 
 /** Root's home is in no volume. */
 async function giveWorkersKubeconfig(cluster: MachineCluster): Promise<void> {
-  for (const worker of cluster.workers) await giveKubeconfig(cluster.machine('control-plane-1'), worker);
+  for (const worker of cluster.workers) {
+    await giveKubeconfig(cluster.machine('control-plane-1'), worker);
+  }
 }
 
 async function requireHealth(cluster: MachineCluster): Promise<void> {
   const remaining = await checkHealth(cluster, stepLimitMs(cluster.context));
-  if (remaining !== undefined)
+  if (remaining !== undefined) {
     throw new Failure(`The cluster did not become healthy. ${remaining.symptom} ${remaining.detail}`);
+  }
 }

@@ -58,8 +58,9 @@ export async function start(context: Context, name: string, flags: StartFlags): 
     );
     await writeDrillProgress(layout, { ...progress, ...found, state: 'started' });
     await countStart(context, source);
-    if (found.observations.some(({ isSeen }) => !isSeen))
+    if (found.observations.some(({ isSeen }) => !isSeen)) {
       context.terminal.err(`Warning: a sign did not appear. "${challengeCommand(context, 'solution')}" tells which`);
+    }
   });
   context.terminal.err('');
   show(context, name);
@@ -87,22 +88,33 @@ const withDrillLock = <T>(context: Context, layout: ClusterLayout, work: () => P
 
 /** Without the flag, a drill has the programs of the last one. */
 function chooseOfficial(context: Context, given: string | undefined): string {
-  if (given !== undefined) return formatOfficial(parseOfficial(given));
+  if (given !== undefined) {
+    return formatOfficial(parseOfficial(given));
+  }
   const last = challengeCluster(context);
-  if (last === undefined) return formatOfficial([]);
+  if (last === undefined) {
+    return formatOfficial([]);
+  }
   const record = unlessDamaged(() => readMachinesRecord(last));
-  if (record !== undefined && !record.upgradable) return formatOfficial(record.official);
+  if (record !== undefined && !record.upgradable) {
+    return formatOfficial(record.official);
+  }
   return readDrillProgress(last)?.official ?? formatOfficial([]);
 }
 
 /** Removes the last challenge's cluster, unless it has machines with the programs that are asked for. */
 async function layoutFor(context: Context, { size }: Drill, official: string): Promise<ClusterLayout> {
   const last = challengeCluster(context);
-  if (last === undefined) return unusedCluster(context);
+  if (last === undefined) {
+    return unusedCluster(context);
+  }
   const record = unlessDamaged(() => readMachinesRecord(last));
   const isSameKind = record !== undefined && record.upgradable === size.upgradable;
-  if (isSameKind && (size.upgradable || official === formatOfficial(record.official))) rejectCopiedFolder(last);
-  else await removeCluster(context, last);
+  if (isSameKind && (size.upgradable || official === formatOfficial(record.official))) {
+    rejectCopiedFolder(last);
+  } else {
+    await removeCluster(context, last);
+  }
   return last;
 }
 
@@ -113,17 +125,26 @@ async function reusableCluster(
   { size }: Drill,
 ): Promise<MachineCluster | undefined> {
   const last = readDrillProgress(layout);
-  if (last === undefined) return undefined;
+  if (last === undefined) {
+    return undefined;
+  }
   const cluster = new MachineCluster(context, layout);
   const findObstacle = async (): Promise<string | undefined> => {
-    if (size.upgradable) return 'this drill needs one that has not been upgraded';
-    if (last.state !== 'solved') return 'its drill is not solved';
-    if (cluster.record.controlPlanes !== size.controlPlanes || cluster.record.nodes !== size.nodes)
+    if (size.upgradable) {
+      return 'this drill needs one that has not been upgraded';
+    }
+    if (last.state !== 'solved') {
+      return 'its drill is not solved';
+    }
+    if (cluster.record.controlPlanes !== size.controlPlanes || cluster.record.nodes !== size.nodes) {
       return 'this drill needs another size';
+    }
     return verifyPrograms(cluster).then(() => undefined, describeError);
   };
   const obstacle = await findObstacle();
-  if (obstacle === undefined) return cluster;
+  if (obstacle === undefined) {
+    return cluster;
+  }
   context.terminal.err(`Cannot reuse the last cluster: ${obstacle}`);
   return undefined;
 }
@@ -135,7 +156,9 @@ async function breakCluster(
   try {
     const objects = await withApi(cluster, readFingerprints);
     const faultAtMs = await machineTimeMs(cluster);
-    for (const step of fault) await runStep(cluster, step);
+    for (const step of fault) {
+      await runStep(cluster, step);
+    }
     return { objects, observations: await observeSigns(cluster, signs, faultAtMs) };
   } catch (cause) {
     cluster.context.signal.throwIfAborted();

@@ -43,7 +43,9 @@ export const writeDrillProgress: (layout: ClusterLayout, progress: DrillProgress
 /** The cluster of the challenge that was started last, if that is a drill. */
 export function drillCluster(context: Context): ClusterLayout | undefined {
   const layout = challengeCluster(context);
-  if (layout === undefined) return undefined;
+  if (layout === undefined) {
+    return undefined;
+  }
   return hasRecord(layout, 'machines') || readDrillProgress(layout) !== undefined ? layout : undefined;
 }
 
@@ -58,13 +60,16 @@ export function requireDrill(context: Context, name: string | undefined): Starte
   const layout = drillCluster(context);
   const progress = layout && readDrillProgress(layout);
   const advice = (which: string): string => `run "${challengeCommand(context, `start ${which}`)}"`;
-  if (layout === undefined || progress === undefined)
+  if (layout === undefined || progress === undefined) {
     throw new Failure(`No drill is started: ${advice(name ?? '<drill>')}`);
+  }
   rejectCopiedFolder(layout);
-  if (name !== undefined && name !== progress.name)
+  if (name !== undefined && name !== progress.name) {
     throw new Failure(`The challenge "${name}" is not started, "${progress.name}" is. To change, ${advice(name)}`);
-  if (progress.state === 'starting')
+  }
+  if (progress.state === 'starting') {
     throw new Failure(`The start of "${progress.name}" has not finished. If it was stopped, ${advice(progress.name)}`);
+  }
   const cluster = new MachineCluster(context, layout);
   return { drill: loadDrill(context, progress.source, progress.seed, cluster), cluster, progress };
 }

@@ -29,7 +29,9 @@ export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, ra
   const suitable = drills
     .filter(({ difficulty }) => choice.difficulty === undefined || difficulty === choice.difficulty)
     .filter(({ size }) => !needsSmall || (size.controlPlanes === 1 && !size.upgradable));
-  if (suitable.length === 0) throw new Failure(`No drill has the difficulty "${choice.difficulty}"`);
+  if (suitable.length === 0) {
+    throw new Failure(`No drill has the difficulty "${choice.difficulty}"`);
+  }
   const others = suitable.filter(({ name }) => name !== choice.last);
   const fitting = choice.seed === undefined && others.length > 0 ? others : suitable;
 
@@ -37,7 +39,9 @@ export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, ra
   const source = choice.seed === undefined ? random : seededRandom(choice.seed);
   const draw = (): number => source.integer(SEEDS);
   let seed = choice.seed ?? draw();
-  while (!fitting.some(({ name }) => name === drillOfSeed(names, seed))) seed = draw();
+  while (!fitting.some(({ name }) => name === drillOfSeed(names, seed))) {
+    seed = draw();
+  }
   return seed;
 }
 

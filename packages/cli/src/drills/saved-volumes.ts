@@ -65,7 +65,9 @@ async function copy(cluster: MachineCluster, script: string, beforeStart?: () =>
     await beforeStart?.();
     await container.start();
     const { StatusCode: code } = await container.wait();
-    if (code === 0 || code === NO_COPY) return code === 0;
+    if (code === 0 || code === NO_COPY) {
+      return code === 0;
+    }
     throw new Failure(`Cannot copy the machines' volumes: ${await container.logs({ stdout: true, tail: 5 })}`);
   } finally {
     await container.remove({ force: true });

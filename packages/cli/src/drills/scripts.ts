@@ -41,7 +41,9 @@ export async function lastingProblem(
     const problem = await attempt().then(() => undefined, describeError);
     signal.throwIfAborted();
     const elapsedMs = clock.monotonicMs() - startedMs;
-    if (problem === undefined || elapsedMs >= limitMs) return problem;
+    if (problem === undefined || elapsedMs >= limitMs) {
+      return problem;
+    }
     await clock.sleep(Math.min(Math.max(PAUSE_SHARE * elapsedMs, PAUSE_MS_MIN), PAUSE_MS_MAX), signal);
   }
 }
@@ -90,16 +92,22 @@ export async function verifyEach(
   const problems = new Map<string, string>();
   for (const [index, machine] of machines.entries()) {
     const problem = found[index];
-    if (problem !== undefined) problems.set(machine, problem);
+    if (problem !== undefined) {
+      problems.set(machine, problem);
+    }
   }
-  if (problems.size > 0) throw new MachinesFailure(problems);
+  if (problems.size > 0) {
+    throw new MachinesFailure(problems);
+  }
 }
 
 /** @throws MachinesFailure with the end of its output, unless it succeeds on all its machines */
 export function runScript(cluster: MachineCluster, { run, at }: DrillScript, limitMs = ATTEMPT_MS_MAX): Promise<void> {
   return verifyEach(at, async (machine) => {
     const { code, lines } = await execute(cluster, machine, run, limitMs);
-    if (code === 0) return undefined;
+    if (code === 0) {
+      return undefined;
+    }
     const end = code === TIMED_OUT ? 'timed out' : `failed with ${code}`;
     return `This ${end} on ${machine}:\n${run}\n${quote(lines)}`.trimEnd();
   });
@@ -108,9 +116,13 @@ export function runScript(cluster: MachineCluster, { run, at }: DrillScript, lim
 /** @throws Failure if it fails, or is repeated and has not succeeded in time */
 export async function runStep(cluster: MachineCluster, step: DrillStep): Promise<void> {
   const limitMs = stepLimitMs(cluster.context);
-  if (!step.repeats) return runScript(cluster, step, limitMs);
+  if (!step.repeats) {
+    return runScript(cluster, step, limitMs);
+  }
   const problem = await lastingProblem(cluster.context, limitMs, () => runScript(cluster, step));
-  if (problem !== undefined) throw new Failure(problem);
+  if (problem !== undefined) {
+    throw new Failure(problem);
+  }
 }
 
 export interface Observation {
@@ -148,7 +160,9 @@ export async function observeSigns(
       for (const machine of at) {
         const { lines } = await execute(cluster, machine, run, ATTEMPT_MS_MAX);
         const line = lines.findLast((each) => shows.test(each) && !isLoggedBefore(each, faultAtMs));
-        if (line === undefined) throw new Failure(quote(lines) || '(no output)');
+        if (line === undefined) {
+          throw new Failure(quote(lines) || '(no output)');
+        }
         seen = quote([line]);
       }
     });

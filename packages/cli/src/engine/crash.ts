@@ -17,12 +17,16 @@ const pidFiles = ['/var/run/docker.pid', '/var/run/docker/containerd/containerd.
 export async function killEngine(context: Context): Promise<void> {
   await killProcess(context, requireOwnEngine(context));
   // containerd dies with it. Both may linger as zombies, which the next engine would take for running processes.
-  for (const file of pidFiles) await rm(file, { force: true });
+  for (const file of pidFiles) {
+    await rm(file, { force: true });
+  }
 }
 
 /** Restarts a killed engine. Does nothing if one is running. */
 export async function restartEngine(context: Context): Promise<void> {
-  if (readStarted(context) !== undefined || (await engineVersion(DEFAULT_DOCKER_HOST)) !== undefined) return;
+  if (readStarted(context) !== undefined || (await engineVersion(DEFAULT_DOCKER_HOST)) !== undefined) {
+    return;
+  }
   await startEngine(context, readHostFacts(context));
 }
 
@@ -30,7 +34,9 @@ export async function restartEngine(context: Context): Promise<void> {
 export function requireOwnEngine(context: Context): ProcessIdentity {
   const host = dockerHost(context);
   const identity = host === DEFAULT_DOCKER_HOST ? readStarted(context) : undefined;
-  if (identity !== undefined) return identity;
+  if (identity !== undefined) {
+    return identity;
+  }
   throw new Failure(
     `Cannot kill the Docker engine at ${host}: none runs there that wherry itself started. The fault "partition kubelet docker" and the experiment "engine-hangs" work with any engine`,
   );

@@ -23,8 +23,9 @@ const unset = { host: undefined, protocol: 'http', ca: undefined, cert: undefine
  * @throws Failure for a remote engine, because nodes need this machine's network namespaces
  */
 export function dockerAt(host: string): Docker {
-  if (!isLocalSocket(host))
+  if (!isLocalSocket(host)) {
     throw new Failure(`Cannot use the Docker engine at ${host}: nodes need one on this machine (unix://…)`);
+  }
   return new Docker({ ...unset, socketPath: host.slice(SOCKET.length) });
 }
 
@@ -33,13 +34,20 @@ export function dockerAt(host: string): Docker {
  * @throws Failure for an unsupported URL scheme
  */
 export function connectEngine({ host, tls }: Endpoint): Docker {
-  if (isLocalSocket(host)) return dockerAt(host);
+  if (isLocalSocket(host)) {
+    return dockerAt(host);
+  }
   const url = URL.parse(host);
   const hostname = url?.hostname.replace(/^\[|\]$/g, '') ?? '';
-  if (url?.protocol === 'ssh:') return dockerThrough(async () => sshConnection(url, hostname));
-  if (url?.protocol !== 'tcp:')
+  if (url?.protocol === 'ssh:') {
+    return dockerThrough(async () => sshConnection(url, hostname));
+  }
+  if (url?.protocol !== 'tcp:') {
     throw new Failure(`Cannot use the Docker engine at ${host}: only unix://, tcp:// and ssh:// are supported`);
-  if (tls === undefined) return dockerThrough(async () => createConnection(Number(url.port), hostname));
+  }
+  if (tls === undefined) {
+    return dockerThrough(async () => createConnection(Number(url.port), hostname));
+  }
   const readIfPresent = (name: string): string | undefined => {
     const path = join(tls.folder, name);
     return existsSync(path) ? readFileSync(path, 'utf8') : undefined;
@@ -85,8 +93,12 @@ function sshConnection({ username, port, pathname }: URL, hostname: string): Dup
   async function* output(): AsyncGenerator<Buffer> {
     yield* ssh.stdout;
     const end = await ended;
-    if (end instanceof Error) throw new Failure('Cannot start ssh', { cause: end });
-    if (end !== 0 && end !== null) throw new Failure(`ssh ended with ${end}: ${stderr.trim()}`);
+    if (end instanceof Error) {
+      throw new Failure('Cannot start ssh', { cause: end });
+    }
+    if (end !== 0 && end !== null) {
+      throw new Failure(`ssh ended with ${end}: ${stderr.trim()}`);
+    }
   }
   // A write fails only when ssh has exited, and its exit code reports that.
   ssh.stdin.on('error', () => undefined);
@@ -181,11 +193,15 @@ export async function engineVersion(
   host: string,
   signal = AbortSignal.timeout(VERSION_MS_MAX),
 ): Promise<string | undefined> {
-  if (!isLocalSocket(host)) return undefined;
+  if (!isLocalSocket(host)) {
+    return undefined;
+  }
   try {
     return (await getJson<Docker.DockerVersion>(dockerAt(host), '/version', signal)).Version;
   } catch (error) {
-    if (isUnreachable(error) || hasCode(error, 'ENOENT', 'EACCES', 'ABORT_ERR')) return undefined;
+    if (isUnreachable(error) || hasCode(error, 'ENOENT', 'EACCES', 'ABORT_ERR')) {
+      return undefined;
+    }
     throw error;
   }
 }
@@ -207,7 +223,9 @@ export async function unlessMissing<T>(request: Promise<T>): Promise<T | undefin
   try {
     return await request;
   } catch (error) {
-    if (hasStatus(error, 404)) return undefined;
+    if (hasStatus(error, 404)) {
+      return undefined;
+    }
     throw error;
   }
 }

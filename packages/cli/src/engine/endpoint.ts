@@ -32,7 +32,9 @@ export function findEndpoint({ environment }: Pick<Context, 'environment'>): End
   }
   const context =
     environment['DOCKER_CONTEXT'] || readJson<{ currentContext?: string }>(join(folder, 'config.json'))?.currentContext;
-  if (context && context !== 'default') return contextEndpoint(folder, context);
+  if (context && context !== 'default') {
+    return contextEndpoint(folder, context);
+  }
   return { host: podmanHost(environment) ?? DEFAULT_DOCKER_HOST };
 }
 
@@ -45,8 +47,9 @@ function podmanHost(environment: Context['environment']): string | undefined {
   );
   const ofMachine = join(environment['TMPDIR'] ?? '', 'podman', 'podman-machine-default-api.sock');
   const socket = [...sockets, ...(environment['TMPDIR'] ? [ofMachine] : [])].find((path) => existsSync(path));
-  if (socket === undefined || existsSync(DOCKER_SOCKET) || findSystemProgram('dockerd', environment) !== undefined)
+  if (socket === undefined || existsSync(DOCKER_SOCKET) || findSystemProgram('dockerd', environment) !== undefined) {
     return undefined;
+  }
   return `unix://${socket}`;
 }
 
@@ -72,7 +75,9 @@ export function containerProxies({ environment }: Pick<Context, 'environment'>, 
     const upper = lower.toUpperCase();
     const candidates = [environment[upper], environment[lower], configured?.[`${kind}Proxy`]];
     const value = candidates.find((each) => each && (kind === 'no' || !isOnLoopback(each)));
-    if (value === undefined) continue;
+    if (value === undefined) {
+      continue;
+    }
     variables[lower] = value;
     variables[upper] = value;
   }
@@ -89,14 +94,18 @@ interface ContextFile {
 function contextEndpoint(configFolder: string, context: string): Endpoint {
   const id = createHash('sha256').update(context).digest('hex');
   const found = readJson<ContextFile>(join(configFolder, 'contexts', 'meta', id, 'meta.json'))?.Endpoints?.docker;
-  if (!found?.Host) throw new Failure(`There is no Docker context ${JSON.stringify(context)}: see "docker context ls"`);
+  if (!found?.Host) {
+    throw new Failure(`There is no Docker context ${JSON.stringify(context)}: see "docker context ls"`);
+  }
   const tls = { folder: join(configFolder, 'contexts', 'tls', id, 'docker'), verify: found.SkipTLSVerify !== true };
   return { host: withDefaults(found.Host), context, ...(existsSync(tls.folder) || !tls.verify ? { tls } : {}) };
 }
 
 /** Adds the default scheme and port, as the `docker` command does. */
 function withDefaults(text: string): string {
-  if (text === 'unix://') return DEFAULT_DOCKER_HOST;
+  if (text === 'unix://') {
+    return DEFAULT_DOCKER_HOST;
+  }
   const host = text.includes('://') ? text : `tcp://${text}`;
   return /^tcp:\/\/(\[[^\]]*\]|[^:/]*)$/.test(host) ? `${host}:2375` : host;
 }
@@ -106,7 +115,9 @@ function readJson<T>(path: string): T | undefined {
   try {
     return JSON.parse(readFileSync(path, 'utf8').trim() || '{}');
   } catch (cause) {
-    if (hasCode(cause, 'ENOENT', 'ENOTDIR', 'EACCES')) return undefined;
+    if (hasCode(cause, 'ENOENT', 'ENOTDIR', 'EACCES')) {
+      return undefined;
+    }
     throw new Failure(`Cannot read Docker's ${path}`, { cause });
   }
 }

@@ -31,8 +31,9 @@ export async function installPackages(
   await confirmInstall(context, list, 'apt-get', options, `run "apt-get install ${packages.join(' ')}"`);
   try {
     await run('apt-get', '-qq', 'update');
-    if (wantsCommand && (await run('apt-cache', '--names-only', 'search', '^docker-cli$')) !== '')
+    if (wantsCommand && (await run('apt-cache', '--names-only', 'search', '^docker-cli$')) !== '') {
       packages.push('docker-cli');
+    }
     await run('apt-get', '-qq', '-y', '--no-install-recommends', '--no-remove', '--no-upgrade', 'install', ...packages);
   } catch (cause) {
     throw new Failure(`Cannot install ${packages.join(', ')} (wherry never removes a package to make room)`, { cause });

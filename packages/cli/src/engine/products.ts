@@ -13,7 +13,9 @@ const isSnap = ({ DockerRootDir, OperatingSystem }: EngineInfo): boolean =>
 
 /** Why a kubelet cannot run its pods on this engine, wherever the engine is; undefined if it can. */
 export function productProblem(info: EngineInfo): string | undefined {
-  if (productOf(info) === 'Podman') return 'the kubelet does not run pods on Podman itself';
+  if (productOf(info) === 'Podman') {
+    return 'the kubelet does not run pods on Podman itself';
+  }
   // AppArmor refuses it: https://bugs.launchpad.net/snapd/+bug/1908448
   return isSnap(info) ? "Docker's snap refuses no-new-privileges, which every pod needs" : undefined;
 }

@@ -44,7 +44,9 @@ export function engineFinder(context: Context, progress: Progress, yes?: boolean
 }
 
 function describeOutcome(outcome: EngineOutcome): string | undefined {
-  if (outcome.kind === 'unavailable') return undefined;
+  if (outcome.kind === 'unavailable') {
+    return undefined;
+  }
   const found = `${outcome.engine.product} engine ${outcome.engine.version} at ${describeEndpoint(outcome.engine)}`;
   return outcome.kind === 'ready' ? found : `${found}; nodes need a container, as ${outcome.reason}`;
 }
@@ -58,12 +60,18 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
   const facts = readHostFacts(context);
   const state = await probeEngine(endpoint, context.signal);
   const decision = decideEngine(facts, endpoint, state);
-  if (decision.kind === 'refused') throw new Failure(`Cannot run nodes on Docker: ${decision.reason}`);
-  if (decision.kind === 'unavailable') return { kind: 'unavailable', reason: decision.reason };
+  if (decision.kind === 'refused') {
+    throw new Failure(`Cannot run nodes on Docker: ${decision.reason}`);
+  }
+  if (decision.kind === 'unavailable') {
+    return { kind: 'unavailable', reason: decision.reason };
+  }
   if (decision.kind !== 'container' && decision.install.length > 0) {
     const canDoWithout = missingRequiredPrograms(facts, decision.kind === 'start' ? ['dockerd'] : []).length === 0;
     await installPackages(context, decision.install, options).catch((error: unknown) => {
-      if (!canDoWithout || !(error instanceof Failure) || context.signal.aborted) throw error;
+      if (!canDoWithout || !(error instanceof Failure) || context.signal.aborted) {
+        throw error;
+      }
       options.say(`${error.message}. Continuing without them: "wherry doctor" shows what will not work`);
     });
   }
@@ -74,7 +82,9 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
       version: state.info.ServerVersion,
       startedByUs: false,
     };
-    if (decision.kind === 'container') return { kind: 'container', engine, reason: decision.reason };
+    if (decision.kind === 'container') {
+      return { kind: 'container', engine, reason: decision.reason };
+    }
     if (facts.missingCapabilities.includes('SYS_RESOURCE') && state.info.DefaultRuntime !== RUNTIME_NAME) {
       options.say(
         'this machine lacks CAP_SYS_RESOURCE, and its Docker engine is not set up for that: privileged containers will fail',
@@ -85,7 +95,8 @@ export async function ensureEngine(context: Context, options: InstallOptions): P
   options.say('starting the Docker engine');
   await startEngine(context, facts);
   const version = await waitForEngineVersion(context, endpoint.host);
-  if (version === undefined)
+  if (version === undefined) {
     throw new Failure(`The Docker engine at ${endpoint.host} stopped answering right after its start`);
+  }
   return { kind: 'ready', engine: { ...endpoint, product: 'Docker', version, startedByUs: true } };
 }

@@ -14,7 +14,9 @@ export function runtimeWrapper(missing: readonly Capability[]): string {
     const text = `"CAP_${name}"`;
     return [`s/${text},//g`, `s/,[[:space:]]*${text}//g`, `s/${text}//g`];
   });
-  if (missing.includes('SYS_RESOURCE')) edits.push('s/"oomScoreAdj": *-[0-9]+/"oomScoreAdj":0/g');
+  if (missing.includes('SYS_RESOURCE')) {
+    edits.push('s/"oomScoreAdj": *-[0-9]+/"oomScoreAdj":0/g');
+  }
   return `#!/bin/sh
 # Written by wherry. Takes what this machine cannot grant out of a container's description, then becomes runc.
 bundle= process= previous=

@@ -60,12 +60,15 @@ export async function startEngine(context: Context, facts: HostFacts): Promise<v
 /** @returns false if no engine started by wherry is running */
 export async function stopEngine(context: Context): Promise<boolean> {
   const identity = readStarted(context);
-  if (identity === undefined) return false;
+  if (identity === undefined) {
+    return false;
+  }
   signalProcess(identity, 'SIGTERM');
-  if (!(await waitForExit(context, identity, STOP_MS_MAX)))
+  if (!(await waitForExit(context, identity, STOP_MS_MAX))) {
     throw new Failure(
       `Cannot stop the Docker engine: process ${identity.pid} did not end within ${STOP_MS_MAX / 1000} s`,
     );
+  }
   await rm(recordPath(context), { force: true });
   return true;
 }
@@ -78,12 +81,16 @@ export function readStarted(context: Context): ProcessIdentity | undefined {
 
 async function spawnDockerd(context: Context, facts: HostFacts): Promise<ProcessIdentity> {
   const dockerd = findSystemProgram('dockerd', context.environment);
-  if (dockerd === undefined) throw new Failure('Cannot start the Docker engine: dockerd is not installed');
+  if (dockerd === undefined) {
+    throw new Failure('Cannot start the Docker engine: dockerd is not installed');
+  }
   const command = [dockerd, `--host=${DEFAULT_DOCKER_HOST}`, '--live-restore', ...(await runtimeFlags(facts))];
   const env = { ...context.environment, PATH: `${context.environment['PATH'] ?? ''}:/usr/sbin:/sbin` };
   const child = await spawnDetached(command, { cwd: '/', env }, { path: logPath(context), flags: 'w' });
   const identity = child.pid === undefined ? undefined : identify(child.pid);
-  if (identity === undefined) throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)}`);
+  if (identity === undefined) {
+    throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)}`);
+  }
   return identity;
 }
 
@@ -92,11 +99,15 @@ async function spawnDockerd(context: Context, facts: HostFacts): Promise<Process
  * @returns the `dockerd` flags that select it
  */
 export async function runtimeFlags({ missingCapabilities }: HostFacts): Promise<readonly string[]> {
-  if (missingCapabilities.length === 0) return [];
+  if (missingCapabilities.length === 0) {
+    return [];
+  }
   const wrapper = runtimeWrapper(missingCapabilities);
   // Writers in different PID namespaces would remove each other's temporary files.
   const isCurrent = (await readIfExists(WRAPPER)) === wrapper;
-  if (!isCurrent) await writeAtomically(WRAPPER, wrapper, 0o755);
+  if (!isCurrent) {
+    await writeAtomically(WRAPPER, wrapper, 0o755);
+  }
   return [`--add-runtime=${RUNTIME_NAME}=${WRAPPER}`, `--default-runtime=${RUNTIME_NAME}`];
 }
 
@@ -104,8 +115,9 @@ function waitForEngine(context: Context, identity: ProcessIdentity | undefined):
   const watched = () => (identity === undefined ? [] : [{ name: 'dockerd', process: identity, log: logPath(context) }]);
   const wait = { what: 'the Docker engine', watched, idleMsMax: START_IDLE_MS_MAX };
   return waitWhileProgressing(context, wait, async (signal) => {
-    if (identity !== undefined && stateOf(identity) === 'gone' && !isAnotherEngineRunning())
+    if (identity !== undefined && stateOf(identity) === 'gone' && !isAnotherEngineRunning()) {
       throw new Failure(`Cannot start the Docker engine: ${await lastLogLine(context)} (see ${logPath(context)})`);
+    }
     return { done: (await engineVersion(DEFAULT_DOCKER_HOST, signal)) !== undefined, detail: '' };
   });
 }
@@ -127,8 +139,12 @@ const legacyControllers = ['cpu', 'cpuacct', 'cpuset', 'memory', 'devices', 'fre
 /** Containers need cgroups; bare sandboxes and chroots often have none mounted. */
 async function mountCgroups(context: Context): Promise<void> {
   const mounts = await readFile('/proc/self/mounts', 'utf8');
-  if (mounts.split('\n').some((line) => line.split(' ')[1]?.startsWith(CGROUP))) return;
-  if (!existsSync(CGROUP)) throw new Failure(`Cannot start the Docker engine: this kernel has no ${CGROUP}`);
+  if (mounts.split('\n').some((line) => line.split(' ')[1]?.startsWith(CGROUP))) {
+    return;
+  }
+  if (!existsSync(CGROUP)) {
+    throw new Failure(`Cannot start the Docker engine: this kernel has no ${CGROUP}`);
+  }
   if (!(await hasLegacyControllers())) {
     await runProgram('mount', ['-t', 'cgroup2', 'cgroup2', CGROUP], context);
     return;

@@ -103,7 +103,9 @@ async function performAll(site: Site, record: StoredFault): Promise<void> {
     const results = await Promise.allSettled(batch.map((step) => perform(site, step, record.request.forMs)));
     done.push(...batch.filter((_, index) => results[index]?.status === 'fulfilled'));
     const failure = results.find((result) => result.status === 'rejected');
-    if (failure === undefined) continue;
+    if (failure === undefined) {
+      continue;
+    }
     // The record keeps only the steps that must be undone.
     await writeFault(site, { ...record, steps: done.map((step) => ({ step })) });
     // A step may be half done. Try to undo it only once, since the same error usually prevents that too.
@@ -134,7 +136,9 @@ async function countLosses(site: Site, { id, steps }: FaultRecord): Promise<Read
   const counts = new Map<string, number>();
   for (const [index, { step }] of steps.entries()) {
     const count = step.act === 'lose' ? await site.countLoss?.(step.member, step.loss) : undefined;
-    if (count !== undefined) counts.set(faultStepId(id, index), count);
+    if (count !== undefined) {
+      counts.set(faultStepId(id, index), count);
+    }
   }
   return counts;
 }
@@ -172,7 +176,9 @@ async function whenUnlocked(context: Context, work: () => Promise<void>): Promis
     try {
       return await work();
     } catch (error) {
-      if (!(error instanceof Locked) || context.clock.monotonicMs() > deadlineMs) throw error;
+      if (!(error instanceof Locked) || context.clock.monotonicMs() > deadlineMs) {
+        throw error;
+      }
     }
     await context.clock.sleep(POLL_MS, context.signal);
   }
@@ -183,7 +189,9 @@ function tryEndFault(context: Context, site: Site, id: string): Promise<void> {
   return withSiteLock(context, site, `fault-${id}`, async () => {
     // Read under the lock: another process may have ended the fault or stopped the cluster.
     const record = readFaults(site).find((fault) => fault.id === id);
-    if (record === undefined) return;
+    if (record === undefined) {
+      return;
+    }
     await markEnding(site, record);
     // On a full disk, the fault must end all the same.
     const warn = (error: unknown) =>
@@ -194,7 +202,9 @@ function tryEndFault(context: Context, site: Site, id: string): Promise<void> {
     for (const batch of batches(stepsOf([record]).toReversed())) {
       await Promise.all(batch.map((step) => undo(site, step, others).catch((error: unknown) => failures.push(error))));
     }
-    if (failures.length === 0) return markEnded(site, record, context.clock.now()).catch(warn);
+    if (failures.length === 0) {
+      return markEnded(site, record, context.clock.now()).catch(warn);
+    }
     const message = `Cannot end fault ${id}: ${failures.map(describeError).join('; ')}`;
     throw failures.every((failure) => failure instanceof Locked) ? new Locked(message) : new Failure(message);
   });
@@ -211,10 +221,13 @@ async function saveLosses(site: Site, record: FaultRecord): Promise<void> {
 export async function keepFaults(context: Context, site: Site): Promise<void> {
   try {
     // Check again after releasing the lock: the keeper of a new fault may have found it held, and exited.
-    while (readFaults(site).length > 0)
+    while (readFaults(site).length > 0) {
       await withSiteLock(context, site, 'faults', () => endExpiredFaults(context, site));
+    }
   } catch (error) {
-    if (!(error instanceof Locked)) throw error;
+    if (!(error instanceof Locked)) {
+      throw error;
+    }
   }
 }
 
@@ -222,7 +235,9 @@ async function endExpiredFaults(context: Context, site: Site): Promise<void> {
   for (let records = readFaults(site); records.length > 0; records = readFaults(site)) {
     let sleepMs = POLL_MS;
     for (const record of records.toReversed()) {
-      if (!isDue(record, context.clock.now())) continue;
+      if (!isDue(record, context.clock.now())) {
+        continue;
+      }
       await tryEndFault(context, site, record.id).catch((error: unknown) => {
         context.terminal.err(describeError(error));
         sleepMs = error instanceof Locked ? sleepMs : RETRY_MS;

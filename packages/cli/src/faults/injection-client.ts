@@ -31,13 +31,21 @@ export async function refreshFaults(
   for (let now = state(); now !== 'gone'; now = state()) {
     try {
       const { status, body } = await postRefresh(socket, now === 'paused' ? PAUSED_TIMEOUT_MS : REQUEST_TIMEOUT_MS);
-      if (status !== 200) throw new Failure(`${name} cannot read the faults: ${body}`);
+      if (status !== 200) {
+        throw new Failure(`${name} cannot read the faults: ${body}`);
+      }
       return;
     } catch (error) {
-      if (hasCode(error, 'ABORT_ERR')) return;
-      if (!hasCode(error, ...ABSENT)) throw error;
+      if (hasCode(error, 'ABORT_ERR')) {
+        return;
+      }
+      if (!hasCode(error, ...ABSENT)) {
+        throw error;
+      }
     }
-    if (now === 'paused') return;
+    if (now === 'paused') {
+      return;
+    }
     if (clock.monotonicMs() > deadlineMs) {
       throw new Failure(`${name} has not opened ${socket} within ${START_MS_MAX / 1000} s`);
     }

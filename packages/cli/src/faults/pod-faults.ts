@@ -45,18 +45,28 @@ export async function planOnPod(
   // A static pod runs under another UID than its mirror pod has.
   const uid = metadata?.annotations?.['kubernetes.io/config.mirror'] ?? metadata?.uid ?? '';
   const { isRunning, quotas } = await inspect(uid, percent, spec?.nodeName ?? '');
-  if (!isRunning) throw refusal('it has no process on this machine. It must be running, on a real node');
+  if (!isRunning) {
+    throw refusal('it has no process on this machine. It must be running, on a real node');
+  }
   // Ending one of two such faults would end both.
   const same = readFaults(layout).find(
     ({ request, steps }) => request.kind === kind && steps.some(({ step }) => 'uid' in step && step.uid === uid),
   );
-  if (same !== undefined) throw refusal(`it has that fault already (${same.id})`);
-  if (kind === 'pause') return { act: 'pausePod', pod, uid };
+  if (same !== undefined) {
+    throw refusal(`it has that fault already (${same.id})`);
+  }
+  if (kind === 'pause') {
+    return { act: 'pausePod', pod, uid };
+  }
   if (kind === 'slow-cpu') {
-    if (quotas.length === 0) throw refusal(`none of its containers may use more than ${percent} % of a core anyway`);
+    if (quotas.length === 0) {
+      throw refusal(`none of its containers may use more than ${percent} % of a core anyway`);
+    }
     return { act: 'slowPod', pod, uid, quotas };
   }
-  if (spec?.hostNetwork === true) throw refusal("it uses its node's network, so disconnect the node");
+  if (spec?.hostNetwork === true) {
+    throw refusal("it uses its node's network, so disconnect the node");
+  }
   return { act: 'unplugPod', pod, uid, loss: { fault: id, device: 'eth0' } };
 }
 
@@ -66,7 +76,9 @@ function lowerQuotas(uid: string, percent: number) {
   return containerCgroups(uid).flatMap((folder) => {
     const file = join(folder, existsSync(join(folder, 'cpu.max')) ? 'cpu.max' : 'cpu.cfs_quota_us');
     const before = readQuota(file);
-    if (before === undefined) return [];
+    if (before === undefined) {
+      return [];
+    }
     const limit = Number.parseInt(before, 10);
     return limit > 0 && limit <= micros ? [] : [{ file, before, during: before.replace(/^\S+/, String(micros)) }];
   });
@@ -99,7 +111,9 @@ export async function breakPod(context: Context, step: PodStep, forMs: number): 
     case 'unplugPod':
       return inPodNetwork(context, step, beginLoss(step.loss, forMs));
     case 'slowPod':
-      for (const { file, before, during } of step.quotas) replaceQuota(file, before, during);
+      for (const { file, before, during } of step.quotas) {
+        replaceQuota(file, before, during);
+      }
   }
 }
 
@@ -110,23 +124,32 @@ export async function restorePod(context: Context, step: PodStep): Promise<void>
     case 'unplugPod':
       return inPodNetwork(context, step, endLoss(step.loss));
     case 'slowPod':
-      for (const { file, before, during } of step.quotas) replaceQuota(file, during, before);
+      for (const { file, before, during } of step.quotas) {
+        replaceQuota(file, during, before);
+      }
   }
 }
 
 function signalAll(uid: string, signal: NodeJS.Signals): void {
-  for (const process of podProcesses(uid)) signalProcess(process, signal);
+  for (const process of podProcesses(uid)) {
+    signalProcess(process, signal);
+  }
 }
 
 /** Leaves a quota alone that a resize of the pod has changed meanwhile. */
 function replaceQuota(file: string, from: string, to: string): void {
-  if (readQuota(file) === from) unlessRemoved(() => writeFileSync(file, to));
+  if (readQuota(file) === from) {
+    unlessRemoved(() => writeFileSync(file, to));
+  }
 }
 
 async function inPodNetwork(context: Context, { pod, uid }: PodStep, script: string): Promise<void> {
   const [sandbox] = podProcesses(uid);
-  if (sandbox === undefined) return;
-  if (readlinkSync(`/proc/${sandbox.pid}/ns/net`) === readlinkSync('/proc/self/ns/net'))
+  if (sandbox === undefined) {
+    return;
+  }
+  if (readlinkSync(`/proc/${sandbox.pid}/ns/net`) === readlinkSync('/proc/self/ns/net')) {
     throw new Failure(`Cannot disconnect ${pod}: it uses this machine's network`);
+  }
   await runNft(context, script, sandbox.pid);
 }

@@ -54,9 +54,15 @@ export class ForegroundCommand {
   /** Sends the command a signal that this process has got, unless the command has got it too. */
   async pass(signal: NodeJS.Signals): Promise<void> {
     const witness = this.#witness;
-    if (witness === undefined) return;
-    if ((await witness.signalSoFar()) !== signal) this.#child?.kill(signal);
-    if (witness.hasEnded && witness === this.#witness) this.#witness = new Witness();
+    if (witness === undefined) {
+      return;
+    }
+    if ((await witness.signalSoFar()) !== signal) {
+      this.#child?.kill(signal);
+    }
+    if (witness.hasEnded && witness === this.#witness) {
+      this.#witness = new Witness();
+    }
   }
 }
 

@@ -29,12 +29,15 @@ export function chooseCgroup(controller: Controller, name: string, membership: s
   const entries = membership.split('\n').map((line) => /^\d+:([^:]*):(.*)$/.exec(line) ?? []);
   const pathIn = (wanted: string) => entries.find(([, names]) => names?.split(',').includes(wanted))?.[2];
   if (isVersion2(root)) {
-    if (!wordsOf(join(root, 'cgroup.controllers')).includes(controller))
+    if (!wordsOf(join(root, 'cgroup.controllers')).includes(controller)) {
       throw new Error(`${root} has no ${controller} controller`);
+    }
     return { folder: join(root, name), origin: join(root, pathIn('') ?? '') };
   }
   const path = pathIn(controller);
-  if (path === undefined) throw new Error(`${root} has no ${controller} controller`);
+  if (path === undefined) {
+    throw new Error(`${root} has no ${controller} controller`);
+  }
   // Inside a container, the mount may begin at the container's own cgroup.
   const own = join(root, controller, path);
   const origin = existsSync(own) ? own : join(root, controller);
@@ -48,10 +51,15 @@ export function setLimit({ folder }: LimitCgroup, controller: Controller, amount
   const quotaMicros = Math.round((amount * PERIOD_MICROS) / 100);
   if (isVersion2(folder)) {
     writeFileSync(join(folder, '../cgroup.subtree_control'), `+${controller}`);
-    if (controller === 'cpu') write('cpu.max', `${quotaMicros} ${PERIOD_MICROS}`);
-    else write('memory.max', amount);
+    if (controller === 'cpu') {
+      write('cpu.max', `${quotaMicros} ${PERIOD_MICROS}`);
+    } else {
+      write('memory.max', amount);
+    }
     // With swap the process would become slow, and not be killed.
-    if (controller === 'memory' && existsSync(join(folder, 'memory.swap.max'))) write('memory.swap.max', 0);
+    if (controller === 'memory' && existsSync(join(folder, 'memory.swap.max'))) {
+      write('memory.swap.max', 0);
+    }
   } else if (controller === 'cpu') {
     write('cpu.cfs_quota_us', quotaMicros);
   } else {
@@ -74,7 +82,9 @@ export function clearLimit({ folder }: LimitCgroup, controller: Controller): voi
 export function removeCgroup({ folder, origin }: LimitCgroup): void {
   // systemd removes a scope as soon as it is empty.
   const target = existsSync(origin) ? origin : join(folder, '..');
-  for (const pid of wordsOf(join(folder, 'cgroup.procs'))) enterCgroup(target, Number(pid));
+  for (const pid of wordsOf(join(folder, 'cgroup.procs'))) {
+    enterCgroup(target, Number(pid));
+  }
   unlessCode(GONE, () => rmdirSync(folder));
 }
 

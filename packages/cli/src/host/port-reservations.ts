@@ -22,7 +22,9 @@ const reservations = new Map<number, Promise<boolean>>();
  * @returns false if another process has reserved the port; true for any port above the random range
  */
 export async function reservePort(port: number): Promise<boolean> {
-  if (port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT) return true;
+  if (port >= RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT) {
+    return true;
+  }
   return reserve(port + OFFSET);
 }
 
@@ -35,7 +37,9 @@ export const reservePodRangeNumber = (index: number): Promise<boolean> => reserv
 async function reserve(lockPort: number): Promise<boolean> {
   const reservation = reservations.get(lockPort) ?? bind(lockPort);
   reservations.set(lockPort, reservation);
-  if (await reservation) return true;
+  if (await reservation) {
+    return true;
+  }
   reservations.delete(lockPort);
   return false;
 }
@@ -47,8 +51,12 @@ export async function reservePorts(ports: unknown): Promise<void> {
 
 /** All numbers in a structure of objects and arrays, such as a cluster's `Ports`. */
 export function portsIn(ports: unknown): readonly number[] {
-  if (typeof ports === 'number') return [ports];
-  if (typeof ports !== 'object' || ports === null) return [];
+  if (typeof ports === 'number') {
+    return [ports];
+  }
+  if (typeof ports !== 'object' || ports === null) {
+    return [];
+  }
   return Object.values(ports).flatMap(portsIn);
 }
 
@@ -57,8 +65,11 @@ function bind(port: number): Promise<boolean> {
     const socket = createSocket('udp4').unref();
     socket.on('error', (error) => {
       socket.close();
-      if (hasCode(error, 'EADDRINUSE', 'EACCES')) resolve(false);
-      else reject(error);
+      if (hasCode(error, 'EADDRINUSE', 'EACCES')) {
+        resolve(false);
+      } else {
+        reject(error);
+      }
     });
     socket.bind({ port, address: '127.0.0.1', exclusive: true }, () => resolve(true));
   });

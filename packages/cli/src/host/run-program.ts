@@ -46,7 +46,8 @@ export async function runProgram(
   }
   child.stderr.setEncoding('utf8').on('data', append);
   const [[code]] = await Promise.all([once(child, 'close'), piped]);
-  if (code !== 0)
+  if (code !== 0) {
     throw new Failure(`"${[command, ...args].join(' ')}" failed with ${code ?? 'a signal'}: ${combined.trim()}`);
+  }
   return out;
 }

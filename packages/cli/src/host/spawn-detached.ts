@@ -30,7 +30,9 @@ export async function spawnDetached(
 
 /** A child inherits the umask, and `spawn` has no option for it. */
 function withUmask(umask: number | undefined, start: () => ChildProcess): ChildProcess {
-  if (umask === undefined) return start();
+  if (umask === undefined) {
+    return start();
+  }
   const own = process.umask(umask);
   try {
     return start();

@@ -14,7 +14,9 @@ export async function linkedLibraries(
 ): Promise<readonly string[]> {
   const areDynamic = await Promise.all(files.map(isDynamic));
   const dynamic = files.filter((_, index) => areDynamic[index]);
-  if (dynamic.length === 0) return [];
+  if (dynamic.length === 0) {
+    return [];
+  }
   const linked = librariesIn(await runProgram('ldd', dynamic, context));
   const libc = linked.find((path) => path.includes('/libc.'));
   const loaded = libc === undefined ? [] : loadedLibraries.map((name) => join(dirname(libc), name));

@@ -22,13 +22,17 @@ export async function filesOfPrograms(
     // A program with several names is stored once.
     const stored = `usr/bin/${name === 'node' ? name : basename(file)}`;
     files.set(stored, file);
-    if (stored !== `usr/bin/${name}`) links.push({ kind: 'link', path: `usr/bin/${name}`, target: basename(stored) });
+    if (stored !== `usr/bin/${name}`) {
+      links.push({ kind: 'link', path: `usr/bin/${name}`, target: basename(stored) });
+    }
   }
   const linked = await linkedLibraries(context, [...new Set(programs.values())]);
   const extensions = linked.filter((library) => library.includes('/libxtables.')).flatMap(iptablesExtensions);
   const others = [...linked, ...extensions, ...(await linkedLibraries(context, extensions)), ...dataFiles];
   const node = { from: programs.get('node') ?? '', to: 'usr/bin/node' };
-  for (const file of others.filter(existsSync)) files.set(libraryPathInImage(file, node), file);
+  for (const file of others.filter(existsSync)) {
+    files.set(libraryPathInImage(file, node), file);
+  }
   return { files, links };
 }
 

@@ -49,8 +49,9 @@ interface FileToPack {
 }
 
 async function filesToPack(context: Context): Promise<readonly FileToPack[]> {
-  if (context.platform !== 'linux')
+  if (context.platform !== 'linux') {
     throw new Failure(`this is ${context.platform}, and the image needs a Node for Linux`);
+  }
   const busybox = findSystemProgram('busybox', context.environment);
   const node = { from: (await portableNodeIfAny(context)) ?? context.node, to: 'bin/node' };
   const programs = [node, ...(busybox === undefined ? [] : [{ from: busybox, to: 'bin/busybox' }])];

@@ -40,7 +40,9 @@ describe('a bootstrap token', () => {
     const random = seededRandom(3);
     const made = Array.from({ length: 100 }, () => newToken(random));
     expect(new Set(made.map(tokenText)).size).toBe(100);
-    for (const one of made) expect(parseToken(tokenText(one))).toEqual(one);
+    for (const one of made) {
+      expect(parseToken(tokenText(one))).toEqual(one);
+    }
     expect(new Set(made.flatMap((one) => [...one.secret])).size).toBe(36);
   });
 

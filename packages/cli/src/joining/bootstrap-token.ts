@@ -35,16 +35,19 @@ export interface BootstrapToken extends TokenText {
 /** @throws CommandError with kubeadm's message */
 export function parseToken(text: string): TokenText {
   const [, id, secret] = form.exec(text) ?? [];
-  if (id === undefined || secret === undefined)
+  if (id === undefined || secret === undefined) {
     throw new CommandError(
       `the bootstrap token "${text}" was not of the form "\\\\A([a-z0-9]{6})\\\\.([a-z0-9]{16})\\\\z"`,
     );
+  }
   return { id, secret };
 }
 
 /** Accepts a token ID or a whole token, and returns the ID. */
 export function tokenId(text: string): string {
-  if (idForm.test(text)) return text;
+  if (idForm.test(text)) {
+    return text;
+  }
   const id = form.exec(text)?.[1];
   if (id === undefined) {
     throw new CommandError(`given token "${text}" didn't match pattern "\\\\A[a-z0-9]{6}\\\\z" or "${form.source}"`);
@@ -63,7 +66,9 @@ function uniform(random: Random): number {
   const limit = 256 - (256 % ALPHABET.length);
   for (;;) {
     const byte = random.bytes(1)[0] ?? limit;
-    if (byte < limit) return byte % ALPHABET.length;
+    if (byte < limit) {
+      return byte % ALPHABET.length;
+    }
   }
 }
 
@@ -73,22 +78,32 @@ export const secretName = (id: string): string => `${PREFIX}${id}`;
 /** @throws CommandError for an invalid usage or group */
 export function checkToken(token: BootstrapToken): void {
   const unknown = token.usages.find((usage) => !usages.includes(usage));
-  if (unknown !== undefined || token.usages.length === 0)
+  if (unknown !== undefined || token.usages.length === 0) {
     throw new CommandError(
       `invalid bootstrap token usage string: ${unknown ?? ''}, valid usage options: ${usages.join(', ')}`,
     );
+  }
   const invalid = token.groups.find((group) => !groupForm.test(group));
-  if (invalid !== undefined)
+  if (invalid !== undefined) {
     throw new CommandError(`bootstrap group "${invalid}" is invalid (must match ${groupForm.source})`);
+  }
 }
 
 export function tokenToSecret(token: BootstrapToken): Secret {
   const { id, secret, expiresAtMs, description, groups } = token;
   const data: Record<string, string> = { 'token-id': id, 'token-secret': secret };
-  if (description !== '') data['description'] = description;
-  if (expiresAtMs !== undefined) data['expiration'] = rfc3339(expiresAtMs);
-  for (const usage of token.usages) data[`${USAGE_PREFIX}${usage}`] = 'true';
-  if (groups.length > 0) data['auth-extra-groups'] = groups.join(',');
+  if (description !== '') {
+    data['description'] = description;
+  }
+  if (expiresAtMs !== undefined) {
+    data['expiration'] = rfc3339(expiresAtMs);
+  }
+  for (const usage of token.usages) {
+    data[`${USAGE_PREFIX}${usage}`] = 'true';
+  }
+  if (groups.length > 0) {
+    data['auth-extra-groups'] = groups.join(',');
+  }
   return {
     apiVersion: 'v1',
     kind: 'Secret',
@@ -103,8 +118,9 @@ export function tokenFromSecret(secret: Secret): BootstrapToken {
   const field = (key: string): string => Buffer.from(secret.data?.[key] ?? '', 'base64').toString('utf8');
   const { name = '' } = secret.metadata ?? {};
   const id = field('token-id');
-  if (name !== secretName(id))
+  if (name !== secretName(id)) {
     throw new CommandError(`bootstrap token name is not of the form "${PREFIX}${id}": "${name}"`);
+  }
   const expiration = field('expiration');
   return {
     ...parseToken(`${id}.${field('token-secret')}`),

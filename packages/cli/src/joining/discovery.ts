@@ -43,8 +43,12 @@ export async function discover(context: Context, options: DiscoveryOptions): Pro
   const published = await readSigned(context, { server, insecureSkipTlsVerify: true }, options);
   const content = checkSignature(published, token);
   const info = parseClusterInfo(content);
-  if (info === undefined) throw new Failure(`malformed kubeconfig in the ${CLUSTER_INFO.name} ConfigMap`);
-  if (pins.length === 0) return info;
+  if (info === undefined) {
+    throw new Failure(`malformed kubeconfig in the ${CLUSTER_INFO.name} ConfigMap`);
+  }
+  if (pins.length === 0) {
+    return info;
+  }
   checkPins(info.authority, pins);
   const verified = await readSigned(context, { server, ca: info.authority }, options);
   if (verified.data?.[CONTENT_KEY] !== content) {
@@ -71,7 +75,9 @@ function checkPins(authority: string, pins: readonly string[]): void {
   } catch (error) {
     throw new Failure(`failed to parse cluster CA from the ${CLUSTER_INFO.name} ConfigMap: ${describeError(error)}`);
   }
-  if (hashes.some((hash) => pins.includes(hash))) return;
+  if (hashes.some((hash) => pins.includes(hash))) {
+    return;
+  }
   const found = hashes.map((hash) => `"${hash}"`).join(', ');
   throw new Failure(
     `cluster CA found in ${CLUSTER_INFO.name} ConfigMap is invalid: none of the public keys ${found} are pinned`,
@@ -90,10 +96,16 @@ async function readSigned(
   let reported = false;
   for (;;) {
     const outcome = await tryToRead(context, connection, id);
-    if (outcome.kind === 'read') return outcome.map;
+    if (outcome.kind === 'read') {
+      return outcome.map;
+    }
     signal.throwIfAborted();
-    if (outcome.kind === 'fatal' || clock.monotonicMs() + RETRY_MS > deadlineMs) throw new Failure(outcome.why);
-    if (!reported) options.waiting(outcome.why);
+    if (outcome.kind === 'fatal' || clock.monotonicMs() + RETRY_MS > deadlineMs) {
+      throw new Failure(outcome.why);
+    }
+    if (!reported) {
+      options.waiting(outcome.why);
+    }
     reported = true;
     await clock.sleep(RETRY_MS, signal);
   }
@@ -113,11 +125,17 @@ async function tryToRead(context: Context, connection: ServerConnection, tokenId
     const response = await transport.request({ method: 'GET', path, signal: context.signal });
     const skew = clockProblem(context, response.headers['date']);
     const body = (await readBody(response)).toString('utf8');
-    if (skew !== undefined) return { kind: 'fatal', why: skew };
-    if (response.status !== 200) return { kind: 'retry', why: statusErrorText(connection.server, response.status) };
+    if (skew !== undefined) {
+      return { kind: 'fatal', why: skew };
+    }
+    if (response.status !== 200) {
+      return { kind: 'retry', why: statusErrorText(connection.server, response.status) };
+    }
     return checkConfigMap(JSON.parse(body), tokenId);
   } catch (error) {
-    if (error instanceof SyntaxError) return { kind: 'fatal', why: `${connection.server} is not an API server` };
+    if (error instanceof SyntaxError) {
+      return { kind: 'fatal', why: `${connection.server} is not an API server` };
+    }
     return connectionProblem(connection, error);
   } finally {
     await transport.close();
@@ -130,7 +148,9 @@ function checkConfigMap(map: ConfigMap, tokenId: string): Outcome {
     const why = `there is no ${CONTENT_KEY} key in the ${name} ConfigMap. This API Server isn't set up for token bootstrapping, can't connect`;
     return { kind: 'fatal', why };
   }
-  if (map.data[signatureKey(tokenId)]) return { kind: 'read', map };
+  if (map.data[signatureKey(tokenId)]) {
+    return { kind: 'read', map };
+  }
   const why = `could not find a JWS signature in the ${name} ConfigMap for token ID "${tokenId}": token id "${tokenId}" is invalid for this cluster or it has expired. Use "wherry token create" on the control-plane node to create a new valid token`;
   return { kind: 'retry', why };
 }
@@ -138,8 +158,12 @@ function checkConfigMap(map: ConfigMap, tokenId: string): Outcome {
 function statusErrorText(server: string, status: number): string {
   const { name } = CLUSTER_INFO;
   const what = `failed to request the ${name} ConfigMap from ${server}`;
-  if (status === 401) return `${what}: it does not know bootstrap tokens (start it with --enable-bootstrap-token-auth)`;
-  if (status === 403 || status === 404) return `${what}: the cluster does not publish it ("wherry addons apply" does)`;
+  if (status === 401) {
+    return `${what}: it does not know bootstrap tokens (start it with --enable-bootstrap-token-auth)`;
+  }
+  if (status === 403 || status === 404) {
+    return `${what}: the cluster does not publish it ("wherry addons apply" does)`;
+  }
   return `${what}: it answered ${status}`;
 }
 
@@ -153,7 +177,9 @@ function connectionProblem({ server }: ServerConnection, error: unknown): Outcom
       why: `the certificate of ${server} is not valid now (${message}): is this host's clock right?`,
     };
   }
-  if (isUntrusted) return { kind: 'fatal', why: `the certificate of ${server} is not to be trusted: ${message}` };
+  if (isUntrusted) {
+    return { kind: 'fatal', why: `the certificate of ${server} is not to be trusted: ${message}` };
+  }
   return {
     kind: 'retry',
     why: `failed to request the ${CLUSTER_INFO.name} ConfigMap: cannot reach ${server}: ${message}`,
@@ -164,7 +190,9 @@ function connectionProblem({ server }: ServerConnection, error: unknown): Outcom
 function clockProblem({ clock }: Context, date: unknown): string | undefined {
   const serverMs = typeof date === 'string' ? Date.parse(date) : Number.NaN;
   const aheadMs = clock.now() - serverMs;
-  if (Number.isNaN(serverMs) || Math.abs(aheadMs) <= CLOCK_SKEW_MS_MAX) return undefined;
+  if (Number.isNaN(serverMs) || Math.abs(aheadMs) <= CLOCK_SKEW_MS_MAX) {
+    return undefined;
+  }
   const minutes = Math.round(Math.abs(aheadMs) / 60_000);
   const direction = aheadMs > 0 ? 'ahead of' : 'behind';
   return `this host's clock is ${minutes} minutes ${direction} the API server's: set it right first, certificates allow for five`;

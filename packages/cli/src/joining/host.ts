@@ -18,8 +18,9 @@ export function parseEndpoint(text: string): Endpoint {
   const [, bracketed, plain, portText = ''] = /^(?:\[([^\]]+)\]|([^:/]+)):(\d{1,5})$/.exec(text) ?? [];
   const host = bracketed ?? plain;
   const port = Number(portText);
-  if (host === undefined || port < 1 || port > 65_535)
+  if (host === undefined || port < 1 || port > 65_535) {
     throw new Failure(`Cannot join "${text}": give the API server as HOST:PORT, for example 192.0.2.11:6443`);
+  }
   return { host, port };
 }
 
@@ -53,10 +54,12 @@ export async function removeNetworkTraces(context: Context, proxyProgram: string
   const run = commandRunner();
   await removeNftTables(run, [`ip ${NODE_TABLE}`, `ip6 ${NODE_TABLE}`]);
   await removeIptablesChains(run, NODE_CHAIN_PREFIX);
-  for (const flag of ['-4', '-6'])
+  for (const flag of ['-4', '-6']) {
     await runProgram('ip', [flag, 'route', 'flush', 'proto', String(ROUTE_PROTOCOL)], context);
+  }
   for (const device of Object.values(OVERLAY_DEVICES)) {
-    if ((await run(['ip', 'link', 'show', device])).code === 0)
+    if ((await run(['ip', 'link', 'show', device])).code === 0) {
       await runProgram('ip', ['link', 'del', device], context);
+    }
   }
 }

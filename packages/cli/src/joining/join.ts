@@ -60,10 +60,16 @@ export async function join(context: Context, target: string, flags: JoinFlags): 
   checkPinning(flags);
   const name = checkNodeName(flags.nodeName ?? hostname().toLowerCase());
   const progress = new Progress(context.terminal, context.clock);
-  for (const warning of replacedValuesOf('kubelet-arg', flags.kubeletArg)) progress.note(warning);
-  for (const warning of replacedValuesOf('proxy-arg', flags.proxyArg)) progress.note(warning);
+  for (const warning of replacedValuesOf('kubelet-arg', flags.kubeletArg)) {
+    progress.note(warning);
+  }
+  for (const warning of replacedValuesOf('proxy-arg', flags.proxyArg)) {
+    progress.note(warning);
+  }
   const attempt: Attempt = { endpoint, token, name, flags, progress };
-  if (flags.out !== undefined) return writeJoinFiles(context, attempt, resolve(flags.out));
+  if (flags.out !== undefined) {
+    return writeJoinFiles(context, attempt, resolve(flags.out));
+  }
   const layout = clusterLayout(context.home, flags.name);
   await withLockInTurn(context, layout, () => {
     if (holdsCluster(layout)) {
@@ -87,10 +93,11 @@ function checkPinning({
   discoveryTokenUnsafeSkipCaVerification: unsafe,
 }: JoinFlags): void {
   const invalid = pins.find((pin) => !hashForm.test(pin));
-  if (invalid !== undefined)
+  if (invalid !== undefined) {
     throw new Failure(
       `invalid discovery token CA certificate hash: "${invalid}" is not of the form sha256:<64 hex digits>`,
     );
+  }
   if (pins.length === 0 && unsafe !== true) {
     throw new Failure(
       'using token-based discovery without --discovery-token-ca-cert-hash can be unsafe: anyone with the token could impersonate the cluster. Pass --discovery-token-unsafe-skip-ca-verification to continue',
@@ -102,15 +109,18 @@ async function joinHere(context: Context, attempt: Attempt, layout: ClusterLayou
   const { name, flags, progress, token } = attempt;
   const files = joinedFiles(layout);
   const before = unlessDamaged(() => readJoined(layout));
-  if (before !== undefined && before.name !== name)
+  if (before !== undefined && before.name !== name) {
     throw new Failure(`This host is node "${before.name}" already: ${hintFor(layout, 'reset')} undoes that`);
+  }
   const engine = await checkEngine(context, flags);
   const isCertified = await hasCertificate(context, files.certificate);
   const isNode = before !== undefined && isCertified;
   const info = isNode ? undefined : await findCluster(context, attempt);
   if (info !== undefined) {
     // With a certificate but no joined.json, the Node of this name is this host's own.
-    if (!isCertified) await checkNameIsFree(context, info, attempt);
+    if (!isCertified) {
+      await checkNameIsFree(context, info, attempt);
+    }
     await writeBootstrapFiles(files, info, token);
   }
   const node: JoinedNode = {
@@ -151,7 +161,9 @@ async function writeJoinFiles(context: Context, attempt: Attempt, folder: string
   const own = joinPath(folder, 'nodes', name);
   const files = { authority: joinPath(own, 'ca.crt'), bootstrap: joinPath(own, 'bootstrap-kubelet.conf') };
   await writeBootstrapFiles(files, info, token);
-  for (const path of Object.values(files)) context.terminal.out(`${path}: written`);
+  for (const path of Object.values(files)) {
+    context.terminal.out(`${path}: written`);
+  }
   const address = attempt.flags.nodeIp ?? (await addressTowards(attempt.endpoint));
   context.terminal.err(
     `Now start the kubelet with --bootstrap-kubeconfig, for example: JOINED=1 ADDRESS=${address} sh ${shippedPath(context, 'deploy/systemd/install.sh')} ${name} kubelet proxy`,
@@ -163,11 +175,14 @@ const asFlag = (text: string): string => (text.startsWith('--') ? text : `--${te
 
 async function checkEngine(context: Context, flags: JoinFlags): Promise<string> {
   const engine = flags.containerRuntimeEndpoint ?? dockerHost(context);
-  if (flags.runtime === 'hollow') return engine;
-  if (context.platform !== 'linux' || context.userId !== 0)
+  if (flags.runtime === 'hollow') {
+    return engine;
+  }
+  if (context.platform !== 'linux' || context.userId !== 0) {
     throw new Failure(
       'Only root on Linux can be a node: kubelet and proxy change routes, rules and mounts of this host',
     );
+  }
   if ((await waitForEngineVersion(context, engine)) === undefined) {
     throw new Failure(
       `No Docker engine answers at ${engine}: ${shippedPath(context, 'docs/operate/three-hosts.md')} says how to set one up`,
@@ -175,7 +190,9 @@ async function checkEngine(context: Context, flags: JoinFlags): Promise<string> 
   }
   const state = await probeEngine({ host: engine }, context.signal);
   const problem = state.kind === 'answers' ? productProblem(state.info) : undefined;
-  if (problem !== undefined) throw new Failure(`Cannot run this host's pods on ${engine}: ${problem}`);
+  if (problem !== undefined) {
+    throw new Failure(`Cannot run this host's pods on ${engine}: ${problem}`);
+  }
   return engine;
 }
 
@@ -209,7 +226,9 @@ async function checkNameIsFree(context: Context, info: ClusterInfo, { name, toke
   const client = createClient({ server: info.server, ca: info.authority, token: tokenText(token) });
   try {
     const found = await findNode(context, client, name, token);
-    if (!isConditionTrue(found?.status?.conditions, 'Ready')) return;
+    if (!isConditionTrue(found?.status?.conditions, 'Ready')) {
+      return;
+    }
     throw new Failure(
       `a Node with name "${name}" and status "Ready" already exists in the cluster. You must delete the existing Node or change the name of this new joining Node`,
     );
@@ -233,8 +252,12 @@ async function findNode(
     try {
       return await client.get(resources.nodes, name, { signal });
     } catch (error) {
-      if (isNotFound(error)) return undefined;
-      if (!isUnauthorized(error)) throw error;
+      if (isNotFound(error)) {
+        return undefined;
+      }
+      if (!isUnauthorized(error)) {
+        throw error;
+      }
       if (tries === UNKNOWN_TOKEN_TRIES) {
         throw new Failure(
           `The API server does not accept the token "${token.id}.…": it is not for authentication, or it has just expired`,

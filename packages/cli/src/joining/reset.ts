@@ -31,14 +31,17 @@ export async function reset(context: Context, name: string, force: boolean): Pro
     terminal.err(`This host has not joined a cluster as "${name}"`);
     return;
   }
-  if (isForeignFolder(layout)) throw new Failure(`${layout.folder} is not the folder of a joined node, and stays`);
+  if (isForeignFolder(layout)) {
+    throw new Failure(`${layout.folder} is not the folder of a joined node, and stays`);
+  }
   rejectSecondLink(join(context.home, name), layout, 'reset --force');
   const origin = findOrigin(layout);
   const isCopy = origin?.kind === 'copied';
   // The node that a copy names, with its pods and routes, is the original's.
   const node = isCopy ? undefined : unlessDamaged(() => readJoined(layout));
-  if (!force)
+  if (!force) {
     throw new Failure(`This ends the pods of node "${node?.name ?? name}" and removes its files: add --force`);
+  }
   const progress = new Progress(terminal, clock);
   const removeNode = async (): Promise<void> => {
     // The command that held the lock may have made one.
@@ -51,7 +54,9 @@ export async function reset(context: Context, name: string, force: boolean): Pro
       },
       () => 'daemons stopped',
     );
-    if (node?.runtime === 'docker') await removePods(context, node, (origin?.layout ?? layout).name, progress);
+    if (node?.runtime === 'docker') {
+      await removePods(context, node, (origin?.layout ?? layout).name, progress);
+    }
     await removeClusterFolder(context, layout, isCopy);
   };
   await withLockInTurn(context, layout, removeNode, { freesSpace: true });

@@ -31,7 +31,9 @@ export async function runJoinedNode(
   const specs = joinedSpecs(node, layout);
   for (const spec of specs) {
     const warnings = await isolationWarnings(spec, usersFlags(node, spec).map(flagName));
-    for (const warning of warnings) progress.note(warning);
+    for (const warning of warnings) {
+      progress.note(warning);
+    }
   }
   const { certificate } = joinedFiles(layout);
   const kubelets = specs.filter(({ kind }) => kind === 'kubelet');
@@ -84,7 +86,9 @@ async function pollWhileKubeletRuns(
       async (signal) => ({ done: await isDone(signal), detail: 'not yet' }),
     );
   } catch (error) {
-    if (!(error instanceof TimedOut)) throw error;
+    if (!(error instanceof TimedOut)) {
+      throw error;
+    }
     throw new Failure(`${error.message}. The kubelet says: ${await lastLogMessage(layout, kubelet)}`);
   }
 }

@@ -23,10 +23,20 @@ export function tokenTable(tokens: readonly BootstrapToken[], nowMs: number): st
 /** A duration in its largest unit, rounded down. */
 function shortDuration(ms: number): string {
   const seconds = Math.trunc(ms / 1000);
-  if (Number.isNaN(seconds) || seconds < -1) return '<invalid>';
-  if (seconds < 0) return '0s';
-  if (seconds < 60) return `${seconds}s`;
-  if (seconds < 3_600) return `${Math.floor(seconds / 60)}m`;
-  if (seconds < 86_400) return `${Math.floor(seconds / 3_600)}h`;
+  if (Number.isNaN(seconds) || seconds < -1) {
+    return '<invalid>';
+  }
+  if (seconds < 0) {
+    return '0s';
+  }
+  if (seconds < 60) {
+    return `${seconds}s`;
+  }
+  if (seconds < 3_600) {
+    return `${Math.floor(seconds / 60)}m`;
+  }
+  if (seconds < 86_400) {
+    return `${Math.floor(seconds / 3_600)}h`;
+  }
   return seconds < 365 * 86_400 ? `${Math.floor(seconds / 86_400)}d` : `${Math.floor(seconds / (365 * 86_400))}y`;
 }

@@ -48,7 +48,9 @@ export async function createToken(
   local: LocalCluster | undefined,
 ): Promise<void> {
   const ttlMs = durationMs('--ttl', flags.ttl);
-  if (ttlMs < 0) throw new CommandError(`invalid argument "${flags.ttl}" for "--ttl": must not be negative`);
+  if (ttlMs < 0) {
+    throw new CommandError(`invalid argument "${flags.ttl}" for "--ttl": must not be negative`);
+  }
   const token: BootstrapToken = {
     ...(text === undefined ? newToken(context.random) : parseToken(text)),
     expiresAtMs: ttlMs === 0 ? undefined : context.clock.now() + ttlMs,
@@ -63,12 +65,16 @@ export async function createToken(
     try {
       await session.client.create(resources.secrets, tokenToSecret(token), { signal: context.signal });
     } catch (error) {
-      if (!isAlreadyExists(error)) throw error;
+      if (!isAlreadyExists(error)) {
+        throw error;
+      }
       throw new CommandError(`a token with id "${token.id}" already exists`, { cause: error });
     }
     context.terminal.out(command ?? tokenText(token));
     const obstacle = findObstacle(local);
-    if (obstacle !== undefined) context.terminal.err(`No other host can join with this token: ${obstacle}`);
+    if (obstacle !== undefined) {
+      context.terminal.err(`No other host can join with this token: ${obstacle}`);
+    }
   });
 }
 
@@ -87,7 +93,9 @@ async function joinCommand(
   const config = localConfig(local?.layout);
   const isOnLoopback = config === undefined && hostname === LOOPBACK;
   const obstacle = findObstacle(local) ?? (isOnLoopback ? onlyOnLoopback(local?.layout) : undefined);
-  if (obstacle !== undefined) throw new CommandError(`no other host can join: ${obstacle}`);
+  if (obstacle !== undefined) {
+    throw new CommandError(`no other host can join: ${obstacle}`);
+  }
   const hashes = authorityHashes(authority).map((hash) => `--discovery-token-ca-cert-hash ${hash}`);
   const endpoint = port === '' ? `${host}:443` : host;
   return ['wherry join', endpoint, '--token', tokenText(token), ...hashes, ...rangeFlags(config)].join(' ');
@@ -126,13 +134,17 @@ async function publishedInfo(context: Context, { client }: Session) {
   try {
     published = await client.get(resources.configmaps, name, { namespace, signal: context.signal });
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
     throw new CommandError(`there is no ${name} ConfigMap in ${namespace}: make it with "wherry addons apply"`, {
       cause: error,
     });
   }
   const info = parseClusterInfo(published.data?.[CONTENT_KEY] ?? '');
-  if (info === undefined) throw new CommandError(`malformed kubeconfig in the ${name} ConfigMap`);
+  if (info === undefined) {
+    throw new CommandError(`malformed kubeconfig in the ${name} ConfigMap`);
+  }
   return info;
 }
 
@@ -149,7 +161,9 @@ export async function listTokens(context: Context, flags: ConnectionFlags): Prom
       try {
         tokens.push(tokenFromSecret(secret));
       } catch (error) {
-        if (!(error instanceof CommandError)) throw error;
+        if (!(error instanceof CommandError)) {
+          throw error;
+        }
         context.terminal.err(error.text);
       }
     }
@@ -165,7 +179,9 @@ export async function deleteTokens(context: Context, texts: readonly string[], f
       try {
         await client.delete(resources.secrets, secretName(id), { namespace: TOKEN_NAMESPACE, signal: context.signal });
       } catch (error) {
-        if (!isNotFound(error)) throw error;
+        if (!isNotFound(error)) {
+          throw error;
+        }
         throw new CommandError(`failed to delete bootstrap token "${id}": ${describeError(error)}`, { cause: error });
       }
       context.terminal.out(`bootstrap token "${id}" deleted`);

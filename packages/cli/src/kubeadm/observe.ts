@@ -177,8 +177,12 @@ const programProblems = { running: 'is not healthy', paused: 'is paused', gone: 
 
 /** One clause for each thing that is wrong. */
 export function problemsOf({ name, state, problem, programs }: MachineStatus): readonly string[] {
-  if (state !== 'running') return [`${name} is ${state}`];
-  if (problem !== undefined) return [`${name} cannot be examined: ${problem}`];
+  if (state !== 'running') {
+    return [`${name} is ${state}`];
+  }
+  if (problem !== undefined) {
+    return [`${name} cannot be examined: ${problem}`];
+  }
   return programs
     .filter(({ healthy }) => !healthy)
     .map((status) => `${status.program} on ${name} ${programProblems[status.state]}`);

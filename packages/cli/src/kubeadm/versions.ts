@@ -24,7 +24,9 @@ done`;
 
 export async function withVersions({ shells }: Host, status: MachineStatus): Promise<readonly VersionedProgram[]> {
   const pids = status.programs.filter(({ pid }) => pid > 0).map(({ pid }) => String(pid));
-  if (pids.length === 0) return status.programs;
+  if (pids.length === 0) {
+    return status.programs;
+  }
   // The machine may have stopped since it was observed. Its programs then have no version.
   const output = await shells.text(SCRIPT, pids, SCRIPT_MS_MAX).catch(() => '');
   return readVersions(status, output);
@@ -34,7 +36,9 @@ export function readVersions({ programs, etcdMetrics }: MachineStatus, output: s
   const lines = output.split('\n');
   return programs.map((program) => {
     const line = lines.find((each) => each.startsWith(`${program.pid} `));
-    if (line === undefined) return program;
+    if (line === undefined) {
+      return program;
+    }
     const isWherry = line.startsWith(`${program.pid} wherry`);
     // The store has no version of Kubernetes, and reports that of Wherry's release.
     const text = isWherry && program.program === 'etcd' ? /^etcd_server_version.*/m.exec(etcdMetrics)?.[0] : line;

@@ -45,22 +45,40 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
   } = options;
   const countArgs = counts.flatMap((name) => {
     const count = options[name];
-    if (count === undefined) return [];
-    if (!Number.isSafeInteger(count) || count < 0) throw badValue(name, 'a whole number, 0 or more', count);
+    if (count === undefined) {
+      return [];
+    }
+    if (!Number.isSafeInteger(count) || count < 0) {
+      throw badValue(name, 'a whole number, 0 or more', count);
+    }
     return [`${toFlag(name)}=${count}`];
   });
-  if (!['upstream', 'fast'].includes(profile)) throw badValue('profile', "'upstream' or 'fast'", profile);
-  if (signal !== undefined && typeof signal?.addEventListener !== 'function')
+  if (!['upstream', 'fast'].includes(profile)) {
+    throw badValue('profile', "'upstream' or 'fast'", profile);
+  }
+  if (signal !== undefined && typeof signal?.addEventListener !== 'function') {
     throw badValue('signal', 'an AbortSignal', signal);
+  }
   const own = checkedStrings('upArgs', otherArgs).find((word) => ownFlags.includes(word.split('=')[0] ?? ''));
-  if (own !== undefined) throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
-  if (!['real', 'virtual'].includes(clock)) throw badValue('clock', "'real' or 'virtual'", clock);
+  if (own !== undefined) {
+    throw new TypeError(`upArgs cannot have ${own}: startCluster and its options decide that`);
+  }
+  if (!['real', 'virtual'].includes(clock)) {
+    throw badValue('clock', "'real' or 'virtual'", clock);
+  }
   const disableArgs = checkedStrings('disable', disable).map((name) => `--disable=${name}`);
-  if (disableArgs.length > 0 && clock === 'virtual') throw new TypeError("disable needs clock: 'real'");
-  if (seed !== undefined && clock === 'real') throw new TypeError("seed needs clock: 'virtual'");
-  if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0))
+  if (disableArgs.length > 0 && clock === 'virtual') {
+    throw new TypeError("disable needs clock: 'real'");
+  }
+  if (seed !== undefined && clock === 'real') {
+    throw new TypeError("seed needs clock: 'virtual'");
+  }
+  if (seed !== undefined && !(Number.isSafeInteger(seed) && seed >= 0)) {
     throw badValue('seed', 'a whole number, 0 or more', seed);
-  if (typeof invariants !== 'boolean') throw badValue('invariants', 'true or false', invariants);
+  }
+  if (typeof invariants !== 'boolean') {
+    throw badValue('invariants', 'true or false', invariants);
+  }
   const upArgs = [...failureArgs(options), ...otherArgs];
   const common = {
     kind: 'start',
@@ -72,7 +90,9 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
     const given: Record<string, number> = {};
     for (const name of counts) {
       const count = options[name];
-      if (count !== undefined) given[name] = count;
+      if (count !== undefined) {
+        given[name] = count;
+      }
     }
     return { ...common, upArgs, hasRealNodes: false, simulation: { seed: seed ?? 1, profile, counts: given } };
   }
@@ -85,8 +105,12 @@ export function startRequest(options: ClusterOptions, cwd: string): StartRequest
 
 function failureArgs({ failures, mitigations = [] }: ClusterOptions): readonly string[] {
   const named = checkedStrings('mitigations', mitigations).map((name) => `--mitigation=${name}`);
-  if (failures === undefined) return named;
-  if (!['upstream', 'mitigated'].includes(failures)) throw badValue('failures', "'upstream' or 'mitigated'", failures);
+  if (failures === undefined) {
+    return named;
+  }
+  if (!['upstream', 'mitigated'].includes(failures)) {
+    throw badValue('failures', "'upstream' or 'mitigated'", failures);
+  }
   return [`--failures=${failures}`, ...named];
 }
 
@@ -100,10 +124,15 @@ export function isolatingArgs(nodes: number): readonly string[] {
 export function manifestSources(manifests: unknown, cwd: string): readonly ManifestSource[] {
   return (Array.isArray(manifests) ? manifests : [manifests]).map((manifest: unknown, index) => {
     const source = `manifests[${index}]`;
-    if (manifest instanceof URL && manifest.protocol === 'file:') return fileURLToPath(manifest);
-    if (typeof manifest === 'string' && /^[^\n]+$/.test(manifest)) return resolve(cwd, manifest);
-    if (typeof manifest !== 'object' || manifest === null || Array.isArray(manifest) || manifest instanceof URL)
+    if (manifest instanceof URL && manifest.protocol === 'file:') {
+      return fileURLToPath(manifest);
+    }
+    if (typeof manifest === 'string' && /^[^\n]+$/.test(manifest)) {
+      return resolve(cwd, manifest);
+    }
+    if (typeof manifest !== 'object' || manifest === null || Array.isArray(manifest) || manifest instanceof URL) {
       throw badValue(source, 'a path, a file: URL or a Kubernetes object', manifest);
+    }
     return { object: manifest, source };
   });
 }
@@ -112,8 +141,12 @@ export function manifestSources(manifests: unknown, cwd: string): readonly Manif
 export function faultArgs(kind: string, targets: string | readonly string[], options: FaultOptions): readonly string[] {
   checkNames('fault', options, faultOptions);
   const flags = Object.entries({ ...options, for: options.for ?? '1h' }).flatMap(([name, value]) => {
-    if (value === undefined || value === false) return [];
-    if (value === true) return [toFlag(name)];
+    if (value === undefined || value === false) {
+      return [];
+    }
+    if (value === true) {
+      return [toFlag(name)];
+    }
     return [`${toFlag(name)}=${value}${typeof value === 'number' && durations.includes(name) ? 'ms' : ''}`];
   });
   return ['fault', 'add', ...flags, '--', ...checkedStrings('The kind and the targets', [kind, targets].flat())];
@@ -121,20 +154,26 @@ export function faultArgs(kind: string, targets: string | readonly string[], opt
 
 /** The supervisor checks the value. */
 export function durationText(duration: unknown): string {
-  if (typeof duration === 'string') return duration;
-  if (typeof duration === 'number' && Number.isFinite(duration)) return `${duration.toFixed(6)}ms`;
+  if (typeof duration === 'string') {
+    return duration;
+  }
+  if (typeof duration === 'number' && Number.isFinite(duration)) {
+    return `${duration.toFixed(6)}ms`;
+  }
   throw badValue('The duration', "milliseconds, or a text such as '10m'", duration);
 }
 
 export function checkedStrings(name: string, words: unknown): readonly string[] {
-  if (!Array.isArray(words) || words.some((word) => typeof word !== 'string'))
+  if (!Array.isArray(words) || words.some((word) => typeof word !== 'string')) {
     throw badValue(name, 'a list of strings', words);
+  }
   return words;
 }
 
 function checkNames(functionName: string, options: unknown, known: readonly string[]): void {
-  if (typeof options !== 'object' || options === null || Array.isArray(options))
+  if (typeof options !== 'object' || options === null || Array.isArray(options)) {
     throw badValue(`The options of ${functionName}`, 'an object', options);
+  }
   const unknown = Object.keys(options).find((name) => !known.includes(name));
   if (unknown !== undefined) {
     const advice = didYouMean(unknown, known) ?? `: it has ${known.join(', ')}`;

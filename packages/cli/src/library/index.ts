@@ -28,7 +28,9 @@ function clusterHandle(
   const faultHandle = (id: string): Fault => {
     const clear = async (): Promise<void> => {
       await wherry('fault', 'clear', id).catch((error: Error) => {
-        if (!isStopped() && !error.message.includes(`There is no fault "${id}"`)) throw error;
+        if (!isStopped() && !error.message.includes(`There is no fault "${id}"`)) {
+          throw error;
+        }
       });
     };
     return { id, clear, [Symbol.asyncDispose]: clear };

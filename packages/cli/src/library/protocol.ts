@@ -59,7 +59,9 @@ export function parseLine<T extends NumberedRequest | Reply>(line: string): T | 
   try {
     return JSON.parse(line);
   } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
+    if (error instanceof SyntaxError) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -30,9 +30,13 @@ export async function startSupervised(
   let stopping: Promise<void> | undefined;
   const stop = (): Promise<void> => {
     stopping ??= supervisor.close().then(async (isRemoved) => {
-      if (isRemoved) return;
+      if (isRemoved) {
+        return;
+      }
       // A simulated cluster has died with its supervisor, and leaves only its kubeconfig.
-      if (request.simulation !== undefined) return rm(simulationFolder(name), { recursive: true, force: true });
+      if (request.simulation !== undefined) {
+        return rm(simulationFolder(name), { recursive: true, force: true });
+      }
       await promisify(execFile)('/bin/sh', [launcher, 'down', '--delete', '--name', name], { env: environment });
     });
     return stopping;

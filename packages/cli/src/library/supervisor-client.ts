@@ -44,13 +44,17 @@ export class SupervisorClient {
       this.#state = 'ended';
       // Prefer the supervisor's own error output to the socket reset that follows it.
       this.#errorText ||= failure;
-      for (const [id, settle] of this.#waiting) settle({ id, error: this.#endMessage() });
+      for (const [id, settle] of this.#waiting) {
+        settle({ id, error: this.#endMessage() });
+      }
     });
   }
 
   /** @throws Error with the supervisor's message */
   async ask(request: Request): Promise<string> {
-    if (this.#state !== 'open') throw new Error(this.#endMessage());
+    if (this.#state !== 'open') {
+      throw new Error(this.#endMessage());
+    }
     const id = ++this.#lastId;
     const line = `${JSON.stringify({ ...request, id })}\n`;
     const reply = await new Promise<Reply>((resolve) => {
@@ -60,7 +64,9 @@ export class SupervisorClient {
     });
     this.#waiting.delete(id);
     this.#holdProcess();
-    if ('error' in reply) throw new Error(reply.error);
+    if ('error' in reply) {
+      throw new Error(reply.error);
+    }
     return reply.value;
   }
 
@@ -76,27 +82,37 @@ export class SupervisorClient {
       this.#channel.end();
     }
     await this.#ended;
-    if (this.#removal !== undefined && 'error' in this.#removal) throw new Error(this.#removal.error);
+    if (this.#removal !== undefined && 'error' in this.#removal) {
+      throw new Error(this.#removal.error);
+    }
     return this.#removal !== undefined;
   }
 
   #receive(line: string): void {
     // A supervisor killed mid-write leaves a partial line; its exit is reported when the socket closes.
     const reply = parseLine<Reply>(line);
-    if (reply?.id === REMOVAL_ID) this.#removal = reply;
-    else if (reply !== undefined) this.#waiting.get(reply.id)?.(reply);
+    if (reply?.id === REMOVAL_ID) {
+      this.#removal = reply;
+    } else if (reply !== undefined) {
+      this.#waiting.get(reply.id)?.(reply);
+    }
   }
 
   #holdProcess(): void {
     const isAwaited = this.#waiting.size > 0 || this.#state === 'closing';
     for (const socket of [this.#channel, this.#errors]) {
-      if (isAwaited) socket.ref();
-      else socket.unref();
+      if (isAwaited) {
+        socket.ref();
+      } else {
+        socket.unref();
+      }
     }
   }
 
   #endMessage(): string {
-    if (this.#state === 'closing' || this.#removal !== undefined) return 'The cluster was stopped';
+    if (this.#state === 'closing' || this.#removal !== undefined) {
+      return 'The cluster was stopped';
+    }
     return `The cluster's supervisor process ended: ${this.#errorText.trim() || 'it was killed'}`;
   }
 }

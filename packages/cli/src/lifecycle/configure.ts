@@ -63,9 +63,12 @@ export async function configure(
   const failures = changeFailures(recorded ?? {}, flags);
   const faultInjection = flags.enableFaultInjection ?? recorded?.faultInjection ?? false;
   const bugs = changeBugs(recorded?.bugs, flags.bug);
-  if (bugs.length > 0 && !faultInjection) throw new Failure('--bug needs --enable-fault-injection');
-  if (etcd !== undefined && knownBugs.some(({ name, daemon }) => daemon === 'store' && bugs.includes(name)))
+  if (bugs.length > 0 && !faultInjection) {
+    throw new Failure('--bug needs --enable-fault-injection');
+  }
+  if (etcd !== undefined && knownBugs.some(({ name, daemon }) => daemon === 'store' && bugs.includes(name))) {
     throw new Failure('Cannot switch on a bug of the store: this cluster uses an external etcd');
+  }
   const counts = {
     stores: count('stores'),
     apiservers: count('apiservers'),
@@ -105,15 +108,18 @@ export async function configure(
     ...(known.isFree === undefined ? {} : { isFree: known.isFree }),
   });
   const inDocker = nodes > 0 && runtime !== 'hollow';
-  if (ports.published !== undefined && !inDocker)
+  if (ports.published !== undefined && !inDocker) {
     throw new Failure(`Cannot publish ports: no node of cluster "${name}" runs containers`);
+  }
   const bindAddress = flags.bindAddress ?? (recorded === undefined ? LOOPBACK : recorded.bindAddress);
   const ownsAddresses = known.isRoot !== false && !isPrivate({ bindAddress });
   const surroundings = (await known.survey?.(inDocker ? await dockerOf(engine) : undefined)) ?? NO_SURROUNDINGS;
   // The network outlives a lost cluster.json.
   const before = recorded ?? surroundings.own;
   const isDual = flags.ipFamily === 'dual' || before?.ipv6 !== undefined;
-  if (isDual && !(known.hasIpv6 ?? hasIpv6())) throw noIpv6(name);
+  if (isDual && !(known.hasIpv6 ?? hasIpv6())) {
+    throw noIpv6(name);
+  }
   const hasServerAddresses = ownsAddresses && counts.apiservers > 1;
   const ranges = await chooseRanges({
     name,
@@ -167,22 +173,31 @@ async function chooseRuntime(
   wanted: Runtime | undefined,
   engine: () => Promise<EngineOutcome>,
 ): Promise<Pick<ClusterConfig, 'runtime' | 'hollowReason'>> {
-  if (wanted === 'hollow') return { runtime: 'hollow' };
+  if (wanted === 'hollow') {
+    return { runtime: 'hollow' };
+  }
   const outcome = await engine();
-  if (outcome.kind === 'ready') return { runtime: wanted ?? 'docker' };
+  if (outcome.kind === 'ready') {
+    return { runtime: wanted ?? 'docker' };
+  }
   if (outcome.kind === 'container') {
     throw new Failure(
       `Cannot run this cluster's nodes on this host, as ${outcome.reason}. A new cluster runs inside a container: use another --name, or start over with ${hintFor({ name }, 'down --delete')}`,
     );
   }
-  if (wanted === 'containerd')
+  if (wanted === 'containerd') {
     throw new Failure(`Cannot run nodes on containerd, as their network needs Docker: ${outcome.reason}`);
-  if (wanted === 'docker') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+  }
+  if (wanted === 'docker') {
+    throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+  }
   return { runtime: 'hollow', hollowReason: outcome.reason };
 }
 
 async function dockerOf(engine: () => Promise<EngineOutcome>): Promise<Docker> {
   const outcome = await engine();
-  if (outcome.kind !== 'ready') throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+  if (outcome.kind !== 'ready') {
+    throw new Failure(`Cannot run nodes on Docker: ${outcome.reason}`);
+  }
   return dockerAt(outcome.engine.host);
 }

@@ -59,10 +59,11 @@ export async function writeContainerdFiles(
   const runtime = runtimePrograms.flatMap((name) => findSystemProgram(name, context.environment) ?? []);
   for (const [index, node] of nodeNames(config).entries()) {
     const { socket } = containerdFiles(layout, node);
-    if (Buffer.byteLength(socket) > SOCKET_BYTES_MAX)
+    if (Buffer.byteLength(socket) > SOCKET_BYTES_MAX) {
       throw new Failure(
         `Cannot start containerd: ${socket} is too long for a socket. Use a shorter WHERRY_HOME or --name`,
       );
+    }
     const files = [...containerdConfigFiles(layout, node, nodeAddresses(config, index)[0] ?? '', runc, plugins)];
     if (program !== undefined) {
       const inputs = { program, readable: withRealPaths(readable), timings: timings[config.profile].kubelet, user };
@@ -98,12 +99,16 @@ export async function prepareContainerd(
   node: string,
   anchor: number,
 ): Promise<void> {
-  if (isContainerdHeld(context, layout, node)) return;
+  if (isContainerdHeld(context, layout, node)) {
+    return;
+  }
   await waitForContainerd(context, layout, node);
   await ensureNodeImages(context, layout, [node], [sandboxImage(architectureOf(process.arch))]);
   // containerd reads the host's resolv.conf, and a resolver on the host's loopback is out of a node's reach. The
   // cluster's DNS forwards to it.
-  if (!existsSync('/etc/resolv.conf') || !/^nameserver\s+127\./m.test(readFileSync('/etc/resolv.conf', 'utf8'))) return;
+  if (!existsSync('/etc/resolv.conf') || !/^nameserver\s+127\./m.test(readFileSync('/etc/resolv.conf', 'utf8'))) {
+    return;
+  }
   const gateway = nodeNetwork(config)?.gateway;
   const rules = `table ip wherry-resolver; delete table ip wherry-resolver; table ip wherry-resolver {
     chain output { type nat hook output priority -110; ip daddr 127.0.0.0/8 meta l4proto { tcp, udp } th dport 53 dnat to ${gateway}:${config.ports.dns}; }
@@ -121,7 +126,9 @@ function isContainerdHeld({ clock }: Context, layout: ClusterLayout, node: strin
 
 /** Loads built images on all nodes whose containerd no fault holds; undefined if they run on Docker. */
 export function imageLoader(context: Context, layout: ClusterLayout, config: ClusterConfig) {
-  if (config.runtime !== 'containerd') return undefined;
+  if (config.runtime !== 'containerd') {
+    return undefined;
+  }
   return (sources: readonly ImageSource[]) =>
     ensureNodeImages(
       context,
@@ -147,7 +154,9 @@ export async function powerOff(
   // Shims always put their sockets in /run, which is the computer's or the node's.
   for (const file of globSync('io.containerd.runtime.v2.task/k8s.io/*/{address,bootstrap.json}', { cwd: state })) {
     const socket = /\/run\/containerd\/s\/[0-9a-f]+/.exec(readFileSync(join(state, file), 'utf8'))?.[0];
-    if (socket === undefined) continue;
+    if (socket === undefined) {
+      continue;
+    }
     await rm(socket, { force: true });
     await rm(join(nodeFolderOf(join(layout.data, node)), socket), { force: true });
   }

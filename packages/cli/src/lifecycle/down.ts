@@ -51,8 +51,12 @@ export async function down(
     },
     () => (daemons.length === 0 ? undefined : `${counted(daemons.length, 'daemon')} stopped`),
   );
-  if (!isCopy) await releaseHost(context, layout, origin, remove, progress);
-  if (remove) await removeClusterFolder(context, layout, isCopy);
+  if (!isCopy) {
+    await releaseHost(context, layout, origin, remove, progress);
+  }
+  if (remove) {
+    await removeClusterFolder(context, layout, isCopy);
+  }
   return killed;
 }
 
@@ -67,13 +71,18 @@ async function releaseHost(
   const former = origin?.layout;
   await undoLastingFaults(context, layout);
   await closeFaultRecords(context, layout);
-  if (former !== undefined)
+  if (former !== undefined) {
     await Promise.all(containerdNodes(layout).map((node) => endContainers(context, former, node, STOP_GRACE_MS)));
+  }
   await Promise.all(containerdNodes(layout).map((node) => powerOff(context, layout, node, STOP_GRACE_MS)));
   const config = unlessDamaged(() => readConfig(layout));
   // The original of a restored copy may run elsewhere, with these addresses.
-  if (config !== undefined && origin?.kind !== 'restored') await removeServerAddresses(context, config);
-  if (former === undefined) return stopOrRemoveContainers(context, layout, config, remove, progress);
+  if (config !== undefined && origin?.kind !== 'restored') {
+    await removeServerAddresses(context, config);
+  }
+  if (former === undefined) {
+    return stopOrRemoveContainers(context, layout, config, remove, progress);
+  }
   // Their labels and mounts name the former path, so they cannot be used again.
   await stopOrRemoveContainers(context, former, config, true, progress);
 }
@@ -85,16 +94,24 @@ async function closeFaultRecords(context: Context, layout: ClusterLayout): Promi
       context.terminal.err(`  ! cannot record the end of fault ${record.id}: ${describeError(error)}`),
     );
   }
-  for (const id of damagedFaults(layout)) await removeFaultRecord(layout, id);
+  for (const id of damagedFaults(layout)) {
+    await removeFaultRecord(layout, id);
+  }
 }
 
 /** A killed engine, the cgroups of limits and the host's nftables tables would outlast the cluster. */
 async function undoLastingFaults(context: Context, layout: ClusterLayout): Promise<void> {
   const steps = readFaults(layout).flatMap((fault) => fault.steps.map(({ step }) => step));
-  if (steps.some(({ act }) => act === 'killEngine')) await restartEngine(context);
-  for (const { cgroup } of limitsOf(layout)) removeCgroup(cgroup);
+  if (steps.some(({ act }) => act === 'killEngine')) {
+    await restartEngine(context);
+  }
+  for (const { cgroup } of limitsOf(layout)) {
+    removeCgroup(cgroup);
+  }
   const losses = steps.flatMap((step) => (step.act === 'lose' ? [step.loss] : []));
-  if (losses.length === 0) return;
+  if (losses.length === 0) {
+    return;
+  }
   const { endLoss } = await import('@wherry/lab');
   // The rules time out in the kernel, so a table that stays must not prevent stopping the cluster.
   await runNft(context, losses.map(endLoss).join('\n')).catch((error: unknown) =>
@@ -110,21 +127,26 @@ async function stopOrRemoveContainers(
   progress: Progress,
 ): Promise<void> {
   const needsEngine = config !== undefined && config.nodes > 0 && config.runtime !== 'hollow';
-  if (config !== undefined && !needsEngine) return;
+  if (config !== undefined && !needsEngine) {
+    return;
+  }
   const host = dockerHost(context);
   const isEngineUp = (await engineVersion(host)) !== undefined;
   if (!isEngineUp) {
     // Without an engine there is nothing to stop, but the cluster's containers and network cannot be removed.
-    if (needsEngine && remove)
+    if (needsEngine && remove) {
       throw new Failure(
         `Cannot remove the containers of cluster "${layout.name}": no Docker engine answers at ${host}`,
       );
+    }
     return;
   }
   const docker = dockerAt(host);
   const owner = await ownerOfName(docker, layout.name);
   // Pods and cgroups may be left when the network and the nodes have been pruned.
-  if (owner === undefined ? !needsEngine : !isSameFolder(owner || undefined, layout.folder)) return;
+  if (owner === undefined ? !needsEngine : !isSameFolder(owner || undefined, layout.folder)) {
+    return;
+  }
   await progress.step(
     'stopping containers',
     async () => {

@@ -16,9 +16,13 @@ test('waitForHollowNodes keeps its time limit and the last progress when a probe
   let requests = 0;
   await using daemon = createServer((request, response) => {
     requests++;
-    if (requests === 1) response.writeHead(500).end('[-]hollow-nodes failed: 7 of 5000 nodes are Ready\n');
-    else if (requests === 2) request.destroy();
-    else void clock.advance(400_000);
+    if (requests === 1) {
+      response.writeHead(500).end('[-]hollow-nodes failed: 7 of 5000 nodes are Ready\n');
+    } else if (requests === 2) {
+      request.destroy();
+    } else {
+      void clock.advance(400_000);
+    }
   }).listen(0, '127.0.0.1');
   onTestFinished(() => rm(folder, { recursive: true }));
   await once(daemon, 'listening');

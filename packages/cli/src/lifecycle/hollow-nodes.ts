@@ -29,7 +29,9 @@ export function removeSurplusNodes(layout: ClusterLayout, config: ClusterConfig,
     let removed = 0;
     const work = async (): Promise<void> => {
       for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
-        if (await deleteIfExists(client, resources.nodes, name, signal)) removed++;
+        if (await deleteIfExists(client, resources.nodes, name, signal)) {
+          removed++;
+        }
       }
     };
     await Promise.all(Array.from({ length: CONCURRENCY }, work));
@@ -46,13 +48,17 @@ export async function waitForHollowNodes(
 ): Promise<void> {
   const needed = ({ kind }: DaemonSpec): boolean => kind === 'hollow-nodes';
   const probe = observeDaemons(layout).find(({ record }) => needed(record.spec))?.record.spec.probe;
-  if (probe === undefined) throw new Failure('hollow-nodes has not been started');
+  if (probe === undefined) {
+    throw new Failure('hollow-nodes has not been started');
+  }
   const extraMs = READY_MS_PER_NODE * count;
   const limits = { idleMsMax: IDLE_MS_MAX + extraMs, msMax: STEP_MS_MAX + extraMs };
   await waitUntil({ context, layout, needed, ...limits, everyMs: POLL_MS, what: 'hollow nodes' }, async (signal) => {
     const response = await requestProbe(probe, '/readyz', signal);
     const detail = /hollow-nodes failed: (.*)/.exec(response?.body ?? '')?.[1] ?? '';
-    if (detail !== '') report(detail);
+    if (detail !== '') {
+      report(detail);
+    }
     return { done: response?.status === 200, detail };
   });
 }

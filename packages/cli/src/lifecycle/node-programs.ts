@@ -17,8 +17,9 @@ export async function ensureNodePrograms(
   { cni = 'none' }: UpFlags,
   install: InstallOptions,
 ): Promise<void> {
-  if (cni !== 'none' && nodeNetwork(config) === undefined)
+  if (cni !== 'none' && nodeNetwork(config) === undefined) {
     throw new Failure(`Cannot use --cni ${cni}: no node of cluster "${config.name}" runs containers`);
+  }
   const lacks = (program: string) => findSystemProgram(program, context.environment) === undefined;
   const plugin = config.official?.kubelet === undefined ? cni : 'ptp';
   const usesIpvs = nodeNetwork(config) !== undefined && config.extraFlags?.['proxy']?.['proxy-mode'] === 'ipvs';
@@ -27,7 +28,9 @@ export async function ensureNodePrograms(
     ...(config.runtime === 'containerd' && ['containerd', 'ctr'].some(lacks) ? ['containerd'] : []),
     ...(plugin === 'none' || cniFolderWith(plugin) !== undefined ? [] : ['containernetworking-plugins']),
   ];
-  if (packages.length > 0) await installPackages(context, packages, install);
+  if (packages.length > 0) {
+    await installPackages(context, packages, install);
+  }
 }
 
 export function cniFolderWith(plugin: string): string | undefined {
@@ -42,7 +45,9 @@ export async function setCniSample(
   say: Say,
 ): Promise<void> {
   const file = join(layout.cni, '50-wherry.conflist');
-  if (type === 'none') return removeGenerated(file, say);
+  if (type === 'none') {
+    return removeGenerated(file, say);
+  }
   const routes = ['0.0.0.0/0', ...(config.ipv6 === undefined ? [] : ['::/0'])].map((dst) => ({ dst }));
   const plugins = [
     {

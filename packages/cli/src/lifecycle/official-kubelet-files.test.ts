@@ -9,7 +9,9 @@ function layoutWith(folders: readonly string[]) {
   const home = mkdtempSync(join(tmpdir(), 'wherry-official-'));
   onTestFinished(() => rmSync(home, { recursive: true }));
   const layout = clusterLayout(home, 'a');
-  for (const folder of folders) mkdirSync(join(layout.folder, folder), { recursive: true });
+  for (const folder of folders) {
+    mkdirSync(join(layout.folder, folder), { recursive: true });
+  }
   return layout;
 }
 

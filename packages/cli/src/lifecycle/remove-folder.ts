@@ -28,9 +28,13 @@ export interface StorageElsewhere {
  * @throws Failure if keys or data would remain, or do
  */
 export async function removeClusterFolder(context: Context, layout: ClusterLayout, isCopy: boolean): Promise<void> {
-  if (!existsSync(layout.folder)) return;
+  if (!existsSync(layout.folder)) {
+    return;
+  }
   const [kept] = findStorageElsewhere(layout).filter(({ kind }) => !(isCopy && kind === 'link'));
-  if (kept !== undefined) throw wouldRemain(layout, kept);
+  if (kept !== undefined) {
+    throw wouldRemain(layout, kept);
+  }
   const folder = await realpath(layout.folder);
   await unmountBelow(context, folder);
   const rank = (name: string): number => REMOVED_LAST.findIndex((pattern) => pattern.test(name));
@@ -41,7 +45,9 @@ export async function removeClusterFolder(context: Context, layout: ClusterLayou
   }
   // A mount point stays, empty. Another command may have taken the lock, and then the folder is that command's.
   unlessCode(['EBUSY', 'ENOTEMPTY', 'ENOENT'], () => rmdirSync(folder));
-  if (lstatSync(layout.folder, { throwIfNoEntry: false })?.isSymbolicLink()) await rm(layout.folder);
+  if (lstatSync(layout.folder, { throwIfNoEntry: false })?.isSymbolicLink()) {
+    await rm(layout.folder);
+  }
 }
 
 function wouldRemain({ name }: ClusterLayout, { kind, path, target }: StorageElsewhere): Failure {
@@ -60,7 +66,9 @@ export function findStorageElsewhere(layout: ClusterLayout): readonly StorageEls
   const paths = [layout.data, layout.pki, layout.kubeconfigs, ...inside(layout.data), ...inside(layout.pki)];
   return paths.filter(hasContents).flatMap((path): StorageElsewhere[] => {
     const target = realpathSync(path);
-    if (!target.startsWith(`${folder}/`)) return [{ kind: 'link', path, target }];
+    if (!target.startsWith(`${folder}/`)) {
+      return [{ kind: 'link', path, target }];
+    }
     return mounts.includes(target) && !isNodeFolder(layout, path) ? [{ kind: 'mount', path, target }] : [];
   });
 }
@@ -70,7 +78,9 @@ const isNodeFolder = ({ data }: ClusterLayout, path: string): boolean =>
   dirname(path) === data && !/^(store-\d+.*|local-path)$/.test(basename(path));
 
 function hasContents(path: string): boolean {
-  if (!existsSync(path) || path.endsWith('/lost+found')) return false;
+  if (!existsSync(path) || path.endsWith('/lost+found')) {
+    return false;
+  }
   return !statSync(path).isDirectory() || namesIn(path).some((name) => name !== 'lost+found' && name !== '.DS_Store');
 }
 
@@ -82,7 +92,9 @@ export async function removeFolder(context: Context, folder: string): Promise<vo
 
 /** Does nothing if the folder is missing. */
 export async function unmountBelow(context: Context, given: string): Promise<void> {
-  if (!existsSync(given)) return;
+  if (!existsSync(given)) {
+    return;
+  }
   // The kernel lists mounts by their real paths.
   const folder = await realpath(given);
   const mounts = mountPoints().filter((path) => path.startsWith(`${folder}/`));
@@ -99,7 +111,9 @@ export async function unmountBelow(context: Context, given: string): Promise<voi
 
 /** Oldest first; none on other systems than Linux. */
 function mountPoints(): readonly string[] {
-  if (process.platform !== 'linux') return [];
+  if (process.platform !== 'linux') {
+    return [];
+  }
   return readFileSync('/proc/self/mounts', 'utf8')
     .split('\n')
     .map((line) =>

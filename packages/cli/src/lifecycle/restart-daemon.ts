@@ -20,15 +20,21 @@ export async function restartDaemon(
   spec: DaemonSpec,
   history?: RestartHistory,
 ): Promise<boolean> {
-  if (holdOf(context, layout, spec)?.state === 'gone') return false;
+  if (holdOf(context, layout, spec)?.state === 'gone') {
+    return false;
+  }
   const found = findDaemon(layout, spec.name);
   const isStranded = found !== undefined && hasLostNode(found);
-  if (found !== undefined && found.state !== 'gone' && !isStranded) return false;
+  if (found !== undefined && found.state !== 'gone' && !isStranded) {
+    return false;
+  }
   if (spec.script !== undefined && !existsSync(spec.script)) {
     throw new Failure(`Cannot start ${spec.name}: ${spec.script} is missing. ${hintFor(layout, 'up')} writes it`);
   }
   const namespace = spec.namespace === undefined ? undefined : await findAnchorPid(context, layout, spec.namespace);
-  if (isStranded) await stopDaemon(context, found);
+  if (isStranded) {
+    await stopDaemon(context, found);
+  }
   const program = await specProgram(context, spec);
   await startDaemon(context, layout, await desiredDaemon(context, spec, program, namespace), history);
   return true;
@@ -40,10 +46,12 @@ async function findAnchorPid(context: Context, layout: ClusterLayout, node: stri
   const { dockerHost } = await import('../engine/provider.ts');
   const host = dockerHost(context);
   // Check with a timeout first: a hung engine must not block this command while it holds the cluster's lock.
-  if ((await waitForEngineVersion(context, host)) === undefined)
+  if ((await waitForEngineVersion(context, host)) === undefined) {
     throw new Failure(`Cannot enter node ${node}: no Docker engine answers at ${host}. Try again when it is back`);
+  }
   const pid = await anchorPid(dockerAt(host), layout.name, node);
-  if (pid === undefined)
+  if (pid === undefined) {
     throw new Failure(`Node ${node} is not running: start it with ${hintFor(layout, `node start ${node}`)}`);
+  }
   return pid;
 }

@@ -27,10 +27,14 @@ const levels = { info: 30, error: 50 } as const;
 export async function restartExited(context: Context, cluster: string, name: string, code: number): Promise<void> {
   const layout = clusterLayout(context.home, cluster);
   let record = ownRecord(context, layout, name);
-  if (record === undefined) return;
+  if (record === undefined) {
+    return;
+  }
   const isOutOfMemory = ranOutOfMemory(layout, name);
   // A daemon that the user has killed stays dead.
-  if (!isOutOfMemory && code === KILLED_CODE) return;
+  if (!isOutOfMemory && code === KILLED_CODE) {
+    return;
+  }
   let reason = isOutOfMemory ? OOM_KILLED : await exitReason(layout, name);
   let ranMs = context.clock.now() - Date.parse(record.startedAt);
   // This process began when the daemon ended, and has taken a while to load.
@@ -45,7 +49,9 @@ export async function restartExited(context: Context, cluster: string, name: str
     try {
       return await startInTurn(context, layout, name);
     } catch (error) {
-      if (context.signal.aborted || ownRecord(context, layout, name) === undefined) throw error;
+      if (context.signal.aborted || ownRecord(context, layout, name) === undefined) {
+        throw error;
+      }
       reason = messageOf(error);
       ranMs = 0;
       endedMs = context.clock.now();
@@ -65,7 +71,9 @@ async function startInTurn(context: Context, layout: ClusterLayout, name: string
     try {
       return await withLock(layout, context.pid, () => start(context, layout, name));
     } catch (error) {
-      if (!(error instanceof Locked)) throw error;
+      if (!(error instanceof Locked)) {
+        throw error;
+      }
     }
     await context.clock.sleep(LOCK_POLL_MS, context.signal);
   }
@@ -73,9 +81,13 @@ async function startInTurn(context: Context, layout: ClusterLayout, name: string
 
 async function start(context: Context, layout: ClusterLayout, name: string): Promise<void> {
   const record = ownRecord(context, layout, name);
-  if (record === undefined) return;
+  if (record === undefined) {
+    return;
+  }
   const spec = knownSpecs(layout, readHostInfo(context)).find((each) => each.name === name);
-  if (spec === undefined) return;
+  if (spec === undefined) {
+    return;
+  }
   const restarts = (record.restarts ?? 0) + 1;
   await log(context, layout, record, { level: levels.info, restarts, msg: RESTARTING_MESSAGE });
   await restartDaemon(context, layout, spec, { restarts, ...(record.lastExit && { lastExit: record.lastExit }) });

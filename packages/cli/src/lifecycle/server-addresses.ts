@@ -42,12 +42,16 @@ export async function removeServerAddresses(context: Context, config: ClusterCon
 }
 
 export async function removeAddresses(context: Context, addresses: readonly string[]): Promise<void> {
-  for (const address of addresses) await runProgram('ip', ['address', 'delete', `${address}/32`, 'dev', 'lo'], context);
+  for (const address of addresses) {
+    await runProgram('ip', ['address', 'delete', `${address}/32`, 'dev', 'lo'], context);
+  }
 }
 
 /** The addresses from the cluster's API server range that are assigned to this host. */
 function presentAddresses({ subnet }: ClusterConfig): readonly string[] {
-  if (subnet === undefined) return [];
+  if (subnet === undefined) {
+    return [];
+  }
   const own = new Set((networkInterfaces()['lo'] ?? []).map(({ address }) => address));
   return Array.from({ length: REPLICAS_MAX }, (_, index) => serverAddress(subnet, index)).filter((address) =>
     own.has(address),

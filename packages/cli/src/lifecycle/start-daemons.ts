@@ -55,7 +55,9 @@ export async function startDaemons(
   // A paused daemon would have to run in order to stop.
   const stop = (daemon: ObservedDaemon) =>
     (heldState(daemon.record.spec) === 'paused' ? killDaemon : stopInOrder)(context, daemon);
-  for (const group of inStoppingOrder(replaced.map(({ running }) => running))) await allSettledOrThrow(group.map(stop));
+  for (const group of inStoppingOrder(replaced.map(({ running }) => running))) {
+    await allSettledOrThrow(group.map(stop));
+  }
   await options.beforeStart?.(actions);
   await allSettledOrThrow(actions.map((action) => perform(context, layout, action, undo)));
   return actions;
@@ -107,8 +109,11 @@ async function perform(context: Context, layout: ClusterLayout, action: DaemonAc
         record: await startDaemon(context, layout, action.daemon, {}, settings),
         state: 'running',
       } as const;
-      if (earlier === undefined) undo.add(name, () => stopDaemons(context, layout, [started]));
-      else if (!wasBackingOff) undo.add(name, () => stopPromptly(context, started));
+      if (earlier === undefined) {
+        undo.add(name, () => stopDaemons(context, layout, [started]));
+      } else if (!wasBackingOff) {
+        undo.add(name, () => stopPromptly(context, started));
+      }
     }
   }
 }

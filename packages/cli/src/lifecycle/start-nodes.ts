@@ -29,8 +29,12 @@ export async function startNetwork(
   undo: Undo,
 ): Promise<void> {
   const created = await ensureNetwork(context, docker, layout, config, !isPrivate(config));
-  if (created) undo.add('containers, network and cgroups', () => removeNodes(context, docker, layout));
-  if (nodeNetworks(config).length > 1) await claimIpv6Gateway(docker, layout.name);
+  if (created) {
+    undo.add('containers, network and cgroups', () => removeNodes(context, docker, layout));
+  }
+  if (nodeNetworks(config).length > 1) {
+    await claimIpv6Gateway(docker, layout.name);
+  }
 }
 
 /**
@@ -68,7 +72,9 @@ export async function filterNeighbours(
   config: ClusterConfig,
   layout: ClusterLayout,
 ): Promise<void> {
-  if (!isPrivate(config)) return admitNeighbours(context, layout.name);
+  if (!isPrivate(config)) {
+    return admitNeighbours(context, layout.name);
+  }
   const bridge = bridgeOf(await docker.getNetwork(networkName(layout.name)).inspect());
   const ranges = [...nodeNetworks(config).map(({ cidr }) => cidr), ...clusterCidrFlag(config).split(',')];
   await keepOutNeighbours(context, layout.name, bridge, ranges);
@@ -86,7 +92,9 @@ export async function bootNode(
   addresses: readonly string[],
 ): Promise<number> {
   const pid = await ensureAnchor(docker, layout, node, addresses);
-  if (isUnplugged(faultsInForce(layout, context.clock.now()), node)) await plugNode(context, layout.name, node, false);
+  if (isUnplugged(faultsInForce(layout, context.clock.now()), node)) {
+    await plugNode(context, layout.name, node, false);
+  }
   return pid;
 }
 

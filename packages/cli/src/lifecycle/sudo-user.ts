@@ -24,14 +24,22 @@ cat >"$1.new"; mv "$1.new" "$1"`;
  */
 export async function shareKubeconfig(context: Context, layout: ClusterLayout): Promise<string> {
   const user = callingUser(context);
-  if (user === undefined) return layout.kubeconfig;
+  if (user === undefined) {
+    return layout.kubeconfig;
+  }
   await chown(layout.kubeconfig, user.uid, user.gid);
   // Grant only traversal: everything else in these folders stays private to root.
-  for (const folder of [context.home, layout.folder]) await chmod(folder, statSync(folder).mode | 0o011);
-  if (asUser(user, 'test -r "$1"', layout.kubeconfig) === undefined) return layout.kubeconfig;
+  for (const folder of [context.home, layout.folder]) {
+    await chmod(folder, statSync(folder).mode | 0o011);
+  }
+  if (asUser(user, 'test -r "$1"', layout.kubeconfig) === undefined) {
+    return layout.kubeconfig;
+  }
   const copy = copyPath(user, layout);
   const problem = copy === undefined ? 'no home folder' : updateCopy(user, copy, layout);
-  if (copy !== undefined && problem === undefined) return copy;
+  if (copy !== undefined && problem === undefined) {
+    return copy;
+  }
   context.terminal.err(`  ! cannot give the kubeconfig to user ${user.uid}, so only root can read it: ${problem}`);
   return layout.kubeconfig;
 }
@@ -50,10 +58,14 @@ function updateCopy(user: CallingUser, copy: string, layout: ClusterLayout): str
 export function removeSharedKubeconfig(context: Context, layout: ClusterLayout): void {
   const user = callingUser(context);
   const copy = user && copyPath(user, layout);
-  if (user === undefined || copy === undefined || copy === layout.kubeconfig || !existsSync(layout.kubeconfig)) return;
+  if (user === undefined || copy === undefined || copy === layout.kubeconfig || !existsSync(layout.kubeconfig)) {
+    return;
+  }
   const remove = 'if cmp -s - "$1"; then rm "$1" && rmdir --ignore-fail-on-non-empty "$(dirname "$1")"; fi';
   const problem = asUser(user, remove, copy, readFileSync(layout.kubeconfig));
-  if (problem !== undefined) throw new Failure(`Cannot remove ${copy}: ${problem}`);
+  if (problem !== undefined) {
+    throw new Failure(`Cannot remove ${copy}: ${problem}`);
+  }
 }
 
 function callingUser({ userId, environment }: Context): CallingUser | undefined {
@@ -65,7 +77,9 @@ function callingUser({ userId, environment }: Context): CallingUser | undefined 
 /** Avoids overwriting the kubeconfig of the user's own cluster of the same name. */
 function copyPath({ uid }: CallingUser, { name, folder }: ClusterLayout): string | undefined {
   const home = spawnSync('getent', ['passwd', String(uid)], { encoding: 'utf8' }).stdout?.split(':')[5];
-  if (!home) return undefined;
+  if (!home) {
+    return undefined;
+  }
   const own = join(home, '.wherry', name);
   const isTaken =
     own !== folder && ['cluster.json', 'container.json', 'machines.json'].some((file) => existsSync(join(own, file)));

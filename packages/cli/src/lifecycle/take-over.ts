@@ -47,18 +47,28 @@ export async function takeOverFolder(
 ): Promise<UpFlags> {
   await acceptCopiedLogs(layout);
   const origin = findOrigin(layout);
-  if (origin === undefined) return flags;
-  if (origin.kind !== 'moved') rejectSharedFiles(layout, origin.layout);
-  if (origin.kind === 'copied') checkCopy(layout, origin.layout, flags);
+  if (origin === undefined) {
+    return flags;
+  }
+  if (origin.kind !== 'moved') {
+    rejectSharedFiles(layout, origin.layout);
+  }
+  if (origin.kind === 'copied') {
+    checkCopy(layout, origin.layout, flags);
+  }
   const before = readCheckedConfig(layout);
   // `down` needs the engine to remove the containers of the former place.
-  if (before !== undefined && nodeNetwork(before) !== undefined) await findEngine();
+  if (before !== undefined && nodeNetwork(before) !== undefined) {
+    await findEngine();
+  }
   await down(context, layout, false, progress);
   await finishDataSwitch(layout);
   await keepStoreToken(layout, origin.layout.name);
   const recorded = readCheckedConfig(layout);
   const config = recorded && withMovedPaths(recorded, origin.layout.folder, layout.folder);
-  if (config !== undefined) await writeConfig(layout, config);
+  if (config !== undefined) {
+    await writeConfig(layout, config);
+  }
   await addFormerFolder(layout, origin.layout.folder);
   const keepsPorts = origin.kind === 'moved' || (config !== undefined && hasFixedPorts(config));
   // A folder that came from another file system or computer takes its original's place by taking its port.
@@ -66,8 +76,12 @@ export async function takeOverFolder(
     origin.kind === 'moved' || keepsPorts || (flags.port !== undefined && flags.port === apiPort(layout));
   const isSeparate = origin.kind === 'copied' || !(isSuccessor || config?.etcd !== undefined);
   const port = keepsPorts ? flags.port : await replacePorts(context, layout, origin.layout, config, flags.port);
-  if (origin.kind !== 'moved' && config?.etcd === undefined) await separateStore(layout);
-  if (isSeparate) await dropCopiedKeys(layout);
+  if (origin.kind !== 'moved' && config?.etcd === undefined) {
+    await separateStore(layout);
+  }
+  if (isSeparate) {
+    await dropCopiedKeys(layout);
+  }
   await rm(layout.run, { recursive: true, force: true });
   await removeFaultRecords(layout);
   await writeLocation(layout.folder);
@@ -83,8 +97,9 @@ export async function takeOverFolder(
  * copy loses the store's CA, and `up` makes a new one that the original does not trust.
  */
 async function separateStore(layout: ClusterLayout): Promise<void> {
-  for (const name of ['etcd', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key'])
+  for (const name of ['etcd', 'apiserver-etcd-client.crt', 'apiserver-etcd-client.key']) {
     await rm(join(layout.pki, name), { recursive: true, force: true });
+  }
 }
 
 /** etcd keeps the addresses of its members in its data. */
@@ -93,16 +108,23 @@ const hasFixedPorts = ({ official, stores }: ClusterConfig): boolean => official
 /** The folder of a cluster inside a container only points to its volumes, which know the cluster by its first name. */
 export function checkContainerFolder(layout: ClusterLayout): void {
   const origin = findOrigin(layout);
-  if (origin === undefined) return;
+  if (origin === undefined) {
+    return;
+  }
   const { folder, name } = origin.layout;
-  if (origin.kind === 'copied') throw cannotStart(layout, origin.layout, "its data is in the original's container");
-  if (origin.kind === 'restored' || name !== layout.name)
+  if (origin.kind === 'copied') {
+    throw cannotStart(layout, origin.layout, "its data is in the original's container");
+  }
+  if (origin.kind === 'restored' || name !== layout.name) {
     throw new Failure(`Cannot start ${layout.folder}: its container belongs to ${folder}. Move the folder back there`);
+  }
 }
 
 function checkCopy(layout: ClusterLayout, original: ClusterLayout, flags: UpFlags): void {
   const obstacle = findObstacle(layout, readCheckedConfig(layout));
-  if (obstacle !== undefined) throw cannotStart(layout, original, obstacle);
+  if (obstacle !== undefined) {
+    throw cannotStart(layout, original, obstacle);
+  }
   if (flags.port !== undefined && flags.port === apiPort(original)) {
     throw new Failure(
       `Cannot start ${layout.folder} on port ${flags.port}: it is a copy of ${original.folder}, which has that port. Leave out --port, or give another`,
@@ -121,15 +143,24 @@ function rejectSharedFiles(layout: ClusterLayout, original: ClusterLayout): void
   }
   const logs = globSync('store-*/**/*.wal', { cwd: layout.data }).map((file) => join(layout.data, file));
   const shared = logs.find((file) => lstatSync(file).nlink > 1);
-  if (shared !== undefined)
+  if (shared !== undefined) {
     throw new Failure(`${subject}: ${shared} is a hard link, which the original may use. Copy the folder with "cp -a"`);
+  }
 }
 
 function findObstacle(layout: ClusterLayout, config: ClusterConfig | undefined): string | undefined {
-  if (config === undefined) return readRemains(layout).isEtcdData ? 'the ports of its etcd are unknown' : undefined;
-  if (config.etcd !== undefined) return 'both would keep their objects in the same etcd';
-  if (hasFixedPorts(config)) return "its etcd members would call the original's";
-  if (nodeNetwork(config) !== undefined) return "its pods would have the addresses and volumes of the original's";
+  if (config === undefined) {
+    return readRemains(layout).isEtcdData ? 'the ports of its etcd are unknown' : undefined;
+  }
+  if (config.etcd !== undefined) {
+    return 'both would keep their objects in the same etcd';
+  }
+  if (hasFixedPorts(config)) {
+    return "its etcd members would call the original's";
+  }
+  if (nodeNetwork(config) !== undefined) {
+    return "its pods would have the addresses and volumes of the original's";
+  }
   return undefined;
 }
 
@@ -158,11 +189,15 @@ async function replacePorts(
   const { random } = context;
   const taken = portsIn([config?.ports, apiPort(layout), apiPort(original)]);
   let port = wanted ?? (await chooseApiserverPort(false, random));
-  while (wanted === undefined && taken.includes(port)) port = await chooseApiserverPort(false, random);
+  while (wanted === undefined && taken.includes(port)) {
+    port = await chooseApiserverPort(false, random);
+  }
   // First, so that no client is led to the original if `up` fails before it has written them anew.
   await rm(layout.kubeconfig, { force: true });
   await rm(layout.kubeconfigs, { recursive: true, force: true });
-  if (config === undefined) return port;
+  if (config === undefined) {
+    return port;
+  }
   const ports = await choosePorts({
     ...config,
     apiserver: port,

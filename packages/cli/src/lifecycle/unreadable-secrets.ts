@@ -22,7 +22,9 @@ export async function findUnreadableSecret(client: ApiClient, signal: AbortSigna
     return undefined;
   } catch (error) {
     const message = describeError(error);
-    if (!/unable to transform|decrypt/i.test(message)) throw error;
+    if (!/unable to transform|decrypt/i.test(message)) {
+      throw error;
+    }
     return `a Secret cannot be decrypted: ${message}`;
   }
 }

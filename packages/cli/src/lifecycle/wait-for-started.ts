@@ -28,8 +28,12 @@ export async function waitForStarted(
   const problems = await waitForHealth(context, layout, wait);
   for (const each of problems) {
     const { name, problem } = each;
-    if (findDaemon(layout, name)?.state === 'gone') throw new Failure(`${name} ${problem}`);
-    if (isClusterWhole && !isStoreAlarm(each)) throw new Failure(`${name} is not healthy: ${problem}`);
+    if (findDaemon(layout, name)?.state === 'gone') {
+      throw new Failure(`${name} ${problem}`);
+    }
+    if (isClusterWhole && !isStoreAlarm(each)) {
+      throw new Failure(`${name} is not healthy: ${problem}`);
+    }
   }
   return problems.map(({ name, problem }) => `${name} runs, but is not healthy: ${problem}`);
 }

@@ -168,7 +168,9 @@ export async function waitForHealth(
     );
     const found = pending.map(async (daemon) => {
       const problem = await diagnoseDaemon(layout, daemon, signal);
-      if (problem === undefined) healthy.add(daemon.record.spec.name);
+      if (problem === undefined) {
+        healthy.add(daemon.record.spec.name);
+      }
       return problem === undefined ? [] : [{ problem, isFinal: daemon.state === 'gone' || isStoreAlarm(problem) }];
     });
     return (await Promise.all(found)).flat();
@@ -182,7 +184,9 @@ export async function waitForHealth(
       return { done: names.length === 0, detail: `${names.join(', ')} not healthy` };
     });
   } catch (error) {
-    if (!(error instanceof TimedOut)) throw error;
+    if (!(error instanceof TimedOut)) {
+      throw error;
+    }
     context.terminal.err(`  · ${error.message}`);
     // The last probes were aborted, so they do not say what is wrong.
     found = await diagnose();
@@ -198,13 +202,25 @@ export async function diagnoseDaemon(
 ): Promise<DaemonProblem | undefined> {
   const { record, state } = daemon;
   const { name, probe } = record.spec;
-  if (state === 'gone' && record.killedBy !== undefined) return { name, problem: `killed by ${record.killedBy}` };
-  if (state === 'gone') return { name, problem: `ended: ${await lastLogMessage(layout, name)}` };
-  if (state === 'paused') return { name, problem: 'paused' };
-  if (hasLostNode(daemon)) return { name, problem: LOST_NODE };
+  if (state === 'gone' && record.killedBy !== undefined) {
+    return { name, problem: `killed by ${record.killedBy}` };
+  }
+  if (state === 'gone') {
+    return { name, problem: `ended: ${await lastLogMessage(layout, name)}` };
+  }
+  if (state === 'paused') {
+    return { name, problem: 'paused' };
+  }
+  if (hasLostNode(daemon)) {
+    return { name, problem: LOST_NODE };
+  }
   const response = await requestHealth(probe, signal);
-  if (response?.status === 200) return undefined;
-  if (response === undefined) return { name, problem: `does not answer: ${await lastLogMessage(layout, name)}` };
+  if (response?.status === 200) {
+    return undefined;
+  }
+  if (response === undefined) {
+    return { name, problem: `does not answer: ${await lastLogMessage(layout, name)}` };
+  }
   const lines = response.body.trim().split('\n');
   const failed = lines.filter((line) => line.startsWith('[-]'));
   return { name, problem: (failed.length > 0 ? failed : lines).join('; ') };
@@ -255,7 +271,9 @@ export async function waitUntil(
   const watched = watchedDaemons(layout, (spec) => needed(spec) || isServer(spec));
   // A request that depends on a daemon which has exited may never be answered.
   const onSample = (): void => {
-    if (findExited() !== undefined) exited.abort();
+    if (findExited() !== undefined) {
+      exited.abort();
+    }
   };
   await waitWhileProgressing(context, { ...wait, watched, onSample }, async (signal) => {
     const attempt = await check(AbortSignal.any([signal, exited.signal])).catch((error: unknown) => {
@@ -264,7 +282,9 @@ export async function waitUntil(
       return { done: false, detail: firstProblem(error instanceof Error ? error.message : String(error)) };
     });
     const name = attempt.done ? undefined : findExited();
-    if (name !== undefined) throw new Failure(`${name} ended: ${await lastLogMessage(layout, name)}`);
+    if (name !== undefined) {
+      throw new Failure(`${name} ended: ${await lastLogMessage(layout, name)}`);
+    }
     return attempt;
   });
 }

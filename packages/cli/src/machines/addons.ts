@@ -36,7 +36,9 @@ export async function applyAddons(cluster: MachineCluster, progress: Progress): 
   const apply = async (): Promise<void> => {
     await waitForApiOn(cluster, machine, progress);
     await machine.run(['kubectl', 'apply', AS_ADMIN, `--filename=${ADDONS_FOLDER}`]);
-    if (!hasNetwork) return;
+    if (!hasNetwork) {
+      return;
+    }
     const timeout = formatDuration(waitLimitMs(cluster.context, READY_MS_MAX));
     const objects = ['deployment/ingress', `apiservice/${METRICS_API_NAME}`];
     await machine.run([
@@ -55,7 +57,9 @@ export async function applyAddons(cluster: MachineCluster, progress: Progress): 
 
 async function findInstalledControlPlane({ controlPlanes }: MachineCluster): Promise<Machine | undefined> {
   for (const machine of controlPlanes) {
-    if (await exists(machine, ADMIN_KUBECONFIG)) return machine;
+    if (await exists(machine, ADMIN_KUBECONFIG)) {
+      return machine;
+    }
   }
   return undefined;
 }
@@ -72,10 +76,12 @@ export async function readWorkloads(client: ApiClient, signal: AbortSignal): Pro
   const daemonSets = await client.list(resources.daemonsets, options);
   const isComplete = (ready = 0, wanted = 0): boolean => wanted > 0 && ready >= wanted;
   const workloads = new Map<string, boolean>();
-  for (const { metadata, spec, status } of deployments.items)
+  for (const { metadata, spec, status } of deployments.items) {
     workloads.set(metadata.name, isComplete(status?.readyReplicas, spec?.replicas));
-  for (const { metadata, status } of daemonSets.items)
+  }
+  for (const { metadata, status } of daemonSets.items) {
     workloads.set(metadata.name, isComplete(status?.numberReady, status?.desiredNumberScheduled));
+  }
   return workloads;
 }
 
@@ -84,7 +90,9 @@ type Described = Pick<MachineCluster, 'quote'> & { readonly record: Pick<Machine
 /** @returns undefined if all add-ons are there */
 export function describeAbsentAddons(cluster: Described, workloads: Workloads): string | undefined {
   const absent = optionalAddons.filter((name) => !workloads.has(name));
-  if (absent.length === 0) return undefined;
+  if (absent.length === 0) {
+    return undefined;
+  }
   return `${cluster.quote('up --addons')} applies what is absent: ${absent.map((name) => titles[name]).join(', ')}`;
 }
 
@@ -98,18 +106,24 @@ const POD_CURE = `describe the pods in the namespace ${NAMESPACE}, and read thei
 
 export function checkAddons(cluster: Described, workloads: Workloads): Check {
   const unready = optionalAddons.filter((name) => workloads.get(name) === false);
-  if (unready.length > 0) return warn('add-ons', `not ready: ${unready.join(', ')}`, POD_CURE);
+  if (unready.length > 0) {
+    return warn('add-ons', `not ready: ${unready.join(', ')}`, POD_CURE);
+  }
   const absent = describeAbsentAddons(cluster, workloads);
   return absent === undefined ? ok('add-ons', `${optionalAddons.join(', ')} are ready`) : skip('add-ons', absent);
 }
 
 export function checkPolicies({ record }: Described, workloads: Workloads): Check {
-  if (record.cni === 'none') return skip('policies', 'with --cni none, your network add-on enforces NetworkPolicies');
+  if (record.cni === 'none') {
+    return skip('policies', 'with --cni none, your network add-on enforces NetworkPolicies');
+  }
   const isReady = workloads.get('network-policy');
   if (isReady === undefined) {
     const cure = `on a control plane, run "kubectl apply -f ${POLICY_MANIFEST}"`;
     return warn('policies', 'NetworkPolicies have no effect without the DaemonSet network-policy', cure);
   }
-  if (!isReady) return warn('policies', 'the DaemonSet network-policy is not ready on every node', POD_CURE);
+  if (!isReady) {
+    return warn('policies', 'the DaemonSet network-policy is not ready on every node', POD_CURE);
+  }
   return ok('policies', 'the DaemonSet network-policy is ready on every node');
 }

@@ -41,11 +41,16 @@ export async function buildMachineImage(
     await unpackImages(context, docker, log.layers.at(-1) ?? '', reference);
   } catch (error) {
     // After an interruption, the engine is still removing the step's container, which holds the last layer.
-    if (log.container !== undefined)
+    if (log.container !== undefined) {
       await unlessMissing(docker.getContainer(log.container).wait({ condition: 'removed' }));
+    }
     const made = log.layers.filter((layer) => !before.some(({ Id }) => Id.startsWith(`sha256:${layer}`)));
-    for (const layer of made.toReversed()) await removeUnlessUsed(docker, layer);
-    for (const line of log.lastLines) context.terminal.err(`    ${line}`);
+    for (const layer of made.toReversed()) {
+      await removeUnlessUsed(docker, layer);
+    }
+    for (const line of log.lastLines) {
+      context.terminal.err(`    ${line}`);
+    }
     throw error;
   }
 }
@@ -69,7 +74,9 @@ class BuildLog {
       .map((line) => line.trim());
     for (const line of lines.filter((each) => each !== '')) {
       const layer = /^-+> ([0-9a-f]{12})$/.exec(line)?.[1];
-      if (layer !== undefined) this.layers.push(layer);
+      if (layer !== undefined) {
+        this.layers.push(layer);
+      }
       const container = /^-+> Running in ([0-9a-f]{12})$/.exec(line)?.[1];
       if (container !== undefined) {
         this.container = container;
@@ -82,9 +89,12 @@ class BuildLog {
 
   /** Names the slow steps, unless they come from the cache. */
   #announce(step: string): void {
-    if (step.includes('packages.sh'))
+    if (step.includes('packages.sh')) {
       this.#progress.note('installing systemd, containerd and tools; this takes a few minutes, once');
-    if (step.includes('node install')) this.#progress.note('installing the kubelet, kubeadm and the control plane');
+    }
+    if (step.includes('node install')) {
+      this.#progress.note('installing the kubelet, kubeadm and the control plane');
+    }
   }
 }
 
@@ -120,6 +130,8 @@ async function unpackImages({ signal }: Context, docker: Docker, image: string, 
 /** Another build may have taken the image from the cache. */
 export async function removeUnlessUsed(docker: Docker, image: string): Promise<void> {
   await unlessMissing(docker.getImage(image).remove({ noprune: true })).catch((error: unknown) => {
-    if (!hasStatus(error, CONFLICT)) throw error;
+    if (!hasStatus(error, CONFLICT)) {
+      throw error;
+    }
   });
 }

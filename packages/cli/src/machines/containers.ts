@@ -33,7 +33,9 @@ export const labelsOf = ({ record }: MachineCluster): Record<string, string> => 
 
 export async function ensureMachineNetwork(cluster: MachineCluster): Promise<void> {
   const { context, docker, record } = cluster;
-  if ((await unlessMissing(docker.getNetwork(record.prefix).inspect())) !== undefined) return;
+  if ((await unlessMissing(docker.getNetwork(record.prefix).inspect())) !== undefined) {
+    return;
+  }
   const network = {
     Name: record.prefix,
     Labels: labelsOf(cluster),
@@ -46,7 +48,9 @@ export async function ensureMachineNetwork(cluster: MachineCluster): Promise<voi
   });
   // After `docker network prune`, stopped containers still have the ID of the former network.
   for (const machine of [...cluster.machines, cluster.balancer]) {
-    if ((await machine.state()) !== 'stopped') continue;
+    if ((await machine.state()) !== 'stopped') {
+      continue;
+    }
     await created.disconnect({ Container: machine.container.id, Force: true });
     await created.connect({ Container: machine.container.id, EndpointConfig: endpointOf(machine) });
   }
@@ -109,7 +113,9 @@ export async function createMachine(cluster: MachineCluster, machine: Machine): 
 function proxyVariables({ context, record, machines }: MachineCluster): readonly string[] {
   const proxies: Readonly<Record<string, string | undefined>> = containerProxies(context, record.engine.host);
   const entries = Object.entries(proxies).filter(([name, value]) => value && name.toLowerCase() !== 'no_proxy');
-  if (entries.length === 0) return [];
+  if (entries.length === 0) {
+    return [];
+  }
   const own = [record.subnet.cidr, '10.96.0.0/12', '10.244.0.0/16', LOOPBACK, 'localhost', '.svc', '.cluster.local'];
   const given = proxies['NO_PROXY'] ?? proxies['no_proxy'];
   const direct = [...own, ...machines.map(({ name }) => name), ...(given ? [given] : [])].join();
@@ -120,7 +126,9 @@ function proxyVariables({ context, record, machines }: MachineCluster): readonly
 async function copyKernelConfig(docker: Docker, machine: Machine): Promise<void> {
   const path = `boot/config-${(await docker.version()).KernelVersion}`;
   const content = unlessCode(['ENOENT', 'EACCES'], () => readFileSync(`/${path}`));
-  if (content === undefined) return;
+  if (content === undefined) {
+    return;
+  }
   await machine.container.putArchive(await tarStream([{ kind: 'file', path, mode: 0o644, content }]), { path: '/' });
 }
 
@@ -140,7 +148,9 @@ export async function ensureBalancer(cluster: MachineCluster): Promise<void> {
   const wanted = JSON.stringify([args, ports, ...settings]);
   const found = await unlessMissing(balancer.container.inspect());
   if (found?.Config.Labels[PORTS_LABEL] !== wanted) {
-    if (found !== undefined) await balancer.container.remove({ force: true });
+    if (found !== undefined) {
+      await balancer.container.remove({ force: true });
+    }
     await create(cluster, balancer, {
       // The image may be that of an earlier release, and so may its script.
       Entrypoint: ['sh', '-c', readFileSync(join(cluster.context.root, BALANCER_SCRIPT), 'utf8'), 'balancer.sh'],
@@ -171,9 +181,13 @@ export async function hasMachineData(docker: Docker, prefix: string): Promise<bo
 export async function stopMachines(docker: Docker, prefix: string): Promise<void> {
   const stop = async ({ Id, State }: Docker.ContainerInfo): Promise<void> => {
     const container = docker.getContainer(Id);
-    if (State === 'paused') await container.unpause();
+    if (State === 'paused') {
+      await container.unpause();
+    }
     await container.stop({ t: STOP_SECONDS }).catch((error: unknown) => {
-      if (!hasStatus(error, NOT_MODIFIED)) throw error;
+      if (!hasStatus(error, NOT_MODIFIED)) {
+        throw error;
+      }
     });
   };
   await Promise.all((await docker.listContainers(ownedBy(prefix))).map(stop));
@@ -185,5 +199,7 @@ export async function removeMachines(docker: Docker, prefix: string): Promise<vo
   await Promise.all(containers.map(({ Id }) => unlessMissing(docker.getContainer(Id).remove({ force: true }))));
   const volumes = (await docker.listVolumes(ownedBy(prefix))).Volumes ?? [];
   await Promise.all(volumes.map(({ Name }) => unlessMissing(docker.getVolume(Name).remove())));
-  for (const { Id } of await docker.listNetworks(ownedBy(prefix))) await unlessMissing(docker.getNetwork(Id).remove());
+  for (const { Id } of await docker.listNetworks(ownedBy(prefix))) {
+    await unlessMissing(docker.getNetwork(Id).remove());
+  }
 }

@@ -36,8 +36,12 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
   const { context, layout, record } = cluster;
   const engine = await probeEngine(record.engine, context.signal);
   const place = describeEndpoint(record.engine);
-  if (engine.kind === 'denied') return [fail('engine', `you may not use ${place}`, 'join the group docker')];
-  if (engine.kind === 'absent') return [fail('engine', `${place} does not answer: ${engine.why}`, 'start it')];
+  if (engine.kind === 'denied') {
+    return [fail('engine', `you may not use ${place}`, 'join the group docker')];
+  }
+  if (engine.kind === 'absent') {
+    return [fail('engine', `${place} does not answer: ${engine.why}`, 'start it')];
+  }
 
   const { info } = engine;
   const machines = await Promise.all(cluster.machines.map((machine) => observeMachine(cluster, machine)));
@@ -53,7 +57,9 @@ export async function checkMachines(cluster: MachineCluster): Promise<readonly C
     checkLoopback(ports, info, isUp && (await acceptsAnyClient(cluster.balancer.container)), layout),
     ...(clash === undefined ? [] : [clash]),
   ];
-  if (!isUp) return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
+  if (!isUp) {
+    return [...host, warn('cluster', `"${layout.name}" is down`, `${cluster.quote('up')} resumes it`)];
+  }
   const faults = await checkFaults(context, layout);
   const own = [checkStates(cluster, machines), checkPrograms(cluster, machines)];
   return [...host, ...own, ...(await checkThroughApi(cluster)), ...faults];
@@ -69,18 +75,22 @@ ${PROGRAMS}/node --eval "fs.watch('/').close()"`;
 /** The limit is that of the engine's kernel, and counts for each user, so it is tried on a machine. */
 export async function checkInotifyOn(machine: Machine): Promise<Check> {
   const { stdout, stderr } = await machine.exec(['sh', '-c', INOTIFY_PROBE]);
-  if (stdout === '') return skip('inotify', `${machine.name} cannot be asked`);
+  if (stdout === '') {
+    return skip('inotify', `${machine.name} cannot be asked`);
+  }
   const problem = (['EMFILE', 'ENOSPC'] as const).find((code) => stderr.includes(code));
   return checkMachinesInotify(problem, Number(stdout));
 }
 
 function checkStates(cluster: MachineCluster, machines: readonly MachineStatus[]): Check {
   const absent = machines.filter(({ state }) => state !== 'running');
-  if (absent.length > 0)
+  if (absent.length > 0) {
     return fail('machines', summarize(absent.flatMap(problemsOf)), `run ${cluster.quote('node start NODE')}`);
+  }
   const bare = machines.filter((machine) => machine.bare).map(({ name }) => name);
-  if (bare.length === 0)
+  if (bare.length === 0) {
     return ok('machines', machines.length === 1 ? 'the only one runs' : `all ${machines.length} run`);
+  }
   const cure = cluster.record.bare ? 'run "kubeadm init" or "kubeadm join" there' : `run ${cluster.quote('up')}`;
   return warn('machines', `kubeadm has not run on ${bare.join(', ')}`, cure);
 }
@@ -88,16 +98,18 @@ function checkStates(cluster: MachineCluster, machines: readonly MachineStatus[]
 function checkPrograms(cluster: MachineCluster, machines: readonly MachineStatus[]): Check {
   const running = machines.filter(({ state }) => state === 'running');
   const broken = running.find((machine) => problemsOf(machine).length > 0);
-  if (broken === undefined)
+  if (broken === undefined) {
     return ok('daemons', `all ${running.flatMap(({ programs }) => programs).length} are healthy`);
+  }
   const cure = `in ${cluster.quote(`node shell ${broken.name}`)}, read "journalctl -u kubelet" and /var/log/pods`;
   return fail('daemons', summarize(running.flatMap(problemsOf)), cure);
 }
 
 async function checkThroughApi(cluster: MachineCluster): Promise<readonly Check[]> {
   const { context, layout } = cluster;
-  if (!existsSync(layout.kubeconfig))
+  if (!existsSync(layout.kubeconfig)) {
     return [skip('nodes', `this host has no kubeconfig: after "kubeadm init", ${cluster.quote('up')} fetches it`)];
+  }
   const cures: Cures = {
     cluster: layout,
     api: `read the logs of kube-apiserver and etcd in /var/log/pods. After a change of the CA, ${cluster.quote('up')} fetches the kubeconfig again`,

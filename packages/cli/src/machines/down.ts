@@ -47,7 +47,9 @@ export async function runMachinesDown(
   name: string,
   remove: boolean,
 ): Promise<void> {
-  if (remove) rejectSecondLink(join(context.home, name), layout, 'down --delete');
+  if (remove) {
+    rejectSecondLink(join(context.home, name), layout, 'down --delete');
+  }
   await downMachines(context, layout, remove);
   context.terminal.err(
     remove ? `Cluster "${name}" is removed` : `Cluster "${name}" is down; ${hintFor({ name }, 'up')} resumes it`,
@@ -68,9 +70,13 @@ export async function deleteCluster(
 /** For `down --delete` of a cluster whose folder was deleted by hand. */
 export async function removeLostMachines(context: Context, layout: ClusterLayout): Promise<void> {
   const engine = findEndpoint(context);
-  if ((await engineVersion(engine.host)) === undefined) return;
+  if ((await engineVersion(engine.host)) === undefined) {
+    return;
+  }
   const docker = connectEngine(engine);
-  if (!(await hasMachineData(docker, machinesPrefix(layout)))) return;
+  if (!(await hasMachineData(docker, machinesPrefix(layout)))) {
+    return;
+  }
   await removeMachines(docker, machinesPrefix(layout));
   context.terminal.err('  ✓ machines of the deleted folder removed with their volumes');
 }
@@ -78,6 +84,7 @@ export async function removeLostMachines(context: Context, layout: ClusterLayout
 /** The folder only points to the machines, so a copy of it is no second cluster. */
 export function rejectCopiedFolder(layout: ClusterLayout): void {
   const origin = findOrigin(layout);
-  if (origin?.kind === 'copied')
+  if (origin?.kind === 'copied') {
     throw new Failure(`${layout.folder} is a copy of ${origin.layout.folder}, and has no machines of its own`);
+  }
 }

@@ -21,21 +21,30 @@ export async function machineEngine(
   const engine = recorded ?? selected;
   const refusal = (reason: string): Failure =>
     new Failure(`Cannot run machines on the engine at ${describeEndpoint(engine)}: ${reason}`);
-  if (!isLocalSocket(engine.host)) throw refusal('its ports cannot be reached from here. Run wherry on its host');
+  if (!isLocalSocket(engine.host)) {
+    throw refusal('its ports cannot be reached from here. Run wherry on its host');
+  }
 
   const state = await probeEngine(engine, context.signal);
   if (state.kind !== 'answers') {
-    if (engine.host !== selected.host) throw refusal('it does not answer');
+    if (engine.host !== selected.host) {
+      throw refusal('it does not answer');
+    }
     const outcome = await engineFinder(context, progress, yes)();
-    if (outcome.kind === 'unavailable') throw refusal(outcome.reason);
+    if (outcome.kind === 'unavailable') {
+      throw refusal(outcome.reason);
+    }
   }
   const info = state.kind === 'answers' ? state.info : await connectEngine(engine).info();
-  if (isRootless(info)) throw refusal('it is rootless. Use an engine that runs as root, as a member of group docker');
+  if (isRootless(info)) {
+    throw refusal('it is rootless. Use an engine that runs as root, as a member of group docker');
+  }
   return engine;
 }
 
 /** @throws Failure unless the engine of an existing cluster answers */
 export async function requireEngine(context: Context, engine: Endpoint): Promise<void> {
-  if ((await waitForEngineVersion(context, engine.host)) === undefined)
+  if ((await waitForEngineVersion(context, engine.host)) === undefined) {
     throw new Failure(`The engine at ${engine.host}, which has the machines, does not answer: start it first`);
+  }
 }

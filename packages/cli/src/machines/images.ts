@@ -13,7 +13,9 @@ import type { Machine } from './machine.ts';
 import { MachineCluster } from './machine-cluster.ts';
 
 export async function hasRunningMachines(context: Context, layout: ClusterLayout): Promise<boolean> {
-  if (!hasRecord(layout, 'machines')) return false;
+  if (!hasRecord(layout, 'machines')) {
+    return false;
+  }
   const cluster = new MachineCluster(context, layout);
   return (await engineVersion(cluster.record.engine.host)) !== undefined && (await cluster.running()).length > 0;
 }
@@ -61,10 +63,12 @@ async function load(cluster: MachineCluster, source: string, open: () => Promise
 
 async function receivers(cluster: MachineCluster): Promise<readonly Machine[]> {
   const running = await cluster.running();
-  if (running.length === 0)
+  if (running.length === 0) {
     throw new Failure(`Cluster "${cluster.layout.name}" is down: ${cluster.quote('up')} resumes it`);
-  for (const { name } of cluster.machines.filter((machine) => !running.includes(machine)))
+  }
+  for (const { name } of cluster.machines.filter((machine) => !running.includes(machine))) {
     cluster.context.terminal.err(`Warning: ${name} gets no image, because it is not running`);
+  }
   return running;
 }
 

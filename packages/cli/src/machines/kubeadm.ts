@@ -24,13 +24,20 @@ import { waitForApiOn } from './wait.ts';
 export async function installCluster(cluster: MachineCluster, progress: Progress): Promise<boolean> {
   const areBare = await Promise.all(cluster.machines.map(isBare));
   const bare = new Set(cluster.machines.filter((_, index) => areBare[index]));
-  if (bare.size === 0) return false;
+  if (bare.size === 0) {
+    return false;
+  }
 
   const first = cluster.controlPlanes.find((machine) => !bare.has(machine)) ?? cluster.machine('control-plane-1');
-  if (bare.has(first)) await initialize(cluster, first, progress);
-  else await waitForApiOn(cluster, first, progress);
+  if (bare.has(first)) {
+    await initialize(cluster, first, progress);
+  } else {
+    await waitForApiOn(cluster, first, progress);
+  }
   bare.delete(first);
-  if (bare.size === 0) return true;
+  if (bare.size === 0) {
+    return true;
+  }
 
   const printed = await first.run(['kubeadm', 'token', 'create', '--ttl=1h', '--print-join-command']);
   const limitMs = waitLimitMs(cluster.context, 0);
@@ -39,8 +46,9 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
     const upload = ['kubeadm', 'init', 'phase', 'upload-certs', '--upload-certs', '--config', KUBEADM_CONFIG];
     const key = (await first.run(upload)).trim().split('\n').at(-1) ?? '';
     // One at a time, since etcd allows one learner.
-    for (const machine of controlPlanes)
+    for (const machine of controlPlanes) {
       await kubeadm(cluster, machine, 'join', joinFile(printed, limitMs, key), progress);
+    }
   }
 
   const joinWorker = async (machine: Machine): Promise<void> => {
@@ -48,7 +56,9 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
     await giveKubeconfig(first, machine);
   };
   await Promise.all(cluster.workers.filter((machine) => bare.has(machine)).map(joinWorker));
-  if (runsPodsOnControlPlanes(cluster)) await Promise.all(controlPlanes.map(allowPods));
+  if (runsPodsOnControlPlanes(cluster)) {
+    await Promise.all(controlPlanes.map(allowPods));
+  }
   return true;
 }
 
@@ -64,7 +74,9 @@ export async function giveKubeconfig(controlPlane: Machine, worker: Machine): Pr
 async function initialize(cluster: MachineCluster, machine: Machine, progress: Progress): Promise<void> {
   const configuration = initFile(await machine.run(['cat', KUBEADM_CONFIG]), waitLimitMs(cluster.context, 0));
   await kubeadm(cluster, machine, 'init', configuration, progress);
-  if (runsPodsOnControlPlanes(cluster)) await allowPods(machine);
+  if (runsPodsOnControlPlanes(cluster)) {
+    await allowPods(machine);
+  }
   const { tuning } = cluster.record;
   if (tuning !== undefined) {
     const patch = ['--type=json', `--patch=${proxyPatch(tuning)}`];
@@ -92,12 +104,16 @@ async function kubeadm(
   const write = (file: string, text: string) =>
     machine.shell('umask 077; cat >"$1"', [file], { input: Readable.from([Buffer.from(text)]) });
   await write(RUN_CONFIG, tuning === undefined ? configuration : tunedFile(configuration, tuning));
-  if (tuning !== undefined) await write(AUDIT_POLICY, auditPolicy);
+  if (tuning !== undefined) {
+    await write(AUDIT_POLICY, auditPolicy);
+  }
   const title = `kubeadm ${verb} on ${machine.name}`;
   // Only the name of the phase is shown, since its text may have a token.
   const onOutput = (text: string): void => {
     const phase = text.match(/^\[[a-z-]+\]/gm)?.at(-1);
-    if (phase !== undefined) progress.detail(`${title}: ${phase}`);
+    if (phase !== undefined) {
+      progress.detail(`${title}: ${phase}`);
+    }
   };
   await progress.step(
     title,
@@ -123,7 +139,9 @@ export async function copyAdminKubeconfig({
 }: MachineCluster): Promise<boolean> {
   for (const machine of controlPlanes) {
     const text = await machine.shell('if [ -e "$1" ]; then cat "$1"; fi', [ADMIN_KUBECONFIG]);
-    if (text === '') continue;
+    if (text === '') {
+      continue;
+    }
     const unusable = (): never => {
       throw new Failure(`${ADMIN_KUBECONFIG} of ${machine.name} does not hold a CA, a certificate and a key`);
     };

@@ -54,7 +54,9 @@ export class MachineCluster {
   /** @throws Failure that lists the names */
   machine(name: string): Machine {
     const found = this.machines.find((machine) => machine.name === name);
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
     const names = this.machines.map((machine) => machine.name);
     const advice = didYouMean(name, names) ?? `: it has ${names.join(', ')}`;
     throw new Failure(`Cluster "${this.layout.name}" has no node "${name}"${advice}`);

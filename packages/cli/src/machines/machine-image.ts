@@ -73,10 +73,13 @@ export async function ensureMachineImage(
     JSON.stringify([context.environment['WHERRY_BASE_IMAGE'], official, upgradable, stamps]),
   );
   const released = await releaseFiles(context.root);
-  for (const { path, content } of released.filter((file) => usedByMachines.test(file.path)))
+  for (const { path, content } of released.filter((file) => usedByMachines.test(file.path))) {
     hash.update(path).update(content);
+  }
   const reference = `wherry/machine:${hash.digest('hex').slice(0, 16)}`;
-  if (await hasNativeImage(docker, reference)) return reference;
+  if (await hasNativeImage(docker, reference)) {
+    return reference;
+  }
 
   const base = await ensureBase(context, engine, architecture, progress);
   // The drills' files have their solutions, which a student's search of a machine must not find.
@@ -97,7 +100,9 @@ export async function ensureMachineImage(
       () => `image ${reference} built on ${base.image}`,
     );
   } catch (cause) {
-    if (base.isNew) await removeUnlessUsed(docker, base.image);
+    if (base.isNew) {
+      await removeUnlessUsed(docker, base.image);
+    }
     throw new Failure(`Cannot build the machines' image on ${base.image}`, { cause });
   }
   return reference;
@@ -117,9 +122,13 @@ async function ensureBase(
   const docker = connectEngine(engine);
   const { WHERRY_BASE_IMAGE: chosen, WHERRY_DEBIAN_MIRROR: mirror } = context.environment;
   const fromRegistry = chosen || registryBase(context.root);
-  if (chosen) await refuseForeignImage(docker, chosen);
+  if (chosen) {
+    await refuseForeignImage(docker, chosen);
+  }
   for (const image of chosen ? [chosen] : [fromRegistry, BOOTSTRAP_IMAGE]) {
-    if (await hasNativeImage(docker, image)) return { image, isNew: false };
+    if (await hasNativeImage(docker, image)) {
+      return { image, isNew: false };
+    }
   }
 
   const hasApt = findSystemProgram('apt-get', context.environment) !== undefined;
@@ -131,8 +140,9 @@ async function ensureBase(
       return { image: fromRegistry, isNew: true };
     } catch (cause) {
       context.signal.throwIfAborted();
-      if (!canBootstrap)
+      if (!canBootstrap) {
         throw new Failure(`Cannot pull ${fromRegistry} (WHERRY_BASE_IMAGE can name another Debian)`, { cause });
+      }
       progress.note(`cannot pull ${fromRegistry}, so Debian's packages are used instead: ${describeError(cause)}`);
     }
   }

@@ -48,7 +48,9 @@ export class Machine {
 
   async state(): Promise<MachineState> {
     const found = await unlessMissing(this.container.inspect());
-    if (found === undefined) return 'missing';
+    if (found === undefined) {
+      return 'missing';
+    }
     const { Status: status } = found.State;
     return status === 'running' || status === 'paused' ? status : 'stopped';
   }
@@ -57,23 +59,31 @@ export class Machine {
   async start(): Promise<void> {
     await this.resume();
     await this.container.start().catch((cause: unknown) => {
-      if (!hasStatus(cause, NOT_MODIFIED)) throw new Failure(`Cannot start ${this.name}`, { cause });
+      if (!hasStatus(cause, NOT_MODIFIED)) {
+        throw new Failure(`Cannot start ${this.name}`, { cause });
+      }
     });
   }
 
   /** Like a power failure. The engine does not restart a container that was stopped or killed through its API. */
   async kill(): Promise<void> {
-    if (!['running', 'paused'].includes(await this.state())) return;
+    if (!['running', 'paused'].includes(await this.state())) {
+      return;
+    }
     await this.container.kill();
     await this.container.wait();
   }
 
   async pause(): Promise<void> {
-    if ((await this.state()) === 'running') await this.container.pause();
+    if ((await this.state()) === 'running') {
+      await this.container.pause();
+    }
   }
 
   async resume(): Promise<void> {
-    if ((await this.state()) === 'paused') await this.container.unpause();
+    if ((await this.state()) === 'paused') {
+      await this.container.unpause();
+    }
   }
 
   /** The last lines that its first process has printed. */
@@ -108,7 +118,9 @@ export class Machine {
    */
   async run(command: readonly string[], options?: RunOptions): Promise<string> {
     const { code, stdout, stderr } = await this.exec(command, options);
-    if (code === 0) return stdout;
+    if (code === 0) {
+      return stdout;
+    }
     const messages = (stderr || stdout).trim().split('\n').slice(-ERROR_LINES_MAX).join('\n');
     // Later words may hold a token.
     throw new Failure(`"${command.slice(0, 2).join(' ')}" failed on ${this.name} with ${code}: ${messages}`);

@@ -16,8 +16,9 @@ import { waitForBoot } from './wait.ts';
 export async function startMachine(cluster: MachineCluster, node: string): Promise<void> {
   const machine = cluster.machine(node);
   await withLockInTurn(cluster.context, cluster.layout, async () => {
-    if ((await machine.state()) === 'missing')
+    if ((await machine.state()) === 'missing') {
       throw new Failure(`The container of ${node} is gone: ${cluster.quote('up')} creates it again`);
+    }
     await ensureMachineNetwork(cluster);
     await ensureBalancer(cluster);
     await machine.start();

@@ -63,7 +63,9 @@ export function readMachinesRecord(layout: ClusterLayout): MachinesRecord | unde
 /** @throws Failure if the cluster has no machines */
 export function requireMachinesRecord(layout: ClusterLayout): MachinesRecord {
   const record = readMachinesRecord(layout);
-  if (record !== undefined) return record;
+  if (record !== undefined) {
+    return record;
+  }
   throw new Failure(
     `There is no cluster "${layout.name}" whose nodes are machines: "wherry up --kubeadm" starts one, under a --name that is not in use`,
   );

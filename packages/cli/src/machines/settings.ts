@@ -54,8 +54,9 @@ export function applyFlags(
   cluster = DEFAULT_CLUSTER,
 ): MachineSettings {
   rejectOtherFlags(flags, cluster);
-  if (flags.cni === 'bridge')
+  if (flags.cni === 'bridge') {
     throw new Failure('With --kubeadm, --cni is ptp, or none for a network add-on of your own');
+  }
   const isUpgradable = flags.upgradable ?? before?.upgradable ?? false;
   const official = before?.official ?? (isUpgradable ? upstreamPrograms : []);
   const tuning = flags.tuning ?? before?.tuning;
@@ -69,35 +70,52 @@ export function applyFlags(
     published: changePublished(before?.published ?? [], flags.publish ?? []),
     ...(tuning && { tuning }),
   };
-  if (settings.controlPlanes < 1 || settings.controlPlanes > CONTROL_PLANES_MAX)
+  if (settings.controlPlanes < 1 || settings.controlPlanes > CONTROL_PLANES_MAX) {
     throw new Failure(`--control-planes is ${settings.controlPlanes}, and must be from 1 to ${CONTROL_PLANES_MAX}`);
-  if (settings.nodes > NODES_MAX)
+  }
+  if (settings.nodes > NODES_MAX) {
     throw new Failure(`--nodes is ${settings.nodes}, and with --kubeadm must be at most ${NODES_MAX}`);
+  }
 
   const change = before && impossibleChange(before, settings);
-  if (change !== undefined)
+  if (change !== undefined) {
     throw new Failure(`Cannot ${change}: use another --name, or start over with ${hintFor(cluster, 'down --delete')}`);
-  if (isUpgradable && !isOfficialKubernetes(settings.official))
+  }
+  if (isUpgradable && !isOfficialKubernetes(settings.official)) {
     throw new Failure('With --upgradable the cluster begins on the official programs: --official can omit only etcd');
+  }
   return settings;
 }
 
 function rejectOtherFlags(flags: MachineFlags, cluster: NamedCluster): void {
   for (const [name, value] of Object.entries(flags)) {
     const isAlwaysSo = (name === 'failures' && value === 'upstream') || (name === 'runtime' && value === 'containerd');
-    if (ownFlags.has(name) || isAlwaysSo) continue;
+    if (ownFlags.has(name) || isAlwaysSo) {
+      continue;
+    }
     const flag = name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
     throw new Failure(`Cannot use --${flag} with --kubeadm: ${adviceByFlag[name] ?? fileAdvice(cluster)}`);
   }
 }
 
 function impossibleChange(before: MachineSettings, after: MachineSettings): string | undefined {
-  if (after.controlPlanes !== before.controlPlanes) return `change --control-planes, which is ${before.controlPlanes}`;
-  if (after.nodes < before.nodes) return `lower --nodes, which is ${before.nodes}`;
-  if (after.upgradable !== before.upgradable) return 'make a cluster upgradable that was started without --upgradable';
-  if (formatOfficial(after.official) !== formatOfficial(before.official))
+  if (after.controlPlanes !== before.controlPlanes) {
+    return `change --control-planes, which is ${before.controlPlanes}`;
+  }
+  if (after.nodes < before.nodes) {
+    return `lower --nodes, which is ${before.nodes}`;
+  }
+  if (after.upgradable !== before.upgradable) {
+    return 'make a cluster upgradable that was started without --upgradable';
+  }
+  if (formatOfficial(after.official) !== formatOfficial(before.official)) {
     return `change --official, which is ${formatOfficial(before.official)}`;
-  if (after.cni !== before.cni) return `change --cni, which is ${before.cni}`;
-  if (after.bare !== before.bare) return 'make machines bare on which kubeadm has run';
+  }
+  if (after.cni !== before.cni) {
+    return `change --cni, which is ${before.cni}`;
+  }
+  if (after.bare !== before.bare) {
+    return 'make machines bare on which kubeadm has run';
+  }
   return undefined;
 }

@@ -19,7 +19,9 @@ export async function runShell(
   const machine = cluster.machine(node);
   await requireEngine(context, cluster.record.engine);
   const state = await machine.state();
-  if (state !== 'running') throw new Failure(`${node} is ${state}: ${cluster.quote(`node start ${node}`)} starts it`);
+  if (state !== 'running') {
+    throw new Failure(`${node} is ${state}: ${cluster.quote(`node start ${node}`)} starts it`);
+  }
 
   const { stdin, stdout, stderr } = process;
   const isTerminal = stdin.isTTY === true && stdout.isTTY === true;
@@ -46,18 +48,27 @@ export async function runShell(
       stdin.setRawMode(true);
       stdout.on('resize', resize);
       resize();
-      for await (const bytes of socket) await context.terminal.write(bytes);
+      for await (const bytes of socket) {
+        await context.terminal.write(bytes);
+      }
     } else {
       for await (const { isError, bytes } of demultiplex(socket)) {
-        if (!isError) await context.terminal.write(bytes);
-        else if (!stderr.write(bytes)) await once(stderr, 'drain');
+        if (!isError) {
+          await context.terminal.write(bytes);
+        } else if (!stderr.write(bytes)) {
+          await once(stderr, 'drain');
+        }
       }
     }
   } catch (error) {
     // The command has ended without reading all of its input.
-    if (!hasCode(error, 'EPIPE', 'ECONNRESET')) throw error;
+    if (!hasCode(error, 'EPIPE', 'ECONNRESET')) {
+      throw error;
+    }
   } finally {
-    if (isTerminal) stdin.setRawMode(false);
+    if (isTerminal) {
+      stdin.setRawMode(false);
+    }
     stdout.off('resize', resize);
     stdin.destroy();
     socket.destroy();

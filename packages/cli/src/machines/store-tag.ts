@@ -21,12 +21,16 @@ export async function pinStoreTag(client: ApiClient, signal: AbortSignal): Promi
   const configMap = await client.get(resources.configmaps, 'kubeadm-config', options);
   const configuration = (readYaml(configMap.data?.[KEY] ?? '').value ?? {}) as ClusterConfiguration;
   const local = configuration.etcd?.local;
-  if (local === undefined || local.imageTag) return undefined;
+  if (local === undefined || local.imageTag) {
+    return undefined;
+  }
 
   const pods = await client.list(resources.pods, { ...options, labelSelector: 'component=etcd,tier=control-plane' });
   const tags = new Set(pods.items.map(({ spec }) => /:([^:/@]+)$/.exec(spec?.containers[0]?.image ?? '')?.[1]));
   const [imageTag] = tags;
-  if (imageTag === undefined || tags.size > 1) throw new Failure('the pods of etcd do not have one tag');
+  if (imageTag === undefined || tags.size > 1) {
+    throw new Failure('the pods of etcd do not have one tag');
+  }
 
   const pinned = { ...configuration, etcd: { ...configuration.etcd, local: { ...local, imageTag } } };
   await client.update(

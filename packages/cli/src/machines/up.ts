@@ -53,10 +53,16 @@ export async function runMachinesUp(context: Context, layout: ClusterLayout, fla
   warnOfFaults(context, layout);
   terminal.err(`Cluster "${layout.name}" is up (${((clock.monotonicMs() - startedMs) / 1000).toFixed(1)} s)\n`);
   const { official, upgradable } = cluster.record;
-  if (upgradable) terminal.err(`${await upgradeAdvice(cluster)}\n`);
-  else if (official.length > 0) terminal.err(`Official: ${official.join(', ')}`);
-  if (hasKubeconfig) await showCluster(cluster, await shareKubeconfig(context, layout));
-  else showBareMachines(cluster);
+  if (upgradable) {
+    terminal.err(`${await upgradeAdvice(cluster)}\n`);
+  } else if (official.length > 0) {
+    terminal.err(`Official: ${official.join(', ')}`);
+  }
+  if (hasKubeconfig) {
+    await showCluster(cluster, await shareKubeconfig(context, layout));
+  } else {
+    showBareMachines(cluster);
+  }
 }
 
 /**
@@ -71,8 +77,11 @@ export function upMachines(
 ): Promise<{ readonly cluster: MachineCluster; readonly hasKubeconfig: boolean }> {
   return withLockInTurn(context, layout, async () => {
     const before = readMachinesRecord(layout);
-    if (before === undefined) rejectUsedFolder(layout);
-    else rejectCopiedFolder(layout);
+    if (before === undefined) {
+      rejectUsedFolder(layout);
+    } else {
+      rejectCopiedFolder(layout);
+    }
     const cluster = new MachineCluster(context, layout, await nextRecord(context, layout, flags, before, progress));
     await checkPorts(cluster, before);
     // Written before anything is created, so that `down` can clean up.
@@ -83,13 +92,19 @@ export function upMachines(
     try {
       const hasStarted = await bootMachines(cluster, progress);
       hasBooted = true;
-      if (hasStarted) await warnOfInotify(cluster, progress);
+      if (hasStarted) {
+        await warnOfInotify(cluster, progress);
+      }
       const [hasKubeconfig] = await Promise.all([
         finishCluster(cluster, hasStarted, progress),
         enableSsh(cluster, progress),
       ]);
-      if (hasKubeconfig && !cluster.record.official.includes('etcd')) await keepStoreInUpgrades(cluster, progress);
-      if (flags.addons) await applyAddons(cluster, progress);
+      if (hasKubeconfig && !cluster.record.official.includes('etcd')) {
+        await keepStoreInUpgrades(cluster, progress);
+      }
+      if (flags.addons) {
+        await applyAddons(cluster, progress);
+      }
       return { cluster, hasKubeconfig };
     } catch (error) {
       if (before === undefined && (!hasBooted || context.signal.aborted)) {
@@ -106,7 +121,9 @@ export function upMachines(
 }
 
 function rejectUsedFolder(layout: ClusterLayout): void {
-  if (isForeignFolder(layout)) throw new Failure(`${layout.folder} has other files: choose another --name`);
+  if (isForeignFolder(layout)) {
+    throw new Failure(`${layout.folder} has other files: choose another --name`);
+  }
   if (hasAnyRecord(layout) || holdsCluster(layout)) {
     throw new Failure(
       `Cannot move cluster "${layout.name}" onto machines: use another --name, or start over with ${hintFor(layout, 'down --delete')}`,
@@ -126,7 +143,9 @@ async function nextRecord(
   const docker = connectEngine(engine);
   const prefix = before?.prefix ?? machinesPrefix(layout);
   const hasData = await hasMachineData(docker, prefix);
-  if (before !== undefined && !hasData) warnOfLostVolumes(context, layout);
+  if (before !== undefined && !hasData) {
+    warnOfLostVolumes(context, layout);
+  }
   if (before === undefined && hasData) {
     throw new Failure(
       `The engine still has the machines of an earlier cluster "${layout.name}", whose folder is gone: put that back, or remove them with ${hintFor(layout, 'down --delete')}`,
@@ -175,12 +194,16 @@ async function machinesSubnet(
 }
 
 async function checkPorts({ record, balancer }: MachineCluster, before: MachinesRecord | undefined): Promise<void> {
-  if (record.published.some(({ port }) => port === record.port)) throw portInUse(record.port, '--publish');
+  if (record.published.some(({ port }) => port === record.port)) {
+    throw portInUse(record.port, '--publish');
+  }
   const isBound = ['running', 'paused'].includes(await balancer.state());
   const bound = before !== undefined && isBound ? hostPorts(before) : [];
   for (const port of hostPorts(record)) {
     // The engine can bind a privileged port, which this user cannot even test.
-    if (port < 1024 || bound.includes(port) || (await isFree(port))) continue;
+    if (port < 1024 || bound.includes(port) || (await isFree(port))) {
+      continue;
+    }
     throw portInUse(port, port === record.port ? '--port' : '--publish');
   }
 }
@@ -189,7 +212,9 @@ async function checkPorts({ record, balancer }: MachineCluster, before: Machines
 async function bootMachines(cluster: MachineCluster, progress: Progress): Promise<boolean> {
   const count = cluster.machines.length - (await cluster.running()).length;
   const boot = async (machine: Machine): Promise<void> => {
-    if ((await machine.state()) === 'missing') await createMachine(cluster, machine);
+    if ((await machine.state()) === 'missing') {
+      await createMachine(cluster, machine);
+    }
     await machine.start();
     await waitForBoot(cluster, machine);
   };
@@ -198,7 +223,9 @@ async function bootMachines(cluster: MachineCluster, progress: Progress): Promis
     // All must have ended before a failed start is cleaned up.
     const results = await Promise.allSettled([ensureBalancer(cluster), ...cluster.machines.map(boot)]);
     const failed = results.find((result) => result.status === 'rejected');
-    if (failed !== undefined) throw failed.reason;
+    if (failed !== undefined) {
+      throw failed.reason;
+    }
   };
   const booted = `${counted(count, 'machine')} booted on ${cluster.record.subnet.cidr}`;
   await progress.step('booting the machines', bootAll, () => (count === 0 ? 'the machines run already' : booted));
@@ -207,12 +234,16 @@ async function bootMachines(cluster: MachineCluster, progress: Progress): Promis
 
 async function warnOfInotify(cluster: MachineCluster, progress: Progress): Promise<void> {
   const check = await checkInotifyOn(cluster.machine('control-plane-1'));
-  if (check.verdict === 'warn') progress.note(`${check.name}: ${describeCheck(check)}`);
+  if (check.verdict === 'warn') {
+    progress.note(`${check.name}: ${describeCheck(check)}`);
+  }
 }
 
 /** @returns whether there is a kubeconfig */
 async function finishCluster(cluster: MachineCluster, hasStarted: boolean, progress: Progress): Promise<boolean> {
-  if (cluster.record.bare) return copyAdminKubeconfig(cluster);
+  if (cluster.record.bare) {
+    return copyAdminKubeconfig(cluster);
+  }
   const finish = (): Promise<boolean> => installAndWait(cluster, hasStarted, progress);
   return hasStarted ? withoutBackoffs(cluster, finish) : finish();
 }
@@ -246,7 +277,9 @@ async function keepStoreInUpgrades({ layout, context }: MachineCluster, progress
   const signal = AbortSignal.any([context.signal, AbortSignal.timeout(LIST_MS_MAX)]);
   try {
     const tag = await withAdminClient(layout, (client) => pinStoreTag(client, signal));
-    if (tag !== undefined) progress.note(`kubeadm-config now names the tag ${tag}, so that upgrades keep the store`);
+    if (tag !== undefined) {
+      progress.note(`kubeadm-config now names the tag ${tag}, so that upgrades keep the store`);
+    }
   } catch (error) {
     context.signal.throwIfAborted();
     progress.note(`cannot make sure that kubeadm-config names the store's tag: ${describeError(error)}`);
@@ -266,14 +299,22 @@ async function showCluster(cluster: MachineCluster, kubeconfig: string): Promise
       const { items } = await client.list(resources.nodes, { signal });
       out(`${table([...nodeColumns], items.map(nodeRow))}\n`);
       const absent = describeAbsentAddons(cluster, await readWorkloads(client, signal));
-      if (absent !== undefined) out(`${absent}.\n`);
+      if (absent !== undefined) {
+        out(`${absent}.\n`);
+      }
     });
   } catch (error) {
     err(`Warning: cannot list the nodes and add-ons (${describeError(error)}): see ${cluster.quote('status')}\n`);
   }
-  for (const { port, target } of record.published) out(`${LOOPBACK}:${port} leads to port ${target} of the machines`);
-  if (record.cni === 'none') out('The nodes are Ready once you have applied a network add-on for 10.244.0.0/16.');
-  if (record.published.length > 0 || record.cni === 'none') out('');
+  for (const { port, target } of record.published) {
+    out(`${LOOPBACK}:${port} leads to port ${target} of the machines`);
+  }
+  if (record.cni === 'none') {
+    out('The nodes are Ready once you have applied a network add-on for 10.244.0.0/16.');
+  }
+  if (record.published.length > 0 || record.cni === 'none') {
+    out('');
+  }
   out('Next:');
   out(`  ${objectCommand(context, layout, kubeconfig, typedCommand(context), 'get pods -n kube-system')}`);
   out(`  ${kubectlCommand(kubeconfig)}`);

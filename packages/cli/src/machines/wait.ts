@@ -34,8 +34,12 @@ async function waitFor(
     const obstacle = await withTimeout(clock, ATTEMPT_MS_MAX, (timeout) =>
       findObstacle(AbortSignal.any([signal, timeout])),
     ).catch(describeError);
-    if (obstacle === undefined) return;
-    if (clock.monotonicMs() > deadlineMs) throw new Failure(`After ${formatDuration(limitMs)}, ${obstacle}`);
+    if (obstacle === undefined) {
+      return;
+    }
+    if (clock.monotonicMs() > deadlineMs) {
+      throw new Failure(`After ${formatDuration(limitMs)}, ${obstacle}`);
+    }
     progress.detail(obstacle.replace(/\s+/g, ' ').slice(0, 70));
     await clock.sleep(POLL_MS, signal);
   }
@@ -55,7 +59,9 @@ export async function waitForBoot({ context }: MachineCluster, machine: Machine)
     return (stdout || stderr).trim();
   }).catch(describeError);
   context.signal.throwIfAborted();
-  if (state === 'running' || state === 'degraded') return;
+  if (state === 'running' || state === 'degraded') {
+    return;
+  }
   const text = await machine.console(CONSOLE_LINES);
   throw new Failure(`${machine.name} did not boot (${state || 'its container ended'}). Its console says:\n${text}`);
 }
@@ -87,7 +93,9 @@ export async function waitForCluster(cluster: MachineCluster, progress: Progress
   for (const machine of cluster.machines) {
     await waitFor(cluster, progress, async () => problemsOf(await observeMachine(cluster, machine))[0]);
   }
-  if (!hasNetwork) return;
+  if (!hasNetwork) {
+    return;
+  }
   for (const machine of cluster.machines) {
     await waitFor(cluster, progress, async (signal) => {
       const { code } = await machine.exec(DNS_QUERY, { signal });
@@ -122,7 +130,9 @@ const DNS_QUERY = ['timeout', '1', 'nslookup', '-type=a', 'kubernetes.default.sv
 function nodeObstacle(node: Node, bootId: string, needsReady: boolean): string | undefined {
   const name = node.metadata?.name;
   // Until then, its status is that from before the shutdown.
-  if (node.status?.nodeInfo?.bootID !== bootId) return `the kubelet of ${name} has not reported since the boot`;
+  if (node.status?.nodeInfo?.bootID !== bootId) {
+    return `the kubelet of ${name} has not reported since the boot`;
+  }
   const reason = needsReady ? notReadyReason(node) : undefined;
   return reason === undefined ? undefined : `${name} is not Ready: ${reason}`;
 }

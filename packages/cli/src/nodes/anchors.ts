@@ -33,9 +33,15 @@ export async function ensureAnchor(
   }
   // It may have been disconnected, or belong to a network that was pruned. It holds no data.
   const isAttached = found?.NetworkSettings.Networks[name]?.NetworkID === network.Id;
-  if (isAttached && found?.State.Running === true) return booted(layout, node, found);
-  if (found !== undefined && !isAttached) await container.remove({ force: true });
-  if (!isAttached) await create(docker, layout, node, addresses);
+  if (isAttached && found?.State.Running === true) {
+    return booted(layout, node, found);
+  }
+  if (found !== undefined && !isAttached) {
+    await container.remove({ force: true });
+  }
+  if (!isAttached) {
+    await create(docker, layout, node, addresses);
+  }
   await container.start();
   return booted(layout, node, await container.inspect());
 }
@@ -104,7 +110,9 @@ const forwardIpv6 = { 'net.ipv6.conf.all.forwarding': '1', 'net.ipv6.conf.defaul
 function checkedPid(found: Docker.ContainerInspectInfo): number {
   const pid = found.State.Pid;
   // A container's cgroup path contains its ID from the start.
-  if (unlessCode(['ENOENT'], () => readFileSync(`/proc/${pid}/cgroup`, 'utf8'))?.includes(found.Id)) return pid;
+  if (unlessCode(['ENOENT'], () => readFileSync(`/proc/${pid}/cgroup`, 'utf8'))?.includes(found.Id)) {
+    return pid;
+  }
   throw new Failure(
     `The Docker engine does not share this host's processes: nodes cannot be entered (container ${found.Name})`,
   );

@@ -14,7 +14,9 @@ it.each([
 ])('stopSlices of %s', async (_, before, after, names = ['a-b']) => {
   let active: string[] = before;
   await stopSlices(names, async ([verb, unit = '']) => {
-    if (verb === 'list-units') return active.map((name) => `${name} loaded active active Slice /wherry\n`).join('');
+    if (verb === 'list-units') {
+      return active.map((name) => `${name} loaded active active Slice /wherry\n`).join('');
+    }
     expect(active).toContain(unit);
     active = active.filter((name) => name !== unit && !name.startsWith(unit.replace('.slice', '-')));
     return '';

@@ -9,14 +9,22 @@ import { runProgram } from '../host/run-program.ts';
  * @param node by default all nodes
  */
 export async function removeControlGroups(context: Context, cluster: string, node?: string): Promise<void> {
-  if (context.platform !== 'linux') return;
+  if (context.platform !== 'linux') {
+    return;
+  }
   const names = node === undefined ? [cluster] : [cluster, node];
-  if (existsSync('/run/systemd/system')) await stopSlices(names, (args) => runProgram('systemctl', args, context));
+  if (existsSync('/run/systemd/system')) {
+    await stopSlices(names, (args) => runProgram('systemctl', args, context));
+  }
   const mounts = (await readFile('/proc/self/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   for (const [, path = '', type] of mounts) {
-    if (type !== 'cgroup' && type !== 'cgroup2') continue;
+    if (type !== 'cgroup' && type !== 'cgroup2') {
+      continue;
+    }
     removeGroup(join(path, 'wherry', ...names));
-    if (node === undefined) removeIfEmpty(join(path, 'wherry'));
+    if (node === undefined) {
+      removeIfEmpty(join(path, 'wherry'));
+    }
   }
 }
 
@@ -40,14 +48,22 @@ export async function stopSlices(
     ]);
     return units.match(/^wherry(-\S+)?\.slice/gm) ?? [];
   };
-  if ((await active()).includes(own)) await systemctl(['stop', own]);
-  if ((await active()).join() === 'wherry.slice') await systemctl(['stop', 'wherry.slice']);
+  if ((await active()).includes(own)) {
+    await systemctl(['stop', own]);
+  }
+  if ((await active()).join() === 'wherry.slice') {
+    await systemctl(['stop', 'wherry.slice']);
+  }
 }
 
 /** Depth first, with rmdir: a cgroup's control files disappear with it. */
 function removeGroup(folder: string): void {
   const entries = unlessCode(['ENOENT'], () => readdirSync(folder, { withFileTypes: true })) ?? [];
-  for (const entry of entries) if (entry.isDirectory()) removeGroup(join(folder, entry.name));
+  for (const entry of entries) {
+    if (entry.isDirectory()) {
+      removeGroup(join(folder, entry.name));
+    }
+  }
   removeIfEmpty(folder);
 }
 

@@ -41,8 +41,9 @@ export function waitForContainerd(context: Context, layout: ClusterLayout, node:
   const watched = watchedDaemons(layout, (spec) => spec.name === name);
   return waitWhileProgressing(context, { what: name, watched, idleMsMax: START_IDLE_MS_MAX }, async (signal) => {
     const daemon = findDaemon(layout, name);
-    if (daemon === undefined || daemon.state === 'gone')
+    if (daemon === undefined || daemon.state === 'gone') {
       throw new Failure(`${name} does not start: ${await lastLogMessage(layout, name)}`);
+    }
     // It opens its metrics port and its sockets last.
     const hasSocket = existsSync(containerdFiles(layout, node).socket);
     const done = hasSocket && (await requestProbe(daemon.record.spec.probe, '/', signal)) !== undefined;
@@ -87,7 +88,9 @@ export async function ensureNodeImages(
     listed.split('\n').some((line) => line.includes(reference) && line.includes(`${CONTENT_LABEL}=${contentKey}`));
   const lists = await Promise.all(nodes.map((node) => ctr(context, layout, node, 'images', 'list')));
   const lacking = nodes.filter((_, index) => !sources.every((source) => isPresent(lists[index] ?? '', source)));
-  if (lacking.length === 0) return [];
+  if (lacking.length === 0) {
+    return [];
+  }
   const archive = Readable.from(await imageArchive(sources, architectureOf(process.arch)), { objectMode: false });
   await importArchive(context, layout, lacking, archive);
   for (const { reference, contentKey } of sources) {
@@ -100,7 +103,9 @@ export async function ensureNodeImages(
 /** containerd stores `web:1` as `docker.io/library/web:1`. */
 function fullName(reference: string): string {
   const tagged = /:[^/]*$/.test(reference) ? reference : `${reference}:latest`;
-  if (/^(localhost|[^/]*[.:][^/]*)\//.test(tagged)) return tagged;
+  if (/^(localhost|[^/]*[.:][^/]*)\//.test(tagged)) {
+    return tagged;
+  }
   return `docker.io/${tagged.includes('/') ? '' : 'library/'}${tagged}`;
 }
 
@@ -126,13 +131,17 @@ export async function endContainers(
   const identities = shims.flatMap(({ pid }) => identify(pid) ?? []);
   const first = children();
   if (graceMs > 0) {
-    for (const child of first) signalProcess(child, 'SIGTERM');
+    for (const child of first) {
+      signalProcess(child, 'SIGTERM');
+    }
     await Promise.all(first.map((child) => waitForExit(context, child, graceMs)));
   }
   // In a pod with hostPID, the children of a killed process become the shim's.
   for (let round = 0; round < KILL_ROUNDS_MAX; round++) {
     const left = children();
-    if (left.length === 0) break;
+    if (left.length === 0) {
+      break;
+    }
     await Promise.all(left.map((child) => killProcess(context, child)));
   }
   await Promise.all(identities.map((shim) => killProcess(context, shim)));

@@ -46,5 +46,7 @@ export async function removeContainersAndNetwork(docker: Docker, cluster: string
 
 /** Ignores 404 (already removed), 304 (already stopped) and 409 (being stopped or removed). */
 function unlessGone(error: unknown): void {
-  if (!hasStatus(error, 404) && !hasStatus(error, 304) && !hasStatus(error, 409)) throw error;
+  if (!hasStatus(error, 404) && !hasStatus(error, 304) && !hasStatus(error, 409)) {
+    throw error;
+  }
 }

@@ -24,7 +24,9 @@ export async function readHostRoutes(context: Context, warn: (text: string) => v
   const interfaces = Object.entries(networkInterfaces()).flatMap(([device, addresses = []]) =>
     addresses.flatMap(({ cidr }) => (cidr === null ? [] : [{ cidr: claimedBy(cidr), device }])),
   );
-  if (context.platform !== 'linux') return interfaces;
+  if (context.platform !== 'linux') {
+    return interfaces;
+  }
   const unknown = "Warning: this host's routes are not known, so the cluster's addresses may overlap those of a VPN";
   const ip = findSystemProgram('ip', context.environment);
   if (ip === undefined) {
@@ -34,7 +36,9 @@ export async function readHostRoutes(context: Context, warn: (text: string) => v
   try {
     return [...parseIpRoutes(await runProgram(ip, ['-json', 'route', 'show', 'table', 'all'], context)), ...interfaces];
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof Failure)) {
+      throw error;
+    }
     // The `ip` of BusyBox has no JSON.
     warn(`${unknown}. It takes the "ip" of iproute2, and ${error.message.split('\n')[0]}`);
     return interfaces;

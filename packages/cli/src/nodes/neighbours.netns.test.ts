@@ -27,7 +27,9 @@ function attach(place, bridge, address, gateway) {
 }
 
 function removeNamespaces() {
-  for (const place of PLACES) spawnSync('ip', ['netns', 'delete', namespace(place)]);
+  for (const place of PLACES) {
+    spawnSync('ip', ['netns', 'delete', namespace(place)]);
+  }
 }
 
 beforeAll(async () => {
@@ -58,7 +60,9 @@ beforeAll(async () => {
 });
 
 afterAll(() => {
-  for (const server of servers) server.kill();
+  for (const server of servers) {
+    server.kill();
+  }
   removeNamespaces();
 });
 

@@ -83,7 +83,9 @@ async function tryNft(context: Context, script: string): Promise<boolean> {
     await run(context, 'nft', [script]);
     return true;
   } catch (error) {
-    if (error instanceof Failure) return false;
+    if (error instanceof Failure) {
+      return false;
+    }
     throw error;
   }
 }
@@ -92,7 +94,9 @@ async function removeIptablesRules(context: Context, cluster: string): Promise<v
   for (const program of Object.values(iptablesPrograms)) {
     const listed = await run(context, program, [...MANGLE, '-S']).catch((error: unknown) => {
       // A table that cannot be listed has taken no rule either.
-      if (error instanceof Failure) return '';
+      if (error instanceof Failure) {
+        return '';
+      }
       throw error;
     });
     const rules = listed.split('\n').map((line) => line.replaceAll('"', '').split(' '));

@@ -50,7 +50,9 @@ export async function ensureNetwork(
   }
   const found = await unlessMissing(docker.getNetwork(name).inspect());
   if (found !== undefined) {
-    if (!isPublic || !(await dropsRoutedPackets(docker, found))) return false;
+    if (!isPublic || !(await dropsRoutedPackets(docker, found))) {
+      return false;
+    }
     // Docker cannot change a network's options. `checkNetworkOpens` has found it unused.
     await docker.getNetwork(found.Id).remove();
   }
@@ -129,7 +131,9 @@ export async function mtuOption(context: Context, docker: Docker): Promise<Recor
 /** The MTU of the link to the Internet; infinite if there is none, or no `ip` to ask. */
 async function uplinkMtu(context: Context): Promise<number> {
   const ip = context.platform === 'linux' ? findSystemProgram('ip', context.environment) : undefined;
-  if (ip === undefined) return Infinity;
+  if (ip === undefined) {
+    return Infinity;
+  }
   try {
     // A lookup also follows the policy rules of WireGuard. It sends nothing; the address is one of RFC 5737.
     const route = await runProgram(ip, ['route', 'get', '198.51.100.1'], context);
@@ -139,7 +143,9 @@ async function uplinkMtu(context: Context): Promise<number> {
     return mtu === undefined ? Infinity : Number(mtu);
   } catch (error) {
     // "Network is unreachable".
-    if (error instanceof Failure) return Infinity;
+    if (error instanceof Failure) {
+      return Infinity;
+    }
     throw error;
   }
 }

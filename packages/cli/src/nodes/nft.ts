@@ -10,9 +10,15 @@ import { runProgram } from '../host/run-program.ts';
  */
 export async function runNft({ environment, userId }: Context, script: string, pid?: number): Promise<string> {
   const nft = findSystemProgram('nft', environment);
-  if (nft === undefined) throw new Failure('Network faults on a host need nft: install the package nftables');
-  if (userId !== 0) throw new Failure('Network faults on a host need root');
+  if (nft === undefined) {
+    throw new Failure('Network faults on a host need nft: install the package nftables');
+  }
+  if (userId !== 0) {
+    throw new Failure('Network faults on a host need root');
+  }
   const options = { environment, detached: true } as const;
-  if (pid === undefined) return runProgram(nft, [script], options);
+  if (pid === undefined) {
+    return runProgram(nft, [script], options);
+  }
   return runProgram('nsenter', [`--net=/proc/${pid}/ns/net`, '--', nft, script], options);
 }

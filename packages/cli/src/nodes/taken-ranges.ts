@@ -92,7 +92,9 @@ function takenByRecord(layout: ClusterLayout): readonly TakenRange[] {
     return takenByCluster(layout.name, ranges ?? {}, config !== undefined && nodeNetwork(config) !== undefined);
   } catch (error) {
     // A folder that is damaged, of a later release or another user's must not keep this cluster from starting.
-    if (error instanceof Failure) return [];
+    if (error instanceof Failure) {
+      return [];
+    }
     throw error;
   }
 }

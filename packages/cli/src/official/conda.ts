@@ -20,7 +20,9 @@ export async function installFromConda(
   { environment, signal }: Parameters<typeof runProgram>[2],
   micromamba = 'micromamba',
 ): Promise<void> {
-  if (existsSync(folder)) return;
+  if (existsSync(folder)) {
+    return;
+  }
   await mkdir(join(folder, '..'), { recursive: true });
   const scratch = await mkdtemp(`${folder}.`);
   const tree = join(scratch, 'tree');
@@ -45,7 +47,9 @@ export async function installFromConda(
     await renameDurably(tree, folder);
   } catch (error) {
     // Another process was faster.
-    if (!hasCode(error, 'ENOTEMPTY', 'EEXIST')) throw error;
+    if (!hasCode(error, 'ENOTEMPTY', 'EEXIST')) {
+      throw error;
+    }
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }

@@ -42,17 +42,25 @@ export async function downloadProgram(
   };
   try {
     const expected = findChecksum(await readFile(await download(checksums, 'checksums'), 'utf8'), basename(location));
-    if (expected === undefined) throw new Failure(`${checksums} has no checksum for ${basename(location)}`);
+    if (expected === undefined) {
+      throw new Failure(`${checksums} has no checksum for ${basename(location)}`);
+    }
     const downloaded = await download(location, 'download');
     const actual = await sha256Of(downloaded);
-    if (actual !== expected) throw new Failure(`${location} has the checksum ${actual}, and should have ${expected}`);
+    if (actual !== expected) {
+      throw new Failure(`${location} has the checksum ${actual}, and should have ${expected}`);
+    }
 
-    if (member === undefined) return await keep(downloaded, file);
+    if (member === undefined) {
+      return await keep(downloaded, file);
+    }
     const unpacked = companions.length === 0 ? member : dirname(member);
     await runProgram('tar', ['-xozf', downloaded, '-C', scratch, unpacked], context);
     for (const name of companions) {
       const companion = join(scratch, dirname(member), name);
-      if (existsSync(companion)) await keep(companion, join(dirname(file), name));
+      if (existsSync(companion)) {
+        await keep(companion, join(dirname(file), name));
+      }
     }
     await keep(join(scratch, member), file);
   } finally {
@@ -69,13 +77,17 @@ async function keep(program: string, file: string): Promise<void> {
 function findChecksum(text: string, name: string): string | undefined {
   for (const line of text.split('\n')) {
     const [, checksum, path = name] = /^([0-9a-f]{64})(?:\s+\*?(\S+))?\s*$/.exec(line) ?? [];
-    if (checksum !== undefined && basename(path) === name) return checksum;
+    if (checksum !== undefined && basename(path) === name) {
+      return checksum;
+    }
   }
   return undefined;
 }
 
 async function sha256Of(file: string): Promise<string> {
   const hash = createHash('sha256');
-  for await (const bytes of createReadStream(file)) hash.update(bytes);
+  for await (const bytes of createReadStream(file)) {
+    hash.update(bytes);
+  }
   return hash.digest('hex');
 }

@@ -27,7 +27,9 @@ export async function fetchProgram(
   say: (text: string) => void,
 ): Promise<string> {
   const requireFound = (folder: string): void => {
-    if (!isFound()) throw new Failure(`${folder} has no usable ${program}: remove it and try again`);
+    if (!isFound()) {
+      throw new Failure(`${folder} has no usable ${program}: remove it and try again`);
+    }
   };
   const conda = micromamba === undefined ? undefined : condaPackageOf(program, series);
   if (architecture !== undefined) {
@@ -38,11 +40,15 @@ export async function fetchProgram(
       return "its maker's release";
     } catch (error) {
       context.signal.throwIfAborted();
-      if (conda === undefined) throw error;
+      if (conda === undefined) {
+        throw error;
+      }
       say(`cannot get ${program} from its maker, so conda-forge is asked: ${describeError(error)}`);
     }
   }
-  if (conda === undefined) throw new Failure(`Cannot fetch ${program} without micromamba`);
+  if (conda === undefined) {
+    throw new Failure(`Cannot fetch ${program} without micromamba`);
+  }
   await installFromConda(cacheOf(context, conda), [conda], context, micromamba);
   requireFound(cacheOf(context, conda));
   return 'conda-forge';

@@ -36,7 +36,9 @@ export async function findOfficialPrograms(
   options: InstallOptions,
 ): Promise<OfficialPrograms | undefined> {
   const components = chosenComponents(official, recorded);
-  if (components.length === 0) return undefined;
+  if (components.length === 0) {
+    return undefined;
+  }
   const named = namedFolders(officialDir);
   const found = new Map<OfficialComponent, Found>();
   for (const component of components) {
@@ -44,7 +46,9 @@ export async function findOfficialPrograms(
     const atHand = await (chosen === undefined
       ? findOnPath(context, component, options)
       : takeChosen(context, component, chosen, options));
-    if (atHand !== undefined) found.set(component, atHand);
+    if (atHand !== undefined) {
+      found.set(component, atHand);
+    }
   }
   const others = components.filter((component) => !found.has(component));
   await install(context, others, (component) => findInCache(context, component) !== undefined, options);
@@ -71,7 +75,9 @@ async function takeChosen(
     throw new Failure(`${path} is etcd ${version}: name a folder with ${ETCD_VERSION_MIN} or newer in --official-dir`);
   }
   const skew = skewOf(component, version);
-  if (skew !== undefined) say(`${path} ${skew}. It is used all the same; --official-dir can name another`);
+  if (skew !== undefined) {
+    say(`${path} ${skew}. It is used all the same; --official-dir can name another`);
+  }
   return { path, version };
 }
 
@@ -84,7 +90,9 @@ async function findOnPath(
   for (const path of filesIn(folders, component).filter(isExecutable)) {
     const version = await readVersion(context, component, path);
     const skew = skewOf(component, version);
-    if (skew === undefined) return { path, version };
+    if (skew === undefined) {
+      return { path, version };
+    }
     say(`${path} is not used: it ${skew}`);
   }
   return undefined;
@@ -101,10 +109,13 @@ function findInCache(context: Context, component: OfficialComponent): string | u
  * @throws Failure if it does not exist
  */
 export function namedFolders(officialDir: string | undefined): readonly string[] {
-  if (officialDir === undefined) return [];
+  if (officialDir === undefined) {
+    return [];
+  }
   const folder = resolve(officialDir);
-  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true)
+  if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() !== true) {
     throw new Failure(`Cannot use --official-dir ${folder}: there is no such folder`);
+  }
   return [folder, join(folder, 'bin')];
 }
 
@@ -115,7 +126,9 @@ async function install(
   options: InstallOptions,
 ): Promise<void> {
   const missing = components.filter((component) => !isFound(component));
-  if (missing.length === 0) return;
+  if (missing.length === 0) {
+    return;
+  }
   const micromamba = findSystemProgram('micromamba', context.environment);
   const canDownload = context.platform === 'linux' && findSystemProgram('curl', context.environment) !== undefined;
   const programs = missing.map((component) => officialComponents[component].program).join(', ');
@@ -132,7 +145,9 @@ async function install(
   const architecture = canDownload ? architectureOf(process.arch) : undefined;
   for (const component of missing) {
     // One package of conda-forge has several programs.
-    if (isFound(component)) continue;
+    if (isFound(component)) {
+      continue;
+    }
     const { program } = officialComponents[component];
     const wanted = { program, series: 'current', micromamba, architecture, isFound: () => isFound(component) } as const;
     await fetchProgram(context, wanted, options.say).catch((cause: unknown) => {
@@ -146,7 +161,8 @@ async function readVersion(context: Context, component: OfficialComponent, file:
   const signal = AbortSignal.any([context.signal, AbortSignal.timeout(STEP_MS_MAX)]);
   const output = await runProgram(file, ['--version'], { environment: context.environment, signal });
   const version = (component === 'etcd' ? /^etcd Version: (\d\S+)/m : /^Kubernetes v(\d\S+)/m).exec(output)?.[1];
-  if (version === undefined)
+  if (version === undefined) {
     throw new Failure(`${file} is not ${officialComponents[component].program}: --version prints no version of it`);
+  }
   return version;
 }

@@ -117,7 +117,9 @@ export const neededPrograms = (official: readonly UpstreamProgram[]): readonly O
  * @throws Failure for an unknown name
  */
 export function parseOfficial(flag = 'none'): readonly UpstreamProgram[] {
-  if (flag === 'none') return [];
+  if (flag === 'none') {
+    return [];
+  }
   const short = (name: string): string => name.trim().replace(/^kube-/, '');
   const known = upstreamPrograms.map(short);
   const names = flag.split(',').map(short);

@@ -12,10 +12,11 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
   const bugs = changeBugs(recorded?.bugs, flags.bug);
   for (const { name, daemon } of knownBugs) {
     const component = componentOfKind(daemon, components);
-    if (component !== undefined && bugs.includes(name))
+    if (component !== undefined && bugs.includes(name)) {
       throw new Failure(
         `Cannot switch on the bug ${name}: it is in Wherry's ${daemon}, which --official replaces with ${officialComponents[component].program}`,
       );
+    }
   }
   const { mitigations = [] } = changeFailures(recorded ?? {}, flags);
   for (const { name, daemons } of knownMitigations) {
@@ -28,11 +29,14 @@ export function checkOfficialFlags(flags: UpFlags, recorded: ClusterConfig | und
   }
   checkKubelet(components.includes('kubelet'), flags, recorded);
   const hasEtcd = components.includes('etcd');
-  if (hasEtcd && (flags.etcdServers ?? recorded?.etcd) !== undefined)
+  if (hasEtcd && (flags.etcdServers ?? recorded?.etcd) !== undefined) {
     throw new Failure(
       'Cannot start etcd for a cluster that uses the one of --etcd-servers: leave etcd out of --official',
     );
-  if (recorded === undefined || hasEtcd === (recorded.official?.etcd !== undefined)) return;
+  }
+  if (recorded === undefined || hasEtcd === (recorded.official?.etcd !== undefined)) {
+    return;
+  }
   const [from, to, advice] = hasEtcd
     ? ["Wherry's store", 'etcd', 'Leave etcd out of']
     : ['etcd', "Wherry's store", 'Keep etcd in'];
@@ -64,8 +68,9 @@ function checkKubelet(isOfficial: boolean, flags: UpFlags, recorded: ClusterConf
  * @throws Failure if the members are etcd
  */
 export function refuseOnOfficialEtcd({ name, official }: ClusterConfig, command: string): void {
-  if (official?.etcd !== undefined)
+  if (official?.etcd !== undefined) {
     throw new Failure(
       `"wherry store ${command}" cannot write the data directories of etcd, which cluster "${name}" runs: use etcd's own tools`,
     );
+  }
 }

@@ -28,10 +28,14 @@ export function allDaemons(context: Context, layout: ClusterLayout): readonly Kn
   const recorded = observeDaemons(layout);
   const names = new Set(recorded.map(({ record }) => record.spec.name));
   const unrecorded = configuredSpecs(context, layout).filter(({ name }) => !names.has(name));
-  if (unrecorded.length === 0) return recorded;
+  if (unrecorded.length === 0) {
+    return recorded;
+  }
   const damaged = damagedRecords(layout);
   const orphans = listOrphans(layout);
-  if (recorded.length === 0 && damaged.length === 0 && orphans.length === 0) return [];
+  if (recorded.length === 0 && damaged.length === 0 && orphans.length === 0) {
+    return [];
+  }
   const others = unrecorded.map((spec): KnownDaemon => {
     const process = findProcess(spec, orphans);
     return {
@@ -45,7 +49,9 @@ export function allDaemons(context: Context, layout: ClusterLayout): readonly Kn
 
 /** They name the default engine, so that a mistake in Docker's configuration does not keep daemons from being listed. */
 function configuredSpecs(context: Context, layout: ClusterLayout): readonly DaemonSpec[] {
-  if (!hasRecord(layout, 'cluster') && !hasRecord(layout, 'joined')) return [];
+  if (!hasRecord(layout, 'cluster') && !hasRecord(layout, 'joined')) {
+    return [];
+  }
   const host = readHostInfo({ ...context, environment: { ...context.environment, DOCKER_HOST: DEFAULT_DOCKER_HOST } });
   return unlessDamaged(() => knownSpecs(layout, host)) ?? [];
 }

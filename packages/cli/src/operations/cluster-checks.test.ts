@@ -19,8 +19,11 @@ beforeEach(() => {
 /** @param values of its leader metric, one for each request; the last one stays */
 async function daemon(kind, values, { problem } = {}) {
   const server = createServer(({ url }, response) => {
-    if (url === '/metrics') response.end(`leads ${values.length > 1 ? values.shift() : values[0]}`);
-    else response.writeHead(problem === undefined ? 200 : 500).end(problem);
+    if (url === '/metrics') {
+      response.end(`leads ${values.length > 1 ? values.shift() : values[0]}`);
+    } else {
+      response.writeHead(problem === undefined ? 200 : 500).end(problem);
+    }
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close());
   await once(server, 'listening');

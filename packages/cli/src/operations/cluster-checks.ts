@@ -89,7 +89,9 @@ export async function checkCluster(
     const isShown =
       encryptionConfigInForce(layout) !== undefined || (secrets.verdict === 'fail' && nodes.verdict !== 'fail');
     const cni = await askApi(context, 'cni', waitLimitMs(context, REQUEST_MS_MAX), cures, async (signal) => {
-      if (!hasRealNodes || nodes.verdict === 'fail') return undefined;
+      if (!hasRealNodes || nodes.verdict === 'fail') {
+        return undefined;
+      }
       return checkNetworkAddOns((await client.list(resources.daemonsets, { signal })).items);
     });
     const optional = [...(cni === undefined ? [] : [cni]), ...(isShown ? [secrets] : [])];
@@ -148,7 +150,9 @@ export async function checkDaemons(
     return fail('daemons', summarize(texts), [...new Set(cures)].join('; then '));
   }
   const kinds = await kindsWithoutLeader(context, daemons);
-  if (kinds.length === 0) return ok('daemons', `all ${daemons.length} are healthy`);
+  if (kinds.length === 0) {
+    return ok('daemons', `all ${daemons.length} are healthy`);
+  }
   return fail(
     'daemons',
     `no ${kinds.join(' and no ')} is the leader`,
@@ -167,7 +171,9 @@ async function kindsWithoutLeader(context: Context, daemons: readonly ObservedDa
     const kinds = [...new Set(electing.map(({ kind }) => kind))].filter((kind) =>
       electing.every((spec, index) => spec.kind !== kind || areStandbys[index]),
     );
-    if (kinds.length === 0 || context.clock.monotonicMs() > deadlineMs) return kinds;
+    if (kinds.length === 0 || context.clock.monotonicMs() > deadlineMs) {
+      return kinds;
+    }
     await context.clock.sleep(ELECTION_POLL_MS, context.signal);
   }
 }
@@ -179,8 +185,12 @@ export function checkNodes(context: Context, client: ApiClient, cures: Cures): P
       const reason = notReadyReason(node);
       return reason === undefined ? [] : [`${node.metadata.name} is not Ready: ${reason}`];
     });
-    if (problems.length > 0) return fail('nodes', summarize(problems), cures.node);
-    if (items.length === 0) return skip('nodes', 'the cluster has none');
+    if (problems.length > 0) {
+      return fail('nodes', summarize(problems), cures.node);
+    }
+    if (items.length === 0) {
+      return skip('nodes', 'the cluster has none');
+    }
     return ok('nodes', items.length === 1 ? 'the only one is Ready' : `all ${items.length} are Ready`);
   });
 }
@@ -266,7 +276,9 @@ async function runProbe(
 }
 
 function checkProbeResult({ spec, status }: Pod, target: string, cures: Cures): Check {
-  if (status?.phase === 'Succeeded') return ok('service', `a pod on ${spec?.nodeName} reaches ${target}`);
+  if (status?.phase === 'Succeeded') {
+    return ok('service', `a pod on ${spec?.nodeName} reaches ${target}`);
+  }
   const { terminated, waiting } = status?.containerStatuses?.[0]?.state ?? {};
   if (terminated !== undefined) {
     const logs = cures.service(spec?.nodeName);

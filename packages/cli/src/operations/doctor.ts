@@ -37,7 +37,9 @@ const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
  */
 export async function doctor(context: Context, layout: ClusterLayout, output: 'json' | undefined): Promise<void> {
   const found = await runChecks(context, layout).catch((error: unknown) => {
-    if (!(error instanceof Damaged)) throw error;
+    if (!(error instanceof Damaged)) {
+      throw error;
+    }
     return [fail('cluster', error.message, 'see docs/use/troubleshooting.md')];
   });
   showChecks(context, found, output);
@@ -52,7 +54,9 @@ export function showChecks(context: Context, found: readonly Check[], output: 'j
       printWrapped(context, describeCheck(check), `${marks[check.verdict]} ${check.name.padEnd(9)} `);
     }
   }
-  if (found.some(({ verdict }) => verdict === 'fail')) throw new Exit(FAILED);
+  if (found.some(({ verdict }) => verdict === 'fail')) {
+    throw new Exit(FAILED);
+  }
 }
 
 async function runChecks(context: Context, layout: ClusterLayout): Promise<readonly Check[]> {
@@ -95,12 +99,16 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
     checks.checkLoopback(ports, info, false),
     ...checkDiskAndNodeJs(context, layout),
   ];
-  if (isRunning) return [...machine, ...cluster, ...faults];
+  if (isRunning) {
+    return [...machine, ...cluster, ...faults];
+  }
   // A joined host has no admin kubeconfig, so only its daemons can be checked.
   if (readJoined(layout) !== undefined) {
     return [...machine, ...(await checkCertificates(context, layout)), await checkDaemons(context, layout), ...faults];
   }
-  if (config === undefined) return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
+  if (config === undefined) {
+    return [...machine, skip('cluster', `there is no cluster "${layout.name}"`)];
+  }
   return [...machine, clusterIsDown(layout)];
 }
 
@@ -168,15 +176,18 @@ interface RunningNode {
 async function firstNode(config: ClusterConfig, engineHost: string): Promise<RunningNode | undefined> {
   for (const node of nodeNames(config)) {
     const anchor = await anchorPid(dockerAt(engineHost), config.name, node);
-    if (anchor !== undefined) return { config, anchor };
+    if (anchor !== undefined) {
+      return { config, anchor };
+    }
   }
   return undefined;
 }
 
 /** Tests the connection from a node to the API if both are running; otherwise inspects the firewall rules. */
 async function checkFirewall(context: Context, layout: ClusterLayout, node: RunningNode | undefined): Promise<Check> {
-  if (node !== undefined && (await accepts(node.config.ports.apiserver)))
+  if (node !== undefined && (await accepts(node.config.ports.apiserver))) {
     return checkApiReachable(context, node.config, node.anchor);
+  }
   return checks.checkFirewall(await facts.readFirewall(context), layout);
 }
 
@@ -189,16 +200,19 @@ function chosenPorts(config: ClusterConfig | undefined): readonly number[] {
 
 export async function checkPorts(layout: ClusterLayout, ports: readonly number[], isRunning: boolean): Promise<Check> {
   const defaultPort = defaultPorts.apiserver;
-  if (ports.length === 0)
+  if (ports.length === 0) {
     return ok(
       'ports',
       (await isFree(defaultPort))
         ? `${defaultPort} is free`
         : `${defaultPort} is in use; ${hintFor(layout, 'up')} takes another`,
     );
+  }
   const areGood = await Promise.all(ports.map((port) => (isRunning ? accepts(port) : port < 1024 || isFree(port))));
   const bad = ports.filter((_, index) => !areGood[index]).join(', ');
-  if (bad === '') return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);
+  if (bad === '') {
+    return ok('ports', `${isRunning ? 'listening on' : 'free'}: ${ports.join(', ')}`);
+  }
   return isRunning
     ? fail('ports', `nothing listens on ${bad} of 127.0.0.1`, `run ${hintFor(layout, 'up')}`)
     : fail(

@@ -16,7 +16,9 @@ export async function provideEngine(context: Context, yes: boolean | undefined):
     () => ensureEngine(context, { say: (what) => progress.note(what), yes }),
     () => undefined,
   );
-  if (outcome.kind === 'unavailable') throw new Failure(`Cannot provide a Docker engine: ${outcome.reason}`);
+  if (outcome.kind === 'unavailable') {
+    throw new Failure(`Cannot provide a Docker engine: ${outcome.reason}`);
+  }
   const { host, product, version, startedByUs } = outcome.engine;
   context.terminal.out(`${product} engine ${version} at ${host}${startedByUs ? ' (started)' : ''}`);
 }
@@ -29,5 +31,7 @@ export async function stopOwnEngine(context: Context): Promise<void> {
 
 /** `wherry engine runtime`, for users who start `dockerd` themselves. */
 export async function printRuntimeFlags(context: Context): Promise<void> {
-  for (const flag of await runtimeFlags(readHostFacts(context))) context.terminal.out(flag);
+  for (const flag of await runtimeFlags(readHostFacts(context))) {
+    context.terminal.out(flag);
+  }
 }

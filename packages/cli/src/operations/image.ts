@@ -20,8 +20,9 @@ export async function makeSamples(context: Context, cluster: string): Promise<vo
   const load = await loaderOf(context, cluster);
   const sources = await sampleSources(context);
   const built = new Set(await load(sources));
-  for (const { reference } of sources)
+  for (const { reference } of sources) {
     context.terminal.out(`${reference} ${built.has(reference) ? 'made' : 'is there already'}`);
+  }
 }
 
 /** An image is often named like the folder that it was built from. */
@@ -44,7 +45,9 @@ export async function loadImage(context: Context, cluster: string, source: strin
     return context.terminal.out(`Loaded ${names.join(', ') || source} on ${own.nodes.join(', ')}`);
   }
   const engine = await sharedEngine(context);
-  if (isArchive) return loadArchive(context, engine, source, createReadStream(source));
+  if (isArchive) {
+    return loadArchive(context, engine, source, createReadStream(source));
+  }
   await engineImage(findEndpoint(context), source);
   context.terminal.out(`${source} is there already for clusters on this host, whose nodes use the same engine`);
 }
@@ -53,12 +56,16 @@ export async function loadArchive(context: Context, engine: Docker, source: stri
   try {
     let isRenamed = false;
     await readProgress(await engine.loadImage(archive, { quiet: true }), ({ stream }) => {
-      if (stream === undefined) return;
+      if (stream === undefined) {
+        return;
+      }
       context.terminal.out(stream.trim());
       isRenamed ||= stream.startsWith(`Loaded image: localhost/${source}`);
     });
     // Podman calls an image that it has built localhost/<name>, but a pod may give the name that the user knows.
-    if (isRenamed && !isArchiveFile(source)) await engine.getImage(`localhost/${source}`).tag({ repo: source });
+    if (isRenamed && !isArchiveFile(source)) {
+      await engine.getImage(`localhost/${source}`).tag({ repo: source });
+    }
   } catch (cause) {
     throw new Failure(`Cannot load ${source}`, { cause });
   }
@@ -68,8 +75,9 @@ export async function engineImage(endpoint: Endpoint, name: string): Promise<Doc
   const image = connectEngine(endpoint).getImage(name);
   const isName = /^[a-z0-9][\w.:/@-]*$/i.test(name) && !name.includes('..');
   const found = isName ? await unlessMissing(image.inspect()) : undefined;
-  if (found === undefined)
+  if (found === undefined) {
     throw new Failure(`Cannot load ${name}: it is neither a file nor an image of the Docker engine`);
+  }
   return image;
 }
 
@@ -113,10 +121,15 @@ async function entriesBelow(root: string, folder: string): Promise<readonly Laye
     const path = relative(root, from);
     const found = await lstat(from);
     const mode = found.mode & 0o7777;
-    if (found.isDirectory()) entries.push({ kind: 'folder', path, mode }, ...(await entriesBelow(root, from)));
-    else if (found.isSymbolicLink()) entries.push({ kind: 'link', path, target: await readlink(from) });
-    else if (found.isFile()) entries.push({ kind: 'file', path, mode, content: await readFile(from) });
-    else throw new Failure(`Cannot import ${from}: it is neither a file, a folder nor a symbolic link`);
+    if (found.isDirectory()) {
+      entries.push({ kind: 'folder', path, mode }, ...(await entriesBelow(root, from)));
+    } else if (found.isSymbolicLink()) {
+      entries.push({ kind: 'link', path, target: await readlink(from) });
+    } else if (found.isFile()) {
+      entries.push({ kind: 'file', path, mode, content: await readFile(from) });
+    } else {
+      throw new Failure(`Cannot import ${from}: it is neither a file, a folder nor a symbolic link`);
+    }
   }
   return entries;
 }
@@ -125,26 +138,33 @@ async function entriesBelow(root: string, folder: string): Promise<readonly Laye
 function containerdCluster(context: Context, cluster: string) {
   const layout = clusterLayout(context.home, cluster);
   const config = isOwnCluster(layout) ? readConfig(layout) : undefined;
-  if (config?.runtime !== 'containerd') return undefined;
+  if (config?.runtime !== 'containerd') {
+    return undefined;
+  }
   const all = nodeNames(config);
   const nodes = all.filter((node) => findDaemon(layout, `containerd-${node}`)?.state === 'running');
-  if (nodes.length === 0)
+  if (nodes.length === 0) {
     throw new Failure(`Cluster "${cluster}" is down: ${hintFor({ name: cluster }, 'up')} resumes it`);
-  for (const node of all.filter((name) => !nodes.includes(name)))
+  }
+  for (const node of all.filter((name) => !nodes.includes(name))) {
     context.terminal.err(`Warning: ${node} gets no image, because its containerd is not running`);
+  }
   return { layout, nodes };
 }
 
 async function loaderOf(context: Context, cluster: string): Promise<Loader> {
   const own = containerdCluster(context, cluster);
-  if (own !== undefined) return (sources) => ensureNodeImages(context, own.layout, own.nodes, sources);
+  if (own !== undefined) {
+    return (sources) => ensureNodeImages(context, own.layout, own.nodes, sources);
+  }
   const engine = await sharedEngine(context);
   return (sources) => ensureImages(engine, sources);
 }
 
 async function sharedEngine(context: Context): Promise<Docker> {
   const endpoint = findEndpoint(context);
-  if (isLocalSocket(endpoint.host) && (await engineVersion(endpoint.host)) === undefined)
+  if (isLocalSocket(endpoint.host) && (await engineVersion(endpoint.host)) === undefined) {
     throw new Failure(`No Docker engine answers at ${endpoint.host}: "wherry engine start" provides one`);
+  }
   return connectEngine(endpoint);
 }

@@ -25,7 +25,9 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
   };
   let server: { readonly gitVersion: string } | undefined;
   try {
-    if (flags.client !== true) server = await serverVersion(context, flags);
+    if (flags.client !== true) {
+      server = await serverVersion(context, flags);
+    }
   } finally {
     // As in kubectl, the client's version is printed also if the server does not answer.
     const all = { clientVersion: client, ...(server === undefined ? {} : { serverVersion: server }) };
@@ -35,7 +37,9 @@ export async function version(context: Context, flags: VersionFlags): Promise<vo
       await context.terminal.write(toYaml(all));
     } else {
       context.terminal.out(`Client Version: ${client.gitVersion} (wherry, ${describeCommit(release)})`);
-      if (server !== undefined) context.terminal.out(`Server Version: ${server.gitVersion}`);
+      if (server !== undefined) {
+        context.terminal.out(`Server Version: ${server.gitVersion}`);
+      }
     }
   }
 }

@@ -26,10 +26,13 @@ const PAGE_SECRETS = 500;
 export async function showEncryption({ home, terminal }: Context, name: string): Promise<void> {
   const layout = clusterLayout(home, name);
   const keys = await readKeys(layout);
-  if (keys === undefined)
+  if (keys === undefined) {
     return terminal.out(`Secrets are not encrypted: ${hintFor({ name }, 'up --secrets-encryption')} turns it on`);
+  }
   terminal.out(`Secrets are encrypted with secretbox, by ${layout.encryptionConfig}`);
-  for (const key of keys) terminal.out(`${key.name}: ${key === keys[0] ? 'encrypts and decrypts' : 'only decrypts'}`);
+  for (const key of keys) {
+    terminal.out(`${key.name}: ${key === keys[0] ? 'encrypts and decrypts' : 'only decrypts'}`);
+  }
 }
 
 /**
@@ -41,8 +44,9 @@ export async function rotateEncryptionKeys(context: Context, name: string): Prom
   const layout = clusterLayout(context.home, name);
   await withLockInTurn(context, layout, async () => {
     const old = await readKeys(layout);
-    if (old === undefined)
+    if (old === undefined) {
       throw new Failure(`Cannot rotate the key: run ${hintFor({ name }, 'up --secrets-encryption')} first`);
+    }
     const key = newEncryptionKey(random, clock.now());
     /** `up` restarts the API servers, because their file has changed. */
     const apply = async (goal: string, keys: readonly EncryptionKey[]): Promise<void> => {
@@ -50,7 +54,9 @@ export async function rotateEncryptionKeys(context: Context, name: string): Prom
       await writeEncryptionKeys(layout, keys);
       await up(context, layout, {}, new Progress(terminal, clock));
     };
-    if (requireConfig(layout).apiservers > 1) await apply('All API servers learn the new key', [...old, key]);
+    if (requireConfig(layout).apiservers > 1) {
+      await apply('All API servers learn the new key', [...old, key]);
+    }
     await apply('The new key encrypts', [key, ...old]);
     const count = await withAdminClient(layout, (client) => rewriteSecrets(client, signal)).catch((cause: unknown) => {
       throw new Failure('Cannot rewrite every Secret, so the old keys are kept (run the same command again)', {
@@ -78,7 +84,9 @@ async function rewriteSecrets(client: ApiClient, signal: AbortSignal): Promise<n
     for (const secret of page.items) {
       // A Secret that has changed meanwhile was written with the new key.
       await client.update(resources.secrets, secret, { signal }).catch((error: unknown) => {
-        if (!isConflict(error) && !isNotFound(error)) throw error;
+        if (!isConflict(error) && !isNotFound(error)) {
+          throw error;
+        }
       });
     }
     count += page.items.length;
@@ -95,11 +103,16 @@ async function readKeys(layout: ClusterLayout): Promise<readonly EncryptionKey[]
   const { secretsEncryption = false } = requireConfig(layout);
   const own = (what: string) =>
     new Failure(`Cannot manage the keys: ${what}. See docs/operate/encryption.md for the steps`);
-  if ((encryptionConfigInForce(layout) ?? layout.encryptionConfig) !== layout.encryptionConfig)
+  if ((encryptionConfigInForce(layout) ?? layout.encryptionConfig) !== layout.encryptionConfig) {
     throw own('the API server has an --encryption-provider-config of yours');
-  if (!usesEncryption(layout, false, secretsEncryption)) return undefined;
+  }
+  if (!usesEncryption(layout, false, secretsEncryption)) {
+    return undefined;
+  }
   const state = encryptionConfigState(layout);
-  if (state === 'edited') throw own(`${layout.encryptionConfig} was changed by hand`);
+  if (state === 'edited') {
+    throw own(`${layout.encryptionConfig} was changed by hand`);
+  }
   if (state !== 'whole') {
     throw new Failure(
       `${layout.encryptionConfig} is ${state}: ${hintFor(layout, 'up')} writes it anew from the kept keys`,

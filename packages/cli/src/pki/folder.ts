@@ -19,9 +19,10 @@ export function pkiHome(context: Context, options: PkiFolderOptions): string {
 /** @throws Failure if there is no CA yet. Creating one here would yield certificates that nothing trusts. */
 export function requireAuthorities(context: Context, options: PkiFolderOptions): string {
   const pki = join(pkiHome(context, options), 'pki');
-  if (!existsSync(join(pki, 'ca.key')))
+  if (!existsSync(join(pki, 'ca.key'))) {
     throw new Failure(
       `${pki} holds no authority that could sign: make it with ${hintFor(options, 'pki init')}, or name it with --out`,
     );
+  }
   return pki;
 }

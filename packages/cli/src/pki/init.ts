@@ -31,9 +31,13 @@ export async function initPki(context: Context, options: InitOptions): Promise<v
 }
 
 export function report(context: Context, pki: string, issued: readonly IssuedCertificate[]): void {
-  for (const { name, reason } of issued) context.terminal.out(`${join(pki, name)}: made (${reason})`);
+  for (const { name, reason } of issued) {
+    context.terminal.out(`${join(pki, name)}: made (${reason})`);
+  }
   for (const copy of issued.flatMap(({ copies = [] }) => copies)) {
     context.terminal.out(`${copy}: kept, since another authority has signed that certificate`);
   }
-  if (issued.length === 0) context.terminal.out(`${pki}: all certificates are up to date`);
+  if (issued.length === 0) {
+    context.terminal.out(`${pki}: all certificates are up to date`);
+  }
 }

@@ -19,12 +19,15 @@ export interface NodeOptions extends PkiFolderOptions {
 export async function nodePki(context: Context, node: string, options: NodeOptions): Promise<void> {
   const { ipAddresses, dnsNames } = serverNames(options.address);
   const invalid = dnsNames.find((name) => name !== node);
-  if (invalid !== undefined)
+  if (invalid !== undefined) {
     throw new Failure(`Cannot use --address ${invalid}: give IP addresses; the node's own name is always included`);
+  }
   const pki = requireAuthorities(context, options);
   const specs = [...nodeCertificates({ name: node, ipAddresses }), clientIdentities.proxy];
   report(context, pki, await ensureTree(pki, specs, context.clock.now()));
-  if (options.server !== undefined) await writeNodeFolder(context, node, { ...options, server: options.server });
+  if (options.server !== undefined) {
+    await writeNodeFolder(context, node, { ...options, server: options.server });
+  }
 }
 
 /** Writes exactly the files that this node needs, and no credentials of other nodes. */

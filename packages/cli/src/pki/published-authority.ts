@@ -24,8 +24,12 @@ export async function waitForPublishedAuthority(
   const wait = { context, layout, needed: () => true, idleMsMax: PUBLISHED_MS_MAX, everyMs: 500, what: NAME };
   const check = async (client: ApiClient, signal: AbortSignal) => {
     const namespace = await findStaleNamespace(client, authority, signal);
-    if (namespace !== undefined) return { done: false, detail: `namespace ${namespace} has an outdated one` };
-    if (!inPods) return { done: true, detail: '' };
+    if (namespace !== undefined) {
+      return { done: false, detail: `namespace ${namespace} has an outdated one` };
+    }
+    if (!inPods) {
+      return { done: true, detail: '' };
+    }
     const { items } = await client.list(resources.pods, { fieldSelector: 'status.phase=Running', signal });
     const staying = items.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
     const found = await Promise.all(staying.map(authorityOf));

@@ -45,7 +45,9 @@ export async function renewCertificates(
     const before = await readPair(pki, name);
     await renew(pki, name, options.validity, context.clock.now());
     const after = await readPair(pki, name);
-    if (before !== undefined && after !== undefined) await updateKubeconfigs(dirname(pki), before, after);
+    if (before !== undefined && after !== undefined) {
+      await updateKubeconfigs(dirname(pki), before, after);
+    }
   }
   context.terminal.out(`${wanted.length === 1 ? wanted[0] : `${wanted.length} certificates`}: renewed`);
   context.terminal.err(
@@ -67,7 +69,9 @@ async function updateKubeconfig(path: string, before: Pair, after: Pair): Promis
   const base64 = (text: string) => Buffer.from(text).toString('base64');
   const text = await readFile(path, 'utf8');
   // After an interrupted renewal the key may be another one. `up` rewrites such a file.
-  if (!text.includes(base64(before.cert)) || !text.includes(base64(before.key))) return;
+  if (!text.includes(base64(before.cert)) || !text.includes(base64(before.key))) {
+    return;
+  }
   const renewed = text
     .replaceAll(base64(before.cert), () => base64(after.cert))
     .replaceAll(base64(before.key), () => base64(after.key));

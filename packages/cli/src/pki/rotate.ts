@@ -57,7 +57,9 @@ export async function rotateAuthorities(context: Context, options: RotateOptions
         terminal.out(`Stopped after "${phase}": ${goals[phase]}. Run it without --until to continue`);
         return;
       }
-      if (phase !== 'drop' && options.force !== true) await rejectJoinedNodes(context, layout, config);
+      if (phase !== 'drop' && options.force !== true) {
+        await rejectJoinedNodes(context, layout, config);
+      }
     }
     terminal.out(`The authorities are replaced. Copies of ${layout.kubeconfig} have to be made again`);
   });
@@ -101,7 +103,9 @@ async function rejectJoinedNodes(
   const { items } = await withAdminClient(layout, (client) => client.list(resources.nodes, { signal }));
   const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);
   const joined = items.map(({ metadata }) => metadata.name).filter((name) => !own.has(name));
-  if (joined.length === 0) return;
+  if (joined.length === 0) {
+    return;
+  }
   throw new Failure(
     `Cannot continue without locking out nodes that have joined (${joined.join(', ')}): use --force, and let them join again afterwards`,
   );

@@ -10,6 +10,8 @@ export function validityOption(): Option {
 
 function parseValidity(text: string): number {
   const ms = parseDuration(text);
-  if (ms === undefined || ms < 1000) throw new InvalidArgumentError('It must be a duration such as 8760h.');
+  if (ms === undefined || ms < 1000) {
+    throw new InvalidArgumentError('It must be a duration such as 8760h.');
+  }
   return ms;
 }

@@ -51,7 +51,9 @@ beforeEach(async () => {
   };
   context = given as Context;
   begun = 0;
-  for (const act of [kill, start]) act.mockReset();
+  for (const act of [kill, start]) {
+    act.mockReset();
+  }
   site = withFaults(context, () => ({
     ...layout,
     kill,
@@ -121,7 +123,9 @@ test('ending all faults continues past a failure, and retries one that depended 
   await begin('kubelet');
   const { id } = await begin('hopeless');
   start.mockImplementation(async (member) => {
-    if (member === 'hopeless' || !started().includes('engine')) throw new Error('it does not start');
+    if (member === 'hopeless' || !started().includes('engine')) {
+      throw new Error('it does not start');
+    }
   });
   await expect(endAllFaults(site.faults, () => undefined)).rejects.toThrow(`Cannot end fault ${id}: it does not start`);
   expect(readFaults(site).map((fault) => fault.id)).toEqual([id]);

@@ -12,7 +12,9 @@ import { memoryBytesOf } from '../host/process-memory.ts';
 
 /** @throws Failure unless this user could make a cgroup */
 export function requireCgroups({ platform, userId }: Pick<Context, 'platform' | 'userId'>): void {
-  if (platform !== 'linux' || userId !== 0) throw refusal('so root on Linux');
+  if (platform !== 'linux' || userId !== 0) {
+    throw refusal('so root on Linux');
+  }
 }
 
 const refusal = (reason: string): Failure =>
@@ -42,7 +44,9 @@ export function withCgroup(layout: ClusterLayout, step: LimitStep): LimitStep {
 
 export function beginLimit(layout: ClusterLayout, step: LimitStep): void {
   const { member, resource, amount, cgroup } = step;
-  if (cgroup === undefined) throw new Error(`The limit of ${member} was planned without a cgroup`);
+  if (cgroup === undefined) {
+    throw new Error(`The limit of ${member} was planned without a cgroup`);
+  }
   const daemon = findDaemon(layout, member);
   if (daemon === undefined || daemon.state === 'gone') {
     setLimit(cgroup, resource, amount);
@@ -55,8 +59,13 @@ export function beginLimit(layout: ClusterLayout, step: LimitStep): void {
 }
 
 export function endLimit(layout: ClusterLayout, { member, resource, cgroup }: LimitStep): void {
-  if (cgroup === undefined) return;
+  if (cgroup === undefined) {
+    return;
+  }
   const others = limitsOf(layout, member).filter((other) => other.resource !== resource);
-  if (others.some((other) => other.cgroup.folder === cgroup.folder)) clearLimit(cgroup, resource);
-  else removeCgroup(cgroup);
+  if (others.some((other) => other.cgroup.folder === cgroup.folder)) {
+    clearLimit(cgroup, resource);
+  } else {
+    removeCgroup(cgroup);
+  }
 }

@@ -29,7 +29,9 @@ test('the page needs its secret URL, and streams new log events', async () => {
     expect((await fetch(address)).headers.get('content-security-policy')).toContain("script-src 'sha256-");
 
     const { body } = await fetch(`${address}events`);
-    if (body === null) throw new Error('no events');
+    if (body === null) {
+      throw new Error('no events');
+    }
     const told: TimelineEvent[] = [];
     let text = '';
     let sent = false;
@@ -49,7 +51,9 @@ test('the page needs its secret URL, and streams new log events', async () => {
           await appendFile(log, line('boring') + line('serving'));
         }
       }
-      if (told.length > 0) break;
+      if (told.length > 0) {
+        break;
+      }
     }
     expect(told).toMatchObject([{ lane: 'scheduler-1', text: 'serving' }]);
   } finally {

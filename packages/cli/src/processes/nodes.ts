@@ -34,11 +34,15 @@ export async function startNode(context: Context, layout: ClusterLayout, node: s
     // The command that held the lock may have changed the nodes or their flags.
     const config = requireConfig(layout);
     const addresses = nodeAddresses(config, nodeNames(config).indexOf(node));
-    if (addresses.length > 0) await filterNeighbours(context, dockerAt(host), config, layout);
+    if (addresses.length > 0) {
+      await filterNeighbours(context, dockerAt(host), config, layout);
+    }
     const anchor = addresses.length > 0 ? await bootNode(context, dockerAt(host), layout, node, addresses) : 0;
     const specs = daemonSpecs(config, layout, readHostInfo(context)).filter((spec) => spec.node === node);
     for (const spec of specs.filter(({ kind }) => kind === 'containerd')) {
-      if (await restartDaemon(context, layout, spec)) await prepareContainerd(context, layout, config, node, anchor);
+      if (await restartDaemon(context, layout, spec)) {
+        await prepareContainerd(context, layout, config, node, anchor);
+      }
     }
     await Promise.all(specs.map((spec) => restartDaemon(context, layout, spec)));
   });

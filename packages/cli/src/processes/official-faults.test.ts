@@ -18,6 +18,9 @@ test.each([
 ])('%j on %j as user %d: %s', (step, official, userId, refusal) => {
   const experiment = readExperiment('test', JSON.stringify({ title: 'test', steps: [step] }));
   const check = () => checkOfficialExperiment({ userId, platform: 'linux' }, experiment, official);
-  if (refusal === undefined) expect(check).not.toThrow();
-  else expect(check).toThrow(refusal);
+  if (refusal === undefined) {
+    expect(check).not.toThrow();
+  } else {
+    expect(check).toThrow(refusal);
+  }
 });

@@ -35,15 +35,18 @@ export function checkOfficialFault(
       'Cannot inject a fault on docker: the official kubelet runs on containerd, which you can kill or pause',
     );
   }
-  if (component === undefined || fromOutside.includes(kind)) return;
+  if (component === undefined || fromOutside.includes(kind)) {
+    return;
+  }
   const refusal = `Cannot inject the fault "${kind}" on the official ${officialComponents[component].program}`;
   if (kind !== 'partition' && kind !== 'packet-loss') {
     throw new Failure(
       `${refusal}: only Wherry's daemons can inject it, and from outside there are kill, pause, partition, packet-loss, limit-cpu and limit-memory`,
     );
   }
-  if (userId !== 0 || platform !== 'linux')
+  if (userId !== 0 || platform !== 'linux') {
     throw new Failure(`${refusal}: its packets are dropped with nftables, which takes root on Linux`);
+  }
 }
 
 /** @throws Failure for the first step that cannot work with these programs */
@@ -53,15 +56,21 @@ export function checkOfficialExperiment(
   official: readonly OfficialComponent[],
 ): void {
   for (const step of allSteps(steps)) {
-    if (step.kind === 'fault') checkOfficialFault(host, step.request, official);
-    if (commandOf(step).startsWith('store recover') && official.includes('etcd'))
+    if (step.kind === 'fault') {
+      checkOfficialFault(host, step.request, official);
+    }
+    if (commandOf(step).startsWith('store recover') && official.includes('etcd')) {
       throw new Failure(`Cannot run ${name} on the official etcd: "wherry store recover" works on Wherry's store only`);
-    if (commandOf(step).includes('--etcd-arg check-quorum') && official.includes('etcd'))
+    }
+    if (commandOf(step).includes('--etcd-arg check-quorum') && official.includes('etcd')) {
       throw new Failure(`Cannot run ${name} on the official etcd: it has no flag that switches check-quorum off`);
+    }
   }
 }
 
 function commandOf(step: Experiment['steps'][number]): string {
-  if (step.kind === 'run') return step.command;
+  if (step.kind === 'run') {
+    return step.command;
+  }
   return 'condition' in step && step.condition.kind === 'run' ? step.condition.run : '';
 }

@@ -61,11 +61,17 @@ export function processFaults(context: Context, layout: ClusterLayout): Pick<Clu
     startEngine: () => withLock(layout, context.pid, () => restartEngine(context)),
     async planFault(request, id) {
       const pod = targetedPod(request);
-      if (pod !== undefined) return { steps: [await planOnPod(layout, request, pod, id)], members: [] };
+      if (pod !== undefined) {
+        return { steps: [await planOnPod(layout, request, pod, id)], members: [] };
+      }
       const config = readConfig(layout);
       checkOfficialFault(context, request, chosenComponents(undefined, config?.official));
-      if (isLimit(request.kind)) requireCgroups(context);
-      if (killsEngine(request)) requireOwnEngine(context);
+      if (isLimit(request.kind)) {
+        requireCgroups(context);
+      }
+      if (killsEngine(request)) {
+        requireOwnEngine(context);
+      }
       // containerd has no fault hooks, and no connections to other daemons that could be cut.
       const isFromOutside = request.kind === 'kill' || request.kind === 'pause' || isLimit(request.kind);
       const members = (await withLeadersFor(request.targets, await readMembers(context, layout), leads))
@@ -73,7 +79,9 @@ export function processFaults(context: Context, layout: ClusterLayout): Pick<Clu
         .map((member) => ({ ...member, unbreakablePeers: unbreakablePeers(member, config?.runtime) }));
       const steps = asUserError(() => planFault(request, members, dockerHost(context).replace('unix://', ''), id));
       asUserError(() => rejectSecondLimit(steps, limitsOf(layout)));
-      for (const step of steps) requireInjectable(layout, step);
+      for (const step of steps) {
+        requireInjectable(layout, step);
+      }
       return { steps: steps.map((step) => (isLimitStep(step) ? withCgroup(layout, step) : step)), members };
     },
   };
@@ -86,7 +94,9 @@ function hasHooks(layout: ClusterLayout, daemon: string): boolean {
 
 /** @throws Failure for a step inside a daemon that does not read the record of faults */
 function requireInjectable(layout: ClusterLayout, step: FaultStep): void {
-  if (step.act !== 'inject' || hasHooks(layout, step.member)) return;
+  if (step.act !== 'inject' || hasHooks(layout, step.member)) {
+    return;
+  }
   throw new Failure(
     `Cannot break ${step.member} from inside: it runs without --enable-fault-injection. Allow it with ${hintFor(layout, 'up --enable-fault-injection')}`,
   );
@@ -94,8 +104,14 @@ function requireInjectable(layout: ClusterLayout, step: FaultStep): void {
 
 /** Wherry's daemons apply link faults only as clients of the store, the API or Docker. nftables applies them to any connection. */
 function unbreakablePeers({ name, kind, group }: Member, runtime = 'docker'): readonly string[] {
-  if (group !== undefined) return [];
-  if (name === 'balancer') return ['apiserver'];
-  if (kind === 'kubelet') return runtime === 'docker' ? [] : ['docker'];
+  if (group !== undefined) {
+    return [];
+  }
+  if (name === 'balancer') {
+    return ['apiserver'];
+  }
+  if (kind === 'kubelet') {
+    return runtime === 'docker' ? [] : ['docker'];
+  }
   return ['kubelet', 'hollow-nodes', 'metrics-server'];
 }

@@ -20,7 +20,9 @@ export const localAddresses = ({ bindAddress = LOOPBACK }: HasBindAddress): read
 
 /** The addresses that the API listens on: those of the single API server, or of the balancer. */
 export function apiAddresses(config: ClusterConfig): readonly string[] {
-  if (config.bindAddress === ALL_ADDRESSES) return [ALL_ADDRESSES];
+  if (config.bindAddress === ALL_ADDRESSES) {
+    return [ALL_ADDRESSES];
+  }
   const gateway = nodeNetwork(config)?.gateway;
   return [...new Set([...localAddresses(config), ...(gateway === undefined ? [] : [gateway])])];
 }
@@ -44,7 +46,9 @@ const loopbackSubnet = { cidr: '127.0.0.0/24', gateway: LOOPBACK };
 /** One address per API server if there are several; empty for a single one. */
 export function serverAddresses(config: ClusterConfig): readonly string[] {
   const { apiservers } = config;
-  if (apiservers === 1) return [];
+  if (apiservers === 1) {
+    return [];
+  }
   const subnet = isPrivate(config) ? nodeNetwork(config) : config.subnet;
   return Array.from({ length: apiservers }, (_, index) => serverAddress(subnet ?? loopbackSubnet, index));
 }

@@ -131,13 +131,17 @@ export async function writeKubeconfigs(
   await allSettledOrThrow(
     files.map(async ({ path, user, identity, server }) => {
       const pair = await readPair(layout.pki, identity);
-      if (pair === undefined) throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
+      if (pair === undefined) {
+        throw new Failure(`Cannot write ${path}: certificate ${identity} is missing`);
+      }
       const options = { cluster: `wherry-${cluster}`, user, server, authority, identity: pair };
       if (path === layout.kubeconfig) {
         return updateKubeconfig(path, renderMergeableKubeconfig(options), say);
       }
       const text = renderKubeconfig(options);
-      if ((await readIfExists(path)) !== text) await replaceKubeconfig(path, text);
+      if ((await readIfExists(path)) !== text) {
+        await replaceKubeconfig(path, text);
+      }
     }),
   );
 }

@@ -40,7 +40,9 @@ const hollowNodeAddress = (index: number): string => `${network.first}.${(index 
 export function hollowCertificates({
   hollowNodes = 0,
 }: Pick<ClusterConfig, 'hollowNodes'>): readonly CertificateSpec[] {
-  if (hollowNodes === 0) return [];
+  if (hollowNodes === 0) {
+    return [];
+  }
   const common = { commonName: HOLLOW_USER, organizations: [], signedBy: 'ca', dnsNames: [] } as const;
   const ipAddresses = Array.from({ length: hollowNodes }, (_, index) => hollowNodeAddress(index));
   return [
@@ -53,7 +55,9 @@ export function hollowCertificates({
 }
 
 export function hollowKubeconfigs(config: ClusterConfig, layout: ClusterLayout) {
-  if (config.hollowNodes === undefined) return [];
+  if (config.hollowNodes === undefined) {
+    return [];
+  }
   return [
     { path: kubeconfigFile(layout, DAEMON), user: HOLLOW_USER, identity: CLIENT_NAME, server: localServer(config) },
   ];
@@ -61,9 +65,13 @@ export function hollowKubeconfigs(config: ClusterConfig, layout: ClusterLayout) 
 
 export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: HostInfo): readonly DaemonSpec[] {
   const { hollowNodes } = config;
-  if (hollowNodes === undefined) return [];
+  if (hollowNodes === undefined) {
+    return [];
+  }
   const port = config.ports.hollowProcess;
-  if (port === undefined) throw new Failure(`${layout.config} names no port for its hollow nodes`);
+  if (port === undefined) {
+    throw new Failure(`${layout.config} names no port for its hollow nodes`);
+  }
   const kubeconfig = kubeconfigFile(layout, DAEMON);
   const file = (name: string): string => join(layout.pki, name);
   const serving = (extension: string) => servingNames(hollowNodes).map((name) => file(name) + extension);
@@ -95,6 +103,8 @@ export function hollowSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
 
 /** Binding 0.0.0.0 serves all nodes from one socket. */
 function listenFlags({ bindAddress }: ClusterConfig, { hasLoopbackNetwork }: HostInfo): readonly string[] {
-  if (bindAddress === ALL_ADDRESSES) return [`--address=${ALL_ADDRESSES}`];
+  if (bindAddress === ALL_ADDRESSES) {
+    return [`--address=${ALL_ADDRESSES}`];
+  }
   return [`--address=${LOOPBACK}`, `--listen-on-node-addresses=${hasLoopbackNetwork}`];
 }

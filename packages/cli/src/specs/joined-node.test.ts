@@ -45,7 +45,9 @@ it('may have an address of each family', () => {
   const [kubelet, proxy] = joinedSpecs({ ...node, address }, layout);
   expect(kubelet?.flags).toContain(`--node-ip=${address}`);
   expect([kubelet?.addresses, proxy?.addresses]).toEqual([['192.0.2.13:10350'], ['192.0.2.13:10256']]);
-  for (const spec of [kubelet, proxy]) expect(spec?.flags).toContain('--cluster-cidr=10.244.0.0/16,fd00:10:244::/56');
+  for (const spec of [kubelet, proxy]) {
+    expect(spec?.flags).toContain('--cluster-cidr=10.244.0.0/16,fd00:10:244::/56');
+  }
 });
 
 it('needs no proxy where containers are simulated', () => {
@@ -61,6 +63,9 @@ it.each([
   ['192.0.2.11:0', undefined],
   ['192.0.2.11:99999', undefined],
 ])('joins at %s', (text, expected) => {
-  if (expected === undefined) expect(() => parseEndpoint(text)).toThrow('HOST:PORT');
-  else expect(parseEndpoint(text)).toEqual(expected);
+  if (expected === undefined) {
+    expect(() => parseEndpoint(text)).toThrow('HOST:PORT');
+  } else {
+    expect(parseEndpoint(text)).toEqual(expected);
+  }
 });

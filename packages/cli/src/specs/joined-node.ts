@@ -45,7 +45,9 @@ export function readJoined(layout: ClusterLayout): JoinedNode | undefined {
 
 /** @throws Failure when the folder holds neither a cluster nor a joined node */
 export function requireKnown(layout: ClusterLayout): void {
-  if (readJoined(layout) === undefined) requireConfig(layout);
+  if (readJoined(layout) === undefined) {
+    requireConfig(layout);
+  }
 }
 
 /**

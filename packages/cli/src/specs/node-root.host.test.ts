@@ -28,8 +28,9 @@ beforeEach(async () => {
   const layout = clusterLayout(at('home'), 'a');
   root = join(layout.data, 'node-1');
   script = containerdScriptPath(layout, 'node-1');
-  for (const folder of [at('private'), at('shared'), at('system/below'), dirname(script)])
+  for (const folder of [at('private'), at('shared'), at('system/below'), dirname(script)]) {
     mkdirSync(folder, { recursive: true });
+  }
   writeFileSync(at('private/file'), 'mine');
   writeFileSync(at('system/containerd'), '#!/bin/sh\nexec sh -ec "$1"\n', { mode: 0o755 });
   await prepareNodeFolder(root, 'node-1');

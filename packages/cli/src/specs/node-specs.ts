@@ -129,7 +129,9 @@ function kubelet(config: ClusterConfig, layout: ClusterLayout, host: HostInfo, n
 }
 
 function hostPathFlags({ mounts = [] }: ClusterConfig, layout: ClusterLayout, node: string): readonly string[] {
-  if (sharesAllFiles(mounts)) return [];
+  if (sharesAllFiles(mounts)) {
+    return [];
+  }
   // The kubelet splits its lists at commas, which the cluster's folder may have.
   const ofCluster = [join(layout.data, 'local-path'), layout.cni].map((path) =>
     relative(join(layout.data, node), path),
@@ -143,7 +145,9 @@ function hostPathFlags({ mounts = [] }: ClusterConfig, layout: ClusterLayout, no
 
 /** Nodes of the hollow runtime have no proxy, because their pods receive no traffic. */
 function proxies(config: ClusterConfig, layout: ClusterLayout, node: NodeEndpoint): readonly DaemonSpec[] {
-  if (!node.isVirtual) return [];
+  if (!node.isVirtual) {
+    return [];
+  }
   const kubeconfig = kubeconfigFile(layout, 'proxy');
   return [
     {

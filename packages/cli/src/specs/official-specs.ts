@@ -31,15 +31,21 @@ export function withOfficialProgram(
   }
   const component = componentOfKind(spec.kind, chosenComponents(undefined, config.official));
   const official = component && config.official?.[component];
-  if (component === undefined || official === undefined) return [spec];
-  if (component === 'kubelet') return [officialKubelet(spec, official, config, layout)];
+  if (component === undefined || official === undefined) {
+    return [spec];
+  }
+  if (component === 'kubelet') {
+    return [officialKubelet(spec, official, config, layout)];
+  }
   const flags = spec.flags.filter((flag) => !ownFlags.test(flag));
   const probe = component === 'etcd' ? { path: '/health' } : { scheme: 'https' as const };
   const replaced = withFlags(
     { ...spec, official, flags, probe: { ...spec.probe, ...probe } },
     officialFlags(component, spec, config, layout),
   );
-  if (component === 'apiserver') return [replaced, ...forwarder(spec, config, layout)];
+  if (component === 'apiserver') {
+    return [replaced, ...forwarder(spec, config, layout)];
+  }
   return spec.name === 'controller-manager-1' ? [replaced, ...cloudControllers(spec, config)] : [replaced];
 }
 
@@ -50,8 +56,9 @@ function officialFlags(
   layout: ClusterLayout,
 ): Readonly<Record<string, string>> {
   // Pre-vote is the default since etcd 3.5.
-  if (component === 'etcd')
+  if (component === 'etcd') {
     return { 'client-cert-auth': 'true', 'peer-client-cert-auth': 'true', 'pre-vote': 'true', logger: 'zap' };
+  }
   const common = { 'logging-format': 'json', 'cert-dir': join(layout.data, spec.name) };
   if (component !== 'apiserver') {
     return {
@@ -110,7 +117,9 @@ const boundAddresses = (spec: DaemonSpec): readonly string[] => flagValue(spec, 
 /** kube-apiserver listens on one address, so a balancer listens on the others. */
 function forwarder(spec: DaemonSpec, { ports }: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const [first, ...others] = boundAddresses(spec).map((address) => `${address}:${ports.apiserver}`);
-  if (others.length === 0) return [];
+  if (others.length === 0) {
+    return [];
+  }
   const authority = join(layout.pki, 'ca.crt');
   const flags = [`--listen=${others.join()}`, `--backend=${first}`, `--backend-ca-file=${authority}`];
   return [
@@ -131,7 +140,9 @@ function forwarder(spec: DaemonSpec, { ports }: ClusterConfig, layout: ClusterLa
  * controller-manager plays that part, with these controllers only. It shares the first controller-manager's port number.
  */
 function cloudControllers(manager: DaemonSpec, config: ClusterConfig): readonly DaemonSpec[] {
-  if (nodeNetwork(config) === undefined) return [];
+  if (nodeNetwork(config) === undefined) {
+    return [];
+  }
   const probe = { scheme: 'http', host: '127.0.0.2', port: manager.probe.port } as const;
   const addresses = [`${probe.host}:${probe.port}`];
   const kind = 'cloud-controller-manager';

@@ -55,13 +55,19 @@ export interface PortRequest extends Pick<ClusterConfig, 'stores' | 'schedulers'
 export async function choosePorts(request: PortRequest): Promise<Ports> {
   const { recorded, isDefault, held } = request;
   const allocator = new PortAllocator(request);
-  for (const port of request.taken ?? []) allocator.take(port);
-  for (const { port } of request.published ?? []) allocator.take(port);
+  for (const port of request.taken ?? []) {
+    allocator.take(port);
+  }
+  for (const { port } of request.published ?? []) {
+    allocator.take(port);
+  }
   const apiserver =
     request.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, request.random, request.isFree));
   allocator.take(apiserver);
   // So that no other cluster draws these. If one has, the check of the user's ports reports it.
-  if (request.isFree === undefined) await reservePorts([apiserver, request.published?.map(({ port }) => port)]);
+  if (request.isFree === undefined) {
+    await reservePorts([apiserver, request.published?.map(({ port }) => port)]);
+  }
   const stores: StorePorts[] = [];
   for (let index = 0; index < request.stores; index++) {
     stores.push(await allocator.store(`store-${index + 1}`, recorded?.stores[index], index));
@@ -129,22 +135,26 @@ export async function chooseApiserverPort(
     const port = isDefault
       ? defaultPorts.apiserver + tries
       : RANDOM_PORTS_FROM + random.integer(RANDOM_PORTS_COUNT - 1);
-    if (isPortFree === undefined ? (await reservePort(port)) && (await isFree(port)) : await isPortFree(port))
+    if (isPortFree === undefined ? (await reservePort(port)) && (await isFree(port)) : await isPortFree(port)) {
       return port;
+    }
   }
   throw new Failure(`Cannot find a free port from ${isDefault ? defaultPorts.apiserver : RANDOM_PORTS_FROM} on`);
 }
 
 async function published(request: PortRequest, allocator: PortAllocator): Promise<Pick<Ports, 'published'>> {
   const ports = [];
-  for (const { port, target, health } of request.published ?? [])
+  for (const { port, target, health } of request.published ?? []) {
     ports.push({ port, target, health: await allocator.port(publisherName(port), health, undefined) });
+  }
   return ports.length === 0 ? {} : { published: ports };
 }
 
 async function hollowProcess(request: PortRequest, allocator: PortAllocator): Promise<Pick<Ports, 'hollowProcess'>> {
   const previous = request.recorded?.hollowProcess;
-  if (!request.hollowProcess) return previous === undefined ? {} : { hollowProcess: previous };
+  if (!request.hollowProcess) {
+    return previous === undefined ? {} : { hollowProcess: previous };
+  }
   return { hollowProcess: await allocator.port('hollow-nodes', previous, undefined, 2) };
 }
 
@@ -153,7 +163,9 @@ async function verticalPodAutoscaler(
   allocator: PortAllocator,
 ): Promise<Pick<Ports, 'verticalPodAutoscaler'>> {
   const previous = request.recorded?.verticalPodAutoscaler;
-  if (!request.verticalPodAutoscaler) return previous === undefined ? {} : { verticalPodAutoscaler: previous };
+  if (!request.verticalPodAutoscaler) {
+    return previous === undefined ? {} : { verticalPodAutoscaler: previous };
+  }
   return { verticalPodAutoscaler: await allocator.port('vertical-pod-autoscaler', previous, undefined) };
 }
 
@@ -200,12 +212,20 @@ class PortAllocator {
       const random = RANDOM_PORTS_FROM + this.#request.random.integer(RANDOM_PORTS_COUNT - count);
       const port = tries === 0 && preferred !== undefined ? preferred : random;
       const range = Array.from({ length: count }, (_, index) => port + index);
-      if (range.some((candidate) => this.#chosen.has(candidate))) continue;
+      if (range.some((candidate) => this.#chosen.has(candidate))) {
+        continue;
+      }
       const reserved = this.#request.isFree === undefined ? await Promise.all(range.map(reservePort)) : [];
       // The library's supervisor holds the reservations of its cluster's recorded ports.
-      if (port !== recorded && reserved.includes(false)) continue;
-      if (!(await Promise.all(range.map(this.#isFree))).every((free) => free)) continue;
-      for (const candidate of range) this.#chosen.add(candidate);
+      if (port !== recorded && reserved.includes(false)) {
+        continue;
+      }
+      if (!(await Promise.all(range.map(this.#isFree))).every((free) => free)) {
+        continue;
+      }
+      for (const candidate of range) {
+        this.#chosen.add(candidate);
+      }
       return port;
     }
     throw new Failure(`Cannot find a free port from ${RANDOM_PORTS_FROM} to ${RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT}`);
@@ -213,7 +233,9 @@ class PortAllocator {
 
   /** For a port on the cluster's own gateway address, where only a listener on all addresses can conflict. */
   async ownAddressPort(daemon: string, recorded: number | undefined, defaultPort: number): Promise<number> {
-    if (recorded !== undefined && this.#request.held.has(daemon)) return recorded;
+    if (recorded !== undefined && this.#request.held.has(daemon)) {
+      return recorded;
+    }
     const preferred = recorded ?? defaultPort;
     const isFreeHere = this.#request.isFree ?? isFreeOnLoopback;
     return (await isFreeHere(preferred)) ? preferred : this.port(daemon, undefined, undefined);
@@ -253,10 +275,13 @@ function isFreeEverywhere(port: number): Promise<boolean> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once('error', (error: NodeJS.ErrnoException) => {
-      if (error.code === 'EADDRINUSE') resolve(false);
-      else if (error.code === 'EACCES')
+      if (error.code === 'EADDRINUSE') {
+        resolve(false);
+      } else if (error.code === 'EACCES') {
         reject(new Failure(`Port ${port} may only be opened by root: choose another with --port`));
-      else reject(error);
+      } else {
+        reject(error);
+      }
     });
     server.listen({ port, host: '0.0.0.0', exclusive: true }, () => server.close(() => resolve(true)));
   });

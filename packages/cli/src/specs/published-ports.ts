@@ -31,10 +31,15 @@ export function changePublished<T extends PublishedPort>(
         `Cannot use --publish ${JSON.stringify(change)}: write a TCP port as 30080 or 8080:30080, or 8080- to remove one`,
       );
     }
-    if (removed === undefined) ports.set(port, { ...ports.get(port), port, target });
-    else ports.delete(port);
+    if (removed === undefined) {
+      ports.set(port, { ...ports.get(port), port, target });
+    } else {
+      ports.delete(port);
+    }
   }
-  if (ports.size > PUBLISHED_MAX) throw new Failure(`Cannot publish ${ports.size} ports: at most ${PUBLISHED_MAX}`);
+  if (ports.size > PUBLISHED_MAX) {
+    throw new Failure(`Cannot publish ${ports.size} ports: at most ${PUBLISHED_MAX}`);
+  }
   return [...ports.values()];
 }
 
@@ -44,7 +49,9 @@ export function changePublished<T extends PublishedPort>(
  */
 export function publisherSpecs(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const gateway = nodeNetwork(config)?.gateway;
-  if (gateway === undefined) return [];
+  if (gateway === undefined) {
+    return [];
+  }
   const nodes = nodeNames(config).flatMap((_, index) => nodeAddresses(config, index).slice(0, 1));
   const { ingress } = config.ports;
   return (config.ports.published ?? []).map(({ port, target, health }, index) => {

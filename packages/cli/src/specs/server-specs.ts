@@ -167,7 +167,9 @@ function apiserver(config: ClusterConfig, layout: ClusterLayout, listener: Liste
 /** The certificate for health checks of API servers, if the user's flags may refuse anonymous ones. */
 function healthClient(config: ClusterConfig, layout: ClusterLayout): Probe['client'] {
   const names = Object.keys(config.extraFlags?.apiserver ?? {});
-  if (!names.some((name) => /^(anonymous-auth|authentication-config|authorization-)/.test(name))) return undefined;
+  if (!names.some((name) => /^(anonymous-auth|authentication-config|authorization-)/.test(name))) {
+    return undefined;
+  }
   const path = join(layout.pki, 'apiserver-kubelet-client');
   return { cert: `${path}.crt`, key: `${path}.key` };
 }

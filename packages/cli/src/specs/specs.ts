@@ -44,9 +44,13 @@ export function daemonSpecs(config: ClusterConfig, layout: ClusterLayout, host: 
     .flatMap((spec) => withOfficialProgram(spec, config, layout))
     .map((spec) => withFailureMode(spec, config))
     .map((spec) => withExtraFlags(spec, config.extraFlags));
-  if (config.faultInjection !== true) return specs;
+  if (config.faultInjection !== true) {
+    return specs;
+  }
   return specs.map((spec) => {
-    if (!isOwnProgram(spec)) return spec;
+    if (!isOwnProgram(spec)) {
+      return spec;
+    }
     const flags = [
       `--enable-fault-injection=${faultSocket(layout, spec.name)}`,
       `--fault-records=${faultsFolder(layout)}`,
@@ -159,7 +163,9 @@ function controllerManager(
 /** DNS runs only if pods have a network. Each server adds itself to the endpoints of the kube-dns Service. */
 function dns(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
-  if (addresses.length === 0) return [];
+  if (addresses.length === 0) {
+    return [];
+  }
   const { dns: first, dnsHealth, moreDns = [] } = config.ports;
   const kubeconfig = kubeconfigFile(layout, 'dns');
   return [{ port: first, health: dnsHealth }, ...moreDns].slice(0, config.dns ?? 1).map(({ port, health }, index) => ({
@@ -186,7 +192,9 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostI
   const address = nodeNetwork(config)?.gateway ?? publicAddress(config, host);
   const nodes = config.nodes + (config.hollowNodes ?? 0);
   const port = config.ports.metricsServer;
-  if (nodes === 0) return [];
+  if (nodes === 0) {
+    return [];
+  }
   const kubeconfig = kubeconfigFile(layout, 'metrics-server');
   const file = (name: string): string => join(layout.pki, name);
   return [
@@ -215,7 +223,9 @@ function metricsServer(config: ClusterConfig, layout: ClusterLayout, host: HostI
  */
 function localPath(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const port = config.ports.localPath;
-  if (config.nodes === 0 && config.hollowNodes === undefined) return [];
+  if (config.nodes === 0 && config.hollowNodes === undefined) {
+    return [];
+  }
   const kubeconfig = kubeconfigFile(layout, 'local-path');
   return [
     {
@@ -239,7 +249,9 @@ function localPath(config: ClusterConfig, layout: ClusterLayout): readonly Daemo
 function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const addresses = nodeNetworks(config).map(({ gateway }) => gateway);
   const ports = config.ports.ingress;
-  if (addresses.length === 0) return [];
+  if (addresses.length === 0) {
+    return [];
+  }
   const kubeconfig = kubeconfigFile(layout, 'ingress');
   return [
     {
@@ -263,7 +275,9 @@ function ingress(config: ClusterConfig, layout: ClusterLayout): readonly DaemonS
 /** Optional. Its webhook listens on loopback, because all API servers run on this host. */
 function verticalPodAutoscaler(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const port = config.ports.verticalPodAutoscaler;
-  if (config.verticalPodAutoscaler !== true || port === undefined) return [];
+  if (config.verticalPodAutoscaler !== true || port === undefined) {
+    return [];
+  }
   const kubeconfig = kubeconfigFile(layout, 'vertical-pod-autoscaler');
   const file = (name: string): string => join(layout.pki, name);
   return [

@@ -29,14 +29,19 @@ function readDaemon(pid: number): HostDaemon | undefined {
   const command = readList('cmdline');
   const program = command.slice(1).find((argument) => !argument.startsWith('-')) ?? '';
   const kind = daemonKindAt(program);
-  if (kind === undefined || !/\/node[^/]*$/.test(command[0] ?? '')) return undefined;
+  if (kind === undefined || !/\/node[^/]*$/.test(command[0] ?? '')) {
+    return undefined;
+  }
   const isHere = readlinkSync(procPath('ns/net')) === readlinkSync('/proc/self/ns/net');
   const identity = identify(pid);
-  if (identity === undefined || !isHere || statSync(procPath('')).uid !== statSync('/proc/self').uid) return undefined;
+  if (identity === undefined || !isHere || statSync(procPath('')).uid !== statSync('/proc/self').uid) {
+    return undefined;
+  }
   const folder = readlinkSync(procPath('cwd'));
   // Skip daemons of `wherry up` and `wherry join`: restarting one from here would invalidate its record.
-  if (['cluster.json', 'joined.json'].flatMap(withCopy).some((file) => existsSync(join(folder, file))))
+  if (['cluster.json', 'joined.json'].flatMap(withCopy).some((file) => existsSync(join(folder, file)))) {
     return undefined;
+  }
   return {
     kind,
     process: identity,

@@ -20,11 +20,15 @@ import { type HostDaemon, hostDaemons } from './host-daemons.ts';
 
 /** This machine as a standalone host (docs/operate/three-hosts.md). Its daemons are named by their kind. */
 export function standaloneHost(caller: Context): Cluster {
-  if (caller.platform !== 'linux') throw new Failure(`--host needs Linux, and this is ${caller.platform}`);
+  if (caller.platform !== 'linux') {
+    throw new Failure(`--host needs Linux, and this is ${caller.platform}`);
+  }
   const folder = outsideFolder(caller, 'host');
   const kubeconfig = kubeconfigFile(caller, {});
   const signal = async (kind: string, signal: NodeJS.Signals) => {
-    for (const daemon of ofKind(kind)) signalProcess(daemon.process, signal);
+    for (const daemon of ofKind(kind)) {
+      signalProcess(daemon.process, signal);
+    }
   };
   const daemons = async () => [...hostDaemons().map(stateOfDaemon), ...killedDaemons(folder)];
   const members = async () => Promise.all((await daemons()).map(toMember));
@@ -47,7 +51,9 @@ export function standaloneHost(caller: Context): Cluster {
       const found = await members();
       const steps = asUserError(() => planOnHost(request, found, id));
       const isAmbiguous = steps.some((step) => 'member' in step && ofKind(step.member).length > 1);
-      if (isAmbiguous) throw new Failure(`"${request.targets[0]}" is ambiguous: several of one kind run on this host`);
+      if (isAmbiguous) {
+        throw new Failure(`"${request.targets[0]}" is ambiguous: several of one kind run on this host`);
+      }
       return { steps };
     },
   }));
@@ -73,19 +79,26 @@ async function toMember(daemon: DaemonState): Promise<Member> {
 
 async function kill(context: Context, folder: string, kind: string): Promise<void> {
   const [daemon] = ofKind(kind);
-  if (daemon === undefined) return;
+  if (daemon === undefined) {
+    return;
+  }
   await writeAtomically(killedFile(folder, kind), JSON.stringify(daemon), 0o600);
   await killProcess(context, daemon.process);
   // Otherwise systemd would restart it after two seconds.
-  if (daemon.unit !== undefined) await runProgram('systemctl', ['stop', daemon.unit], context);
+  if (daemon.unit !== undefined) {
+    await runProgram('systemctl', ['stop', daemon.unit], context);
+  }
 }
 
 async function start(context: Context, folder: string, kind: string): Promise<boolean> {
   const file = killedFile(folder, kind);
-  if (!existsSync(file)) return false;
+  if (!existsSync(file)) {
+    return false;
+  }
   const daemon: HostDaemon = JSON.parse(await readFile(file, 'utf8'));
-  if (daemon.unit !== undefined) await runProgram('systemctl', ['start', daemon.unit], context);
-  else if (ofKind(kind).length === 0) {
+  if (daemon.unit !== undefined) {
+    await runProgram('systemctl', ['start', daemon.unit], context);
+  } else if (ofKind(kind).length === 0) {
     const path = daemon.log ?? join(folder, `${kind}.log`);
     await spawnDetached(daemon.command, { cwd: daemon.folder, env: daemon.environment }, { path, flags: 'a' });
   }

@@ -194,9 +194,13 @@ const schema: JSONSchemaType<
  */
 export function readCheckedConfig(layout: ClusterLayout): ClusterConfig | undefined {
   const config: unknown = unlessDamaged(() => readConfig(layout));
-  if (config === undefined) return undefined;
+  if (config === undefined) {
+    return undefined;
+  }
   const ajv = new Ajv({ allErrors: true, formats: { cidr: (text) => parseCidr(text) !== undefined } });
-  if (ajv.validate(schema, config)) return config as ClusterConfig;
+  if (ajv.validate(schema, config)) {
+    return config as ClusterConfig;
+  }
   const errors = ajv.errorsText(ajv.errors, { dataVar: 'cluster', separator: '; ' });
   throw new Failure(
     `${layout.config} is damaged: ${errors}. Repair it, or delete it: ${hintFor(layout, 'up')} then writes it anew and keeps the cluster's data`,

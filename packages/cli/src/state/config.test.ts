@@ -43,8 +43,9 @@ test('checkFlags accepts unchanged values, and more nodes', () => {
     { nodes: 5 },
     { runtime: 'docker' },
     { apiservers: 2, schedulers: 3 },
-  ] as const)
+  ] as const) {
     checkFlags(flags, recorded);
+  }
   checkFlags({ nodes: 0, stores: 7, runtime: 'hollow' }, undefined);
 });
 

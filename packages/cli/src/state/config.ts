@@ -217,21 +217,31 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
     ['name server', 'dns', flags.dns, 1],
   ] as const;
   for (const [component, flag, count, min] of replicaFlags) {
-    if (count === undefined) continue;
-    if (count < min) throw new Failure(`Cannot start ${count} ${component}s: a cluster needs one (--${flag} 1)`);
-    if (count > REPLICAS_MAX)
+    if (count === undefined) {
+      continue;
+    }
+    if (count < min) {
+      throw new Failure(`Cannot start ${count} ${component}s: a cluster needs one (--${flag} 1)`);
+    }
+    if (count > REPLICAS_MAX) {
       throw new Failure(`Cannot start ${count} ${component}s: at most ${REPLICAS_MAX} (--${flag} ${REPLICAS_MAX})`);
+    }
   }
-  if (changeDisabled(recorded?.disabled, flags.disable).includes('dns') && flags.dns !== undefined)
+  if (changeDisabled(recorded?.disabled, flags.disable).includes('dns') && flags.dns !== undefined) {
     throw new Failure('Cannot use --dns while the add-on is disabled: "--disable dns-" enables it');
+  }
   checkStores(flags.stores, recorded);
   parseRangeFlags(flags);
   const { nodes, hollowNodes } = flags;
-  if (hollowNodes !== undefined && hollowNodes > HOLLOW_NODES_MAX)
+  if (hollowNodes !== undefined && hollowNodes > HOLLOW_NODES_MAX) {
     throw new Failure(`Cannot start ${hollowNodes} hollow nodes: at most ${HOLLOW_NODES_MAX}`);
-  if (nodes !== undefined && nodes > NODES_MAX)
+  }
+  if (nodes !== undefined && nodes > NODES_MAX) {
     throw new Failure(`Cannot start ${nodes} nodes: at most ${NODES_MAX} on one machine`);
-  if (recorded === undefined) return;
+  }
+  if (recorded === undefined) {
+    return;
+  }
   if (nodes !== undefined && nodes < recorded.nodes) {
     throw new Failure(
       `Cannot shrink cluster "${recorded.name}" from ${counted(recorded.nodes, 'node')} to ${nodes}: stop one with ${hintFor(recorded, 'node kill')}, or start over with ${hintFor(recorded, 'down --delete')}`,
@@ -253,10 +263,15 @@ export function checkFlags(flags: UpFlags, recorded: ClusterConfig | undefined):
 
 /** An even number of members tolerates no more failures than one fewer; more than seven only slow down writes. */
 function checkStores(stores: number | undefined, recorded: ClusterConfig | undefined): void {
-  if (stores === undefined) return;
-  if (!storeCounts.includes(stores))
+  if (stores === undefined) {
+    return;
+  }
+  if (!storeCounts.includes(stores)) {
     throw new Failure(`Cannot start ${counted(stores, 'store')}: a store has 1, 3, 5 or 7 members (--stores 3)`);
-  if (recorded === undefined || stores === recorded.stores) return;
+  }
+  if (recorded === undefined || stores === recorded.stores) {
+    return;
+  }
   throw new Failure(
     `Cannot change the store of cluster "${recorded.name}" from ${recorded.stores} to ${counted(stores, 'member')}: its members are fixed when it is made. Use another --name, or start over with ${hintFor(recorded, 'down --delete')}`,
   );

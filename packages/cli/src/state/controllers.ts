@@ -20,7 +20,9 @@ export const controllersForNodes: readonly string[] = Object.keys(olderNames);
 export function runsController({ controllerManagers, extraFlags }: Controllers, controller: Controller): boolean {
   const entries = (extraFlags?.['controller-manager']?.['controllers'] ?? '*').split(',');
   const names = [controller, olderNames[controller]];
-  if (controllerManagers === 0 || names.some((name) => entries.includes(`-${name}`))) return false;
+  if (controllerManagers === 0 || names.some((name) => entries.includes(`-${name}`))) {
+    return false;
+  }
   return [...names, '*'].some((name) => entries.includes(name));
 }
 

@@ -24,7 +24,9 @@ export type DaemonKind = ProgramKind | 'cloud-controller-manager' | 'containerd'
 
 /** @throws Failure for containerd, which is no program of Wherry's */
 export function programOf(kind: DaemonKind): ProgramKind {
-  if (kind === 'containerd') throw new Failure('containerd is not one of the programs of wherry');
+  if (kind === 'containerd') {
+    throw new Failure('containerd is not one of the programs of wherry');
+  }
   return kind === 'cloud-controller-manager' ? 'controller-manager' : kind;
 }
 
@@ -73,7 +75,9 @@ export interface Probe {
  */
 export function flagValue(spec: DaemonSpec, name: string): string {
   const value = findFlag(spec, name);
-  if (value === undefined) throw new Failure(`${spec.name} has no flag --${name}`);
+  if (value === undefined) {
+    throw new Failure(`${spec.name} has no flag --${name}`);
+  }
   return value;
 }
 

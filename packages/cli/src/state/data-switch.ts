@@ -34,7 +34,9 @@ export async function switchData(layout: ClusterLayout, change: DataSwitch): Pro
 export async function finishDataSwitch(layout: ClusterLayout): Promise<boolean> {
   const file = switchFile(layout);
   const change = readJsonFile<DataSwitch>(file, { renames: [{ from: 'string', to: 'string' }], config: configShape });
-  if (change === 'missing') return false;
+  if (change === 'missing') {
+    return false;
+  }
   if (change === 'damaged') {
     throw new Failure(
       `Cannot finish an interrupted restore or recovery, as ${file} is damaged: delete it and run that command again. The previous data is in ${layout.data}`,
@@ -43,7 +45,9 @@ export async function finishDataSwitch(layout: ClusterLayout): Promise<boolean> 
   for (const rename of change.renames) {
     const from = join(layout.data, rename.from);
     const to = join(layout.data, rename.to);
-    if (existsSync(from) && !existsSync(to)) await renameDurably(from, to);
+    if (existsSync(from) && !existsSync(to)) {
+      await renameDurably(from, to);
+    }
   }
   await writeConfig(layout, change.config);
   await rm(file);

@@ -29,8 +29,11 @@ export function changeDisabled(
       const guess = name.endsWith('-') ? undefined : didYouMean(name, optionalAddons);
       throw new Failure(`Cannot use --disable ${JSON.stringify(change)}${guess ?? listed}`);
     }
-    if (name === change) disabled.add(addon);
-    else disabled.delete(addon);
+    if (name === change) {
+      disabled.add(addon);
+    } else {
+      disabled.delete(addon);
+    }
   }
   return optionalAddons.filter((addon) => disabled.has(addon));
 }

@@ -64,7 +64,9 @@ export async function keepKeys(folder: string, keys: readonly EncryptionKey[]): 
     // Two keys may have one name.
     const path = join(folder, `${key.name}-${createHash('sha256').update(key.secret).digest('hex').slice(0, 8)}.json`);
     const text = encryptionConfigText([key]);
-    if (readText(path) !== text) await writeAtomically(path, text);
+    if (readText(path) !== text) {
+      await writeAtomically(path, text);
+    }
   }
 }
 
@@ -78,12 +80,18 @@ export async function writeEncryptionKeys(layout: ClusterLayout, keys: readonly 
 export function encryptionConfigState({
   encryptionConfig: path,
 }: ClusterLayout): 'missing' | 'damaged' | 'edited' | 'whole' {
-  if (!existsSync(path)) return 'missing';
+  if (!existsSync(path)) {
+    return 'missing';
+  }
   const text = readText(path);
   const keys = keysInFile(path);
-  if (keys.length > 0 && text === encryptionConfigText(keys)) return 'whole';
+  if (keys.length > 0 && text === encryptionConfigText(keys)) {
+    return 'whole';
+  }
   const isJson = text.trimStart().startsWith('{');
-  if (!text.includes('EncryptionConfiguration') || (isJson && readJsonFile(path, {}) === 'damaged')) return 'damaged';
+  if (!text.includes('EncryptionConfiguration') || (isJson && readJsonFile(path, {}) === 'damaged')) {
+    return 'damaged';
+  }
   return 'edited';
 }
 
@@ -97,10 +105,14 @@ export async function addEncryptionKeys(
 ): Promise<readonly EncryptionKey[]> {
   const state = encryptionConfigState(layout);
   const inForce = encryptionConfigInForce(layout) ?? layout.encryptionConfig;
-  if (state === 'edited' || inForce !== layout.encryptionConfig) return [];
+  if (state === 'edited' || inForce !== layout.encryptionConfig) {
+    return [];
+  }
   const current = distinctKeys(state === 'whole' ? keysInFile(layout.encryptionConfig) : keptKeys(layout));
   const all = distinctKeys([...current, ...keys]);
-  if (all.length > current.length) await writeEncryptionKeys(layout, all);
+  if (all.length > current.length) {
+    await writeEncryptionKeys(layout, all);
+  }
   return all.slice(current.length);
 }
 
@@ -110,9 +122,12 @@ export async function addEncryptionKeys(
  */
 export function usesEncryption(layout: ClusterLayout, isAsked: boolean, wasOn: boolean): boolean {
   const state = encryptionConfigState(layout);
-  if (isAsked || state === 'whole' || state === 'edited' || keysInFolder(keptKeysFolder(layout)).length > 0)
+  if (isAsked || state === 'whole' || state === 'edited' || keysInFolder(keptKeysFolder(layout)).length > 0) {
     return true;
-  if (state === 'missing' && !wasOn) return false;
+  }
+  if (state === 'missing' && !wasOn) {
+    return false;
+  }
   throw new Failure(
     `Cannot read this cluster's Secrets without their key, as its file is ${state}: put ${layout.encryptionConfig} back. ${hintFor(layout, 'up --secrets-encryption')} would make a new key, which cannot read them`,
   );
@@ -129,9 +144,13 @@ export async function ensureEncryptionConfig(
   const { encryptionConfig: path } = layout;
   await keepKeys(keptKeysFolder(layout), keysInFile(path));
   const state = encryptionConfigState(layout);
-  if (state === 'whole' || state === 'edited') return 'unchanged';
+  if (state === 'whole' || state === 'edited') {
+    return 'unchanged';
+  }
   const kept = keysInFolder(keptKeysFolder(layout));
-  if (state === 'damaged') await renameDurably(path, `${path}.damaged`);
+  if (state === 'damaged') {
+    await renameDurably(path, `${path}.damaged`);
+  }
   await writeEncryptionKeys(layout, kept.length > 0 ? kept : [newKey()]);
   return kept.length > 0 ? 'repaired' : 'new';
 }
@@ -140,7 +159,9 @@ export async function ensureEncryptionConfig(
 export function encryptionConfigInForce(layout: ClusterLayout): string | undefined {
   const config = unlessDamaged(() => readConfig(layout));
   const own = config?.extraFlags?.apiserver?.['encryption-provider-config'];
-  if (own !== undefined) return own;
+  if (own !== undefined) {
+    return own;
+  }
   const isOn = config?.secretsEncryption === true || existsSync(layout.encryptionConfig);
   return isOn ? layout.encryptionConfig : undefined;
 }

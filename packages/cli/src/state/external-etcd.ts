@@ -39,7 +39,9 @@ export function chooseEtcd(
     (flag) => flag !== undefined,
   );
   const before = recorded?.etcd;
-  if (!hasEtcdFlag && !flags.etcdAdopt && before === undefined) return undefined;
+  if (!hasEtcdFlag && !flags.etcdAdopt && before === undefined) {
+    return undefined;
+  }
   if (flags.stores !== undefined) {
     throw new Failure('Cannot start stores for a cluster that keeps its objects in an etcd: leave out --stores');
   }
@@ -49,10 +51,13 @@ export function chooseEtcd(
     );
   }
   const servers = etcdServers?.split(',').map((url) => url.trim()) ?? before?.servers;
-  if (servers === undefined)
+  if (servers === undefined) {
     throw new Failure('The address of the etcd is missing: add --etcd-servers https://host:2379');
+  }
   const invalid = servers.find((url) => !/^https?:\/\/[^/]+\/?$/.test(url));
-  if (invalid !== undefined) throw new Failure(`Cannot use "${invalid}" of --etcd-servers: write https://host:port`);
+  if (invalid !== undefined) {
+    throw new Failure(`Cannot use "${invalid}" of --etcd-servers: write https://host:port`);
+  }
   const prefix = etcdPrefix ?? before?.prefix;
   const files = {
     cafile: resolveFile('cafile', etcdCafile, before),
@@ -70,8 +75,12 @@ function resolveFile(
   flag: string | undefined,
   before: ExternalEtcd | undefined,
 ): string | undefined {
-  if (flag === undefined) return before?.[name];
+  if (flag === undefined) {
+    return before?.[name];
+  }
   const path = resolve(flag);
-  if (!existsSync(path)) throw new Failure(`Cannot use --etcd-${name} ${path}: there is no such file`);
+  if (!existsSync(path)) {
+    throw new Failure(`Cannot use --etcd-${name} ${path}: there is no such file`);
+  }
   return path;
 }

@@ -18,7 +18,9 @@ const kubeletDefaults = [
  * @param own names of the user's flags
  */
 export function configOverrides(own: readonly string[]): readonly string[] {
-  if (!own.some((name) => configFlags.includes(name))) return [];
+  if (!own.some((name) => configFlags.includes(name))) {
+    return [];
+  }
   return [`--config-overrides=${kubeletDefaults.filter((name) => !own.includes(name)).join()}`];
 }
 

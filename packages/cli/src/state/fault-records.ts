@@ -40,7 +40,9 @@ export async function writeFault(site: Site, record: StoredFault): Promise<void>
 
 /** Takes a fault out of force before its steps are undone. That needs no free space. */
 export async function markEnding(site: Site, { id, isEnding }: StoredFault): Promise<void> {
-  if (!isEnding) await renameDurably(recordFile(site, id), endingFile(site, id));
+  if (!isEnding) {
+    await renameDurably(recordFile(site, id), endingFile(site, id));
+  }
 }
 
 /**
@@ -54,7 +56,9 @@ export async function markEnded(site: Site, record: StoredFault, nowMs: number):
   } finally {
     await removeFaultRecord(site, record.id);
   }
-  if (jsonNamesIn(endedFolder(site)).length <= ENDED_FAULTS_MAX) return;
+  if (jsonNamesIn(endedFolder(site)).length <= ENDED_FAULTS_MAX) {
+    return;
+  }
   for (const { id, steps } of readEnded(site).slice(0, -ENDED_FAULTS_MAX)) {
     await rm(endedFile(site, id), { force: true });
     for (const index of steps.keys()) {

@@ -43,12 +43,22 @@ export function isForeignFolder(layout: ClusterLayout): boolean {
 
 function isForeign(layout: ClusterLayout): boolean {
   const { folder } = layout;
-  if (lstatSync(folder, { throwIfNoEntry: false }) === undefined) return false;
-  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) return true;
-  if (readLocation(folder) !== undefined || hasWholeRecord(layout)) return false;
-  if (membersWithData(layout).length > 0 && existsSync(join(layout.pki, 'ca.crt'))) return false;
+  if (lstatSync(folder, { throwIfNoEntry: false }) === undefined) {
+    return false;
+  }
+  if (!statSync(folder, { throwIfNoEntry: false })?.isDirectory()) {
+    return true;
+  }
+  if (readLocation(folder) !== undefined || hasWholeRecord(layout)) {
+    return false;
+  }
+  if (membersWithData(layout).length > 0 && existsSync(join(layout.pki, 'ca.crt'))) {
+    return false;
+  }
   const names = namesIn(folder).filter((name) => !TRACE.test(name));
-  if (names.length === 0) return false;
+  if (names.length === 0) {
+    return false;
+  }
   const isJoining = existsSync(join(layout.pki, 'ca.crt')) || existsSync(layout.kubeconfigs);
   const hasSigns = holdsCluster(layout) || hasAnyRecord(layout) || isJoining;
   return !hasSigns || !names.every((name) => PART.test(name));
@@ -67,9 +77,13 @@ function hasWholeRecord({ folder }: ClusterLayout): boolean {
  * @throws Failure if it is a link to a cluster that was started under another path
  */
 export function rejectSecondLink(path: string, layout: ClusterLayout, removal: string): void {
-  if (!lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) return;
+  if (!lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink()) {
+    return;
+  }
   const home = dirname(layout.folder);
-  if (basename(path) === layout.name && isSameFolder(dirname(path), home)) return;
+  if (basename(path) === layout.name && isSameFolder(dirname(path), home)) {
+    return;
+  }
   throw new Failure(
     `${path} is only a link to ${realpathSync(path)}: "rm ${shellWord(path)}" deletes the link, and "WHERRY_HOME=${shellWord(home)} ${commandFor(layout, removal)}" the folder`,
   );

@@ -47,7 +47,9 @@ async function atEachRename({ prepare, work, check }) {
     await prepare();
     let left = allowed;
     const spy = vi.spyOn(fs, 'rename').mockImplementation(async (from, to) => {
-      if (left-- <= 0) throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+      if (left-- <= 0) {
+        throw Object.assign(new Error('no space'), { code: 'ENOSPC' });
+      }
       await rename(from, to);
     });
     syncBuiltinESMExports();
@@ -55,7 +57,9 @@ async function atEachRename({ prepare, work, check }) {
     spy.mockRestore();
     syncBuiltinESMExports();
     await check();
-    if (status === 'fulfilled') return allowed;
+    if (status === 'fulfilled') {
+      return allowed;
+    }
   }
 }
 
@@ -96,7 +100,9 @@ test('a key leaves the configuration only when it is kept', async () => {
     work: () => writeEncryptionKeys(layout, [next]),
     check() {
       const [inForce] = keysInFile(layout.encryptionConfig);
-      if (inForce.name !== old.name) expect(keptKeys(layout)).toEqual([next, old]);
+      if (inForce.name !== old.name) {
+        expect(keptKeys(layout)).toEqual([next, old]);
+      }
     },
   });
   expect(steps).toBe(3);

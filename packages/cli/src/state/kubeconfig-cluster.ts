@@ -12,7 +12,9 @@ export function layoutOfKubeconfig(kubeconfig: string): ClusterLayout | undefine
   try {
     return clusterLayout(dirname(folder), basename(folder));
   } catch (error) {
-    if (error instanceof Failure) return undefined;
+    if (error instanceof Failure) {
+      return undefined;
+    }
     throw error;
   }
 }

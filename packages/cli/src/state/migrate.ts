@@ -122,7 +122,9 @@ export function migrateRecord<T extends Partial<RecordOrigin>>(
   folder: string,
   started: () => string | undefined,
 ): T & RecordOrigin {
-  if (stored.folderId !== undefined) return { ...stored, folderId: stored.folderId };
+  if (stored.folderId !== undefined) {
+    return { ...stored, folderId: stored.folderId };
+  }
   // If nothing is at that path any more, the folder was moved here.
   return { ...stored, folderId: folderId(started() ?? folder) ?? folderId(folder), needsStop: true };
 }

@@ -34,8 +34,12 @@ export function chosenComponents(
   flag: string | undefined,
   recorded: OfficialPrograms = {},
 ): readonly OfficialComponent[] {
-  if (flag === undefined) return components.filter((component) => component in recorded);
-  if (flag === 'none') return [];
+  if (flag === undefined) {
+    return components.filter((component) => component in recorded);
+  }
+  if (flag === 'none') {
+    return [];
+  }
   const names = flag.split(',').map((name) => name.trim());
   const unknown = names.find((name) => name !== 'all' && !Object.hasOwn(officialComponents, name));
   if (unknown !== undefined) {

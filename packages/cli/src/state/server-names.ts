@@ -17,8 +17,9 @@ export function addServerNames(recorded: readonly string[] = [], given: readonly
     );
   }
   const names = [...new Set([...recorded, ...added])];
-  if (names.length > NAMES_MAX)
+  if (names.length > NAMES_MAX) {
     throw new Failure(`Cannot use ${names.length} names of --tls-san: at most ${NAMES_MAX}`);
+  }
   return names;
 }
 

@@ -15,6 +15,8 @@ export function storeToken(layout: ClusterLayout, name = layout.name): string {
 
 /** Lets a store that was made under another name start in this folder. */
 export async function keepStoreToken(layout: ClusterLayout, formerName: string): Promise<void> {
-  if (formerName === layout.name || membersWithData(layout).length === 0) return;
+  if (formerName === layout.name || membersWithData(layout).length === 0) {
+    return;
+  }
   await writeAtomically(tokenFile(layout), `${storeToken(layout, formerName)}\n`);
 }

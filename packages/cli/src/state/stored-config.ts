@@ -44,7 +44,9 @@ export function isOwnCluster({ config }: ClusterLayout): boolean {
       accessSync(path, constants.R_OK);
       return true;
     } catch (error) {
-      if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EACCES')) return false;
+      if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EACCES')) {
+        return false;
+      }
       throw error;
     }
   });
@@ -53,8 +55,12 @@ export function isOwnCluster({ config }: ClusterLayout): boolean {
 /** @throws Failure when there is no such cluster; Damaged when there is one without a usable cluster.json */
 export function requireConfig(layout: ClusterLayout): ClusterConfig {
   const config = readConfig(layout);
-  if (config !== undefined) return config;
-  if (hasClusterData(layout)) throw new Damaged(`${layout.config} is missing. ${recoveryAdvice(layout)}`);
+  if (config !== undefined) {
+    return config;
+  }
+  if (hasClusterData(layout)) {
+    throw new Damaged(`${layout.config} is missing. ${recoveryAdvice(layout)}`);
+  }
   const advice = similarCluster(layout) || `: start one with ${hintFor(layout, 'up')}`;
   throw new Failure(`There is no cluster "${layout.name}" in ${layout.folder}${advice}`);
 }

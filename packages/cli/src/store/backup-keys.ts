@@ -28,11 +28,14 @@ export const ENCRYPTED_VALUE = '^k8s:enc:(?:secretbox|aescbc|aesgcm|kms):v[12]:(
  */
 export async function saveBackupKeys(layout: ClusterLayout, keysFile: string | undefined): Promise<string | undefined> {
   const inForce = encryptionConfigInForce(layout);
-  if (inForce === undefined) return undefined;
+  if (inForce === undefined) {
+    return undefined;
+  }
   const needs = (path: string) => `Its encrypted objects cannot be read without the keys in ${path}`;
   const state = encryptionConfigState(layout);
-  if (inForce !== layout.encryptionConfig || state === 'edited')
+  if (inForce !== layout.encryptionConfig || state === 'edited') {
     return `${needs(inForce)}: keep a copy, apart from the backup`;
+  }
   const keys = state === 'whole' ? keysInFile(inForce) : keptKeys(layout);
   if (keysFile === undefined) {
     await keepKeys(backupKeysFolder(layout), keys);
@@ -48,8 +51,9 @@ export async function saveBackupKeys(layout: ClusterLayout, keysFile: string | u
  */
 export function keysOfBackup(backup: string, keysFile: string | undefined): readonly EncryptionKey[] {
   const keys = keysInFile(keysFile ?? keysFileOf(backup));
-  if (keysFile !== undefined && keys.length === 0)
+  if (keysFile !== undefined && keys.length === 0) {
     throw new Failure(existsSync(keysFile) ? `There is no key in ${keysFile}` : `There is no file ${keysFile}`);
+  }
   return keys;
 }
 
@@ -100,7 +104,9 @@ export async function addBackupKeys(
   layout: ClusterLayout,
   keys: readonly EncryptionKey[],
 ): Promise<void> {
-  if (keys.length === 0) return;
+  if (keys.length === 0) {
+    return;
+  }
   for (const { name } of await addEncryptionKeys(layout, keys)) {
     terminal.out(`Added ${name} to ${layout.encryptionConfig}, for the backup's Secrets`);
   }

@@ -52,7 +52,9 @@ function usableConfig(layout: ClusterLayout): ClusterConfig | undefined {
   try {
     return requireConfig(layout);
   } catch (error) {
-    if (error instanceof Damaged && recordedEndpoints(layout).length > 0) return undefined;
+    if (error instanceof Damaged && recordedEndpoints(layout).length > 0) {
+      return undefined;
+    }
     throw error;
   }
 }

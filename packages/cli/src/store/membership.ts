@@ -32,7 +32,9 @@ export function readSlots(layout: ClusterLayout): readonly Slot[] {
 export async function recordMembers(layout: ClusterLayout, isMember: (slot: Slot) => boolean): Promise<void> {
   const slots = readSlots(layout);
   const config = requireConfig(layout);
-  if (config.storeMembers !== undefined && slots.every((slot) => isMember(slot) === slot.isMember)) return;
+  if (config.storeMembers !== undefined && slots.every((slot) => isMember(slot) === slot.isMember)) {
+    return;
+  }
   await writeConfig(layout, { ...config, storeMembers: slots.filter(isMember).map(({ name }) => name) });
 }
 
@@ -76,7 +78,9 @@ export async function setAsideData(context: Context, cluster: string, name: stri
   const slot = storeSlots(layout).find((spec) => spec.name === name);
   const dataDir = slot === undefined ? undefined : flagValue(slot, 'data-dir');
   const isRunning = observeDaemons(layout).some(({ record, state }) => record.spec.name === name && state !== 'gone');
-  if (dataDir === undefined || isRunning || !existsSync(dataDir)) return undefined;
+  if (dataDir === undefined || isRunning || !existsSync(dataDir)) {
+    return undefined;
+  }
   const aside = `${dataDir}.removed-${context.clock.now()}`;
   await renameDurably(dataDir, aside);
   return aside;

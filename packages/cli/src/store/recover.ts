@@ -32,8 +32,11 @@ import { readSlots, storeSlots } from './membership.ts';
  * `wherry store recover`: shows what survived a loss of quorum and what may be lost, then forces a one-member cluster.
  */
 export async function recoverStore(context: Context, site: StoreSite, flags: RecoverFlags): Promise<void> {
-  if (flags.dataDir !== undefined) await recoverDirectory(context, site, flags, resolve(flags.dataDir));
-  else await recoverCluster(context, site, flags);
+  if (flags.dataDir !== undefined) {
+    await recoverDirectory(context, site, flags, resolve(flags.dataDir));
+  } else {
+    await recoverCluster(context, site, flags);
+  }
 }
 
 /** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
@@ -58,7 +61,9 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
   const newest = await confirmRecovery(site, flags, dataDirs, statuses, true);
   await withLockInTurn(context, layout, async () => {
     for (const daemon of observeDaemons(layout)) {
-      if (daemon.record.spec.kind === 'store') await stopDaemon(context, daemon);
+      if (daemon.record.spec.kind === 'store') {
+        await stopDaemon(context, daemon);
+      }
     }
     await killOrphans(context, layout);
     await forceNewCluster(context, newest, flags.bumpRevision ?? SAFE_BUMP_REVISIONS, (draft, suffix) => {
@@ -73,7 +78,9 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
       });
     });
     const [alone] = knownSpecs(layout, readHostInfo(context)).filter(({ kind }) => kind === 'store');
-    if (alone !== undefined) await restartDaemon(context, layout, alone);
+    if (alone !== undefined) {
+      await restartDaemon(context, layout, alone);
+    }
   });
   for (const problem of await waitForStarted(context, layout, [newest.name], true)) {
     context.terminal.err(`  ! ${problem}`);

@@ -51,7 +51,9 @@ export async function restoreWithEtcd(
   let { bumpRevisions } = request;
   if (bumpRevisions > 0 && !(await snapshot('restore', '--help')).includes('--bump-revision')) {
     const problem = `${tool} is too old for --bump-revision`;
-    if (requiresBump) throw new Failure(`Cannot raise the revision: ${problem}`);
+    if (requiresBump) {
+      throw new Failure(`Cannot raise the revision: ${problem}`);
+    }
     context.terminal.err(`Warning: ${problem}, so the revision goes back. Restart the clients that watch this cluster`);
     bumpRevisions = 0;
   }
@@ -92,7 +94,9 @@ async function encryptionKeysIn(file: string): Promise<readonly string[]> {
   let text = '';
   for await (const chunk of createReadStream(file, 'latin1')) {
     text = text.slice(-OVERLAP_CHARACTERS) + chunk;
-    for (const [, name = ''] of text.matchAll(pattern)) names.add(name);
+    for (const [, name = ''] of text.matchAll(pattern)) {
+      names.add(name);
+    }
   }
   return [...names];
 }

@@ -24,8 +24,9 @@ const STAGED_SUFFIX = '.restored';
 
 /** Creates members' data directories from a backup. Existing directories are renamed, never overwritten. */
 export async function restoreSnapshot(context: Context, file: string, flags: RestoreFlags): Promise<void> {
-  if (flags.dataDir !== undefined)
+  if (flags.dataDir !== undefined) {
     return reportRestore(context.terminal, file, await restoreInto(context, file, flags, memberTarget(flags), {}));
+  }
   const layout = clusterLayout(context.home, flags.name);
   await withLockInTurn(context, layout, () => restoreCluster(context, layout, file, flags));
 }
@@ -44,7 +45,9 @@ export function restoreInto(
     ...target,
   };
   const etcd = settings.official?.etcd;
-  if (etcd !== undefined) return restoreWithEtcd(context, etcd.path, request, flags.bumpRevision !== undefined);
+  if (etcd !== undefined) {
+    return restoreWithEtcd(context, etcd.path, request, flags.bumpRevision !== undefined);
+  }
   return operate<Restored>(context, { kind: 'snapshotRestore', ...request, valuePattern: ENCRYPTED_VALUE });
 }
 
@@ -96,14 +99,17 @@ async function restoreCluster(
 
   // Step 5: Report, and start the cluster again if it was running.
   reportRestore(terminal, file, restored);
-  if (previousData.length > 0)
+  if (previousData.length > 0) {
     terminal.out(`The store's previous data is in ${previousData.map(({ to }) => join(layout.data, to)).join(', ')}`);
+  }
   if (etcd !== undefined) {
     terminal.out(
       `Cluster "${layout.name}" has a store of its own now; what is in ${etcd.servers.join(', ')} stays there`,
     );
   }
-  if (!isRunning) return terminal.out(`${hintFor(layout, 'up')} starts the cluster`);
+  if (!isRunning) {
+    return terminal.out(`${hintFor(layout, 'up')} starts the cluster`);
+  }
   try {
     context.signal.throwIfAborted();
     await up(context, layout, {}, progress);
@@ -137,8 +143,9 @@ async function stageData(
     return { restored, keys: findBackupKeys(context, layout, restored.matches, brought, flags.skipKeyCheck === true) };
   } catch (error) {
     await removeStaged();
-    if (context.signal.aborted)
+    if (context.signal.aborted) {
       context.terminal.err(`The backup is not restored, and cluster "${layout.name}" is as it was`);
+    }
     throw error;
   }
 }
@@ -146,7 +153,9 @@ async function stageData(
 function clusterTarget(config: ClusterConfig, layout: ClusterLayout): RestoreTarget {
   const stores = storeSpecs(config, layout);
   const [first] = stores;
-  if (first === undefined) throw new Failure(`Cluster "${layout.name}" has no store on this machine`);
+  if (first === undefined) {
+    throw new Failure(`Cluster "${layout.name}" has no store on this machine`);
+  }
   return {
     initialCluster: flagValue(first, 'initial-cluster'),
     initialClusterToken: flagValue(first, 'initial-cluster-token'),
@@ -159,7 +168,8 @@ function memberTarget(flags: RestoreFlags): RestoreTarget {
   if (dataDir === undefined || member === undefined || initialCluster === undefined) {
     throw new Failure('With --data-dir give --member and --initial-cluster too: they are part of what is restored');
   }
-  if (flags.keysFile !== undefined || flags.restart)
+  if (flags.keysFile !== undefined || flags.restart) {
     throw new Failure('Cannot use --keys-file or --restart with --data-dir');
+  }
   return { initialCluster, initialClusterToken, members: [{ name: member, dataDir: resolve(dataDir) }] };
 }

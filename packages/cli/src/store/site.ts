@@ -24,7 +24,9 @@ export function storeSite(context: Context, flags: StoreFlags): StoreSite {
     recordMembers: (isMember) => recordMembers(layout(), isMember),
     clearSlot: (name, memberId) => clearSlot(context, layout(), name, memberId),
     async saveKeys(keysFile) {
-      if (keysFile !== undefined && !isOwn) throw new Failure('Cannot use --keys-file with --endpoints');
+      if (keysFile !== undefined && !isOwn) {
+        throw new Failure('Cannot use --keys-file with --endpoints');
+      }
       return isOwn ? saveBackupKeys(layout(), keysFile) : undefined;
     },
     printEnvironment: () => printEnvironment(context, flags),
@@ -43,5 +45,7 @@ function printEnvironment(context: Context, flags: StoreFlags): void {
     ETCDCTL_CERT: cert,
     ETCDCTL_KEY: key,
   };
-  for (const [name, value] of Object.entries(values)) context.terminal.out(`export ${name}=${quoted(value)}`);
+  for (const [name, value] of Object.entries(values)) {
+    context.terminal.out(`export ${name}=${quoted(value)}`);
+  }
 }

@@ -21,8 +21,9 @@ export function controllerArgs(flags: ControllerFlags): readonly string[] {
   if (
     !runsController(cluster, 'serviceaccount-controller') &&
     !sets(flags.kubeApiserverArg, 'disable-admission-plugins')
-  )
+  ) {
     args.push('--kube-apiserver-arg=disable-admission-plugins=ServiceAccount');
+  }
   return args;
 }
 

@@ -16,7 +16,9 @@ const common = { command: 'startCluster({ invariants: true })', node: process.ve
 /** @throws Failure for a cluster inside a container, whose daemons this process cannot see */
 export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
   const config = readConfig(layout);
-  if (config === undefined) throw new Failure('Cannot check the invariants of a cluster that runs inside a container');
+  if (config === undefined) {
+    throw new Failure('Cannot check the invariants of a cluster that runs inside a container');
+  }
   const { profile, failures = 'upstream', mitigations } = config;
   const mode = { failures, ...(mitigations && { mitigations }) };
   const { clock, signal } = context;

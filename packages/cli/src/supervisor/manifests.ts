@@ -49,7 +49,9 @@ export async function loadManifests(sources: readonly ManifestSource[]): Promise
  * @throws Failure for such a folder
  */
 export function rejectKustomization(folder: string, advice: string): void {
-  if (!['kustomization.yaml', 'kustomization.yml'].some((name) => existsSync(join(folder, name)))) return;
+  if (!['kustomization.yaml', 'kustomization.yml'].some((name) => existsSync(join(folder, name)))) {
+    return;
+  }
   const bases = join(folder, 'bases');
   const first = existsSync(bases) ? `for the plain manifests name ${bases}; otherwise ` : '';
   throw new Failure(`Cannot apply ${folder}, which is a kustomization: ${first}${advice}`);
@@ -76,17 +78,26 @@ export function applyManifests(
     const waitFor = (what: string, isDone: (session: Session) => Promise<boolean>): Promise<void> =>
       wait(what, (signal) => isDone({ ...session, signal }));
     const names = ['default'];
-    for (const manifest of namespaces) names.push(nameOf(await send(session, manifest)));
-    for (const manifest of definitions) await send(session, manifest);
+    for (const manifest of namespaces) {
+      names.push(nameOf(await send(session, manifest)));
+    }
+    for (const manifest of definitions) {
+      await send(session, manifest);
+    }
     if (hasAccounts) {
       for (const name of names) {
         await waitFor(`ServiceAccount "default" in namespace "${name}"`, (each) => hasAccount(each, name));
       }
     }
-    for (const { object } of definitions)
+    for (const { object } of definitions) {
       await waitFor(`CustomResourceDefinition "${nameOf(object)}"`, (each) => isServed(each, object));
+    }
     const withNewKinds = { ...session, discovery: new Discovery(session.client) };
-    for (const manifest of manifests) if (!first.has(manifest)) await send(withNewKinds, manifest);
+    for (const manifest of manifests) {
+      if (!first.has(manifest)) {
+        await send(withNewKinds, manifest);
+      }
+    }
   });
 }
 
@@ -105,7 +116,9 @@ async function send(session: Session, { object, source }: Manifest): Promise<Api
       ? await session.client.create(placed.resource, placed.object, options)
       : await session.client.apply(placed.resource, placed.object, { ...options, force: true });
   } catch (error) {
-    if (!isServerError(error) && !(error instanceof CommandError)) throw error;
+    if (!isServerError(error) && !(error instanceof CommandError)) {
+      throw error;
+    }
     throw new Failure(`Cannot apply ${object.kind} "${nameOf(object)}" of ${source}: ${errorText(error)}`);
   }
 }
@@ -118,8 +131,12 @@ async function isServed({ client, signal }: Session, definition: ApiObject): Pro
   const name = nameOf(definition);
   const { spec, status } = (await client.get(resources.customresourcedefinitions, name, { signal })) as Definition;
   const conflict = status?.conditions?.find((each) => each.type === 'NamesAccepted' && each.status === 'False');
-  if (conflict !== undefined) throw new Failure(`Cannot apply CustomResourceDefinition "${name}": ${conflict.message}`);
-  if (!isConditionTrue(status?.conditions, 'Established')) return false;
+  if (conflict !== undefined) {
+    throw new Failure(`Cannot apply CustomResourceDefinition "${name}": ${conflict.message}`);
+  }
+  if (!isConditionTrue(status?.conditions, 'Established')) {
+    return false;
+  }
   const found = (await new Discovery(client).all()).filter(({ resource, group }) => `${resource}.${group}` === name);
   return (spec?.versions ?? []).every((each) => !each.served || found.some(({ version }) => version === each.name));
 }

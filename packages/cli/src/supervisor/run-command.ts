@@ -26,7 +26,9 @@ export async function runCommand(context: Context, args: readonly string[], cwd:
   const closed = new AbortController();
   const interrupt = async (): Promise<void> => {
     child.kill('SIGTERM');
-    if (await pause(context.clock, INTERRUPT_MS_MAX, closed.signal)) child.kill('SIGKILL');
+    if (await pause(context.clock, INTERRUPT_MS_MAX, closed.signal)) {
+      child.kill('SIGKILL');
+    }
   };
   context.signal.addEventListener('abort', interrupt, { signal: closed.signal });
   const output: Buffer[] = [];
@@ -34,15 +36,22 @@ export async function runCommand(context: Context, args: readonly string[], cwd:
   let errors = '';
   child.stdout.on('data', (piece: Buffer) => {
     outputBytes += piece.length;
-    if (outputBytes > OUTPUT_BYTES_MAX) child.kill('SIGKILL');
-    else output.push(piece);
+    if (outputBytes > OUTPUT_BYTES_MAX) {
+      child.kill('SIGKILL');
+    } else {
+      output.push(piece);
+    }
   });
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     errors = (errors + text).slice(-ERROR_CHARACTERS_MAX);
   });
   const [code, signal] = await once(child, 'close').finally(() => closed.abort());
   const command = `"wherry ${args[0] ?? ''}"`;
-  if (outputBytes > OUTPUT_BYTES_MAX) throw new Failure(`${command} wrote more than ${OUTPUT_BYTES_MAX >> 20} MiB`);
-  if (code !== 0) throw new Failure(`${command} failed (${signal ?? `exit code ${code}`}):\n${errors.trimEnd()}`);
+  if (outputBytes > OUTPUT_BYTES_MAX) {
+    throw new Failure(`${command} wrote more than ${OUTPUT_BYTES_MAX >> 20} MiB`);
+  }
+  if (code !== 0) {
+    throw new Failure(`${command} failed (${signal ?? `exit code ${code}`}):\n${errors.trimEnd()}`);
+  }
   return Buffer.concat(output).toString('utf8');
 }

@@ -28,8 +28,12 @@ export async function supervise(context: Context, name: string): Promise<void> {
   let cluster: Served | undefined;
   // The first request starts the cluster.
   const serve = async (request: NumberedRequest): Promise<string> => {
-    if (request.kind === 'start') cluster = await clusterFor(own, name, request);
-    if (cluster === undefined) throw new Error('The cluster was not started');
+    if (request.kind === 'start') {
+      cluster = await clusterFor(own, name, request);
+    }
+    if (cluster === undefined) {
+      throw new Error('The cluster was not started');
+    }
     return cluster.serve(request);
   };
   const respond = async (id: number, work: () => Promise<string>): Promise<void> => {
@@ -45,17 +49,25 @@ export async function supervise(context: Context, name: string): Promise<void> {
   };
   const inFlight = new Set<Promise<void>>();
   const lines = createInterface({ input: channel }).on('line', (line) => {
-    if (ending.signal.aborted) return;
+    if (ending.signal.aborted) {
+      return;
+    }
     const request = parseLine<NumberedRequest>(line);
-    if (request === undefined) return end();
+    if (request === undefined) {
+      return end();
+    }
     const served = respond(request.id, () => serve(request)).finally(() => inFlight.delete(served));
     inFlight.add(served);
   });
   // A killed process resets its sockets, and standard error is one of them.
-  for (const source of [lines, channel, process.stderr]) source.on('error', end);
+  for (const source of [lines, channel, process.stderr]) {
+    source.on('error', end);
+  }
   lines.on('close', end);
   context.signal.addEventListener('abort', end);
-  if (context.signal.aborted) end();
+  if (context.signal.aborted) {
+    end();
+  }
   await ended;
   await Promise.all(inFlight);
   await respond(REMOVAL_ID, async () => (await cluster?.remove()) ?? '');

@@ -15,7 +15,9 @@ const name = `unit-${process.pid}`;
 function withCommands(upError: string, down = 'true') {
   const root = mkdtempSync(join(tmpdir(), 'wherry-supervised-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
-  for (const folder of ['lib/programs/cli', name]) mkdirSync(join(root, folder), { recursive: true });
+  for (const folder of ['lib/programs/cli', name]) {
+    mkdirSync(join(root, folder), { recursive: true });
+  }
   const script = `echo $1 >> "$WHERRY_HOME/calls"\nif [ $1 = up ]; then echo '${upError}' >&2; exit 1; fi\n${down}`;
   writeFileSync(join(root, 'lib/programs/cli/main.mjs'), script);
   const { signal } = new AbortController();

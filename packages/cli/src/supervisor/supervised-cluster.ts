@@ -81,7 +81,9 @@ export class SupervisedCluster {
 
   async #check(): Promise<string> {
     const run = this.#run;
-    if (run === undefined) throw new Failure(NOTHING_TO_CHECK);
+    if (run === undefined) {
+      throw new Failure(NOTHING_TO_CHECK);
+    }
     await run.record(['fault', 'clear', '--all'], () => runCommand(this.#context, ['fault', 'clear', '--all'], '/'));
     this.#run = undefined;
     return (await import('./invariant-check.ts')).saveCheck(this.#context, this.#layout.name, await run.end());
@@ -92,10 +94,14 @@ export class SupervisedCluster {
     try {
       // The aborted signal fails the run, whose load would otherwise keep this process alive.
       await Promise.allSettled([this.#run?.end()]);
-      if (this.#command !== undefined) killWithDescendants(this.#command);
+      if (this.#command !== undefined) {
+        killWithDescendants(this.#command);
+      }
       const context = { ...this.#context, signal: new AbortController().signal };
       const folder = this.#logsFolder;
-      if (folder === undefined) return;
+      if (folder === undefined) {
+        return;
+      }
       await this.#keepLogs(context, folder);
     } finally {
       await this.#removeCluster();
@@ -112,30 +118,40 @@ export class SupervisedCluster {
   }
 
   async #removeCluster(): Promise<void> {
-    if (this.#started === undefined) return;
+    if (this.#started === undefined) {
+      return;
+    }
     const { name, folder } = this.#layout;
     // A failed `up` has rolled back. Only the Docker engine may still hold leftovers.
-    if (!this.#isUp && !this.#started.hasRealNodes && !existsSync(folder)) return;
+    if (!this.#isUp && !this.#started.hasRealNodes && !existsSync(folder)) {
+      return;
+    }
     try {
       await this.#killProcesses(this.#started).finally(() => this.#down());
     } catch (cause) {
       const failure = new Failure(`Cannot remove the cluster; try ${hintFor({ name }, 'down --delete')}`, { cause });
       // The test's process may be gone, and then the reply has no reader.
-      if (existsSync(folder)) await writeAtomically(join(folder, 'removal-error.log'), `${describeError(failure)}\n`);
+      if (existsSync(folder)) {
+        await writeAtomically(join(folder, 'removal-error.log'), `${describeError(failure)}\n`);
+      }
       throw failure;
     }
   }
 
   async #killProcesses({ hasRealNodes }: StartRequest): Promise<void> {
     // The processes of a cluster inside a container are visible here too, but are root's, and end with the container.
-    if (!existsSync(this.#layout.config)) return;
+    if (!existsSync(this.#layout.config)) {
+      return;
+    }
     // The fault keeper restarts daemons, and would briefly outlive the cluster.
     const keepers = listProcesses()
       .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
       .flatMap(({ pid }) => identify(pid) ?? []);
     await Promise.all(keepers.map((keeper) => killProcess(this.#context, keeper)));
     // Their data is about to be deleted, and under a fault each would wait out its grace period.
-    if (!hasRealNodes) await Promise.all(observeDaemons(this.#layout).map((each) => killDaemon(this.#context, each)));
+    if (!hasRealNodes) {
+      await Promise.all(observeDaemons(this.#layout).map((each) => killDaemon(this.#context, each)));
+    }
   }
 
   async #down(): Promise<void> {
@@ -191,7 +207,9 @@ export class SupervisedCluster {
         await runCommand(this.#context, args, cwd);
         return;
       } catch (error) {
-        if (starts === STARTS_MAX || !conflict.test(describeError(error))) throw error;
+        if (starts === STARTS_MAX || !conflict.test(describeError(error))) {
+          throw error;
+        }
       }
       await this.#removeCluster();
     }

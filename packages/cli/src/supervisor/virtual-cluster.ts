@@ -61,7 +61,9 @@ export class VirtualCluster {
     switch (request.kind) {
       case 'start':
         await cluster.run(cluster.up());
-        if (request.invariants) await this.#openRun();
+        if (request.invariants) {
+          await this.#openRun();
+        }
         await this.#apply(request.manifests);
         return this.#listen();
       case 'apply':
@@ -70,7 +72,9 @@ export class VirtualCluster {
         return '';
       case 'advance': {
         const ms = parseDuration(request.duration) ?? -1;
-        if (ms < 0) throw new Failure(`Cannot advance by "${request.duration}": want a duration such as 200ms or 10m`);
+        if (ms < 0) {
+          throw new Failure(`Cannot advance by "${request.duration}": want a duration such as 200ms or 10m`);
+        }
         await cluster.advance(ms);
         return String(cluster.world.clock.now());
       }
@@ -94,7 +98,9 @@ export class VirtualCluster {
       this.#simulation.runCommand(cluster, args, this.#context.signal, this.#simulation.nodeFiles),
     );
     await cluster.advance(SETTLE_MS);
-    if (code === 0) return stdout;
+    if (code === 0) {
+      return stdout;
+    }
     throw new Failure(`"wherry ${args[0] ?? ''}" failed (exit code ${code}):\n${stderr.trimEnd()}`);
   }
 
@@ -106,7 +112,9 @@ export class VirtualCluster {
 
   async #check(): Promise<string> {
     const run = this.#run;
-    if (run === undefined) throw new Failure(NOTHING_TO_CHECK);
+    if (run === undefined) {
+      throw new Failure(NOTHING_TO_CHECK);
+    }
     this.#run = undefined;
     await run.record(['fault', 'clear', '--all'], () => this.#command(['fault', 'clear', '--all'], process.cwd()));
     const result = await this.#cluster.run(run.end());
@@ -114,7 +122,9 @@ export class VirtualCluster {
   }
 
   async remove(): Promise<void> {
-    if (this.#gateway === undefined) return;
+    if (this.#gateway === undefined) {
+      return;
+    }
     await this.#gateway.close();
     await rm(simulationFolder(this.#name), { recursive: true, force: true });
   }
@@ -129,7 +139,9 @@ export class VirtualCluster {
   }
 
   async #apply(sources: readonly ManifestSource[]): Promise<void> {
-    if (sources.length === 0) return;
+    if (sources.length === 0) {
+      return;
+    }
     const { applyManifests, loadManifests } = await import('./manifests.ts');
     const manifests = await loadManifests(sources);
     const cluster = this.#cluster;

@@ -44,12 +44,16 @@ export async function withCluster(
   let onSignal = (signal: NodeJS.Signals): void => process.exit(exitCodeOf(signal));
   context.takeSignals(passedSignals, (signal) => onSignal(signal));
   const request = await startRequest(context, flags, upArgs).catch(report);
-  if (request === undefined) return undefined;
+  if (request === undefined) {
+    return undefined;
+  }
 
   const interruption = new AbortController();
   const interrupt = (signal: NodeJS.Signals): void => {
     // A second Ctrl-C leaves the removal to the supervisor.
-    if (interruption.signal.aborted && signal === 'SIGINT') process.exit(exitCodeOf(signal));
+    if (interruption.signal.aborted && signal === 'SIGINT') {
+      process.exit(exitCodeOf(signal));
+    }
     interruption.abort(new Interrupted(signal));
   };
   onSignal = interrupt;
@@ -71,7 +75,9 @@ export async function withCluster(
     code = await command.ended;
     await registered;
     onSignal = interrupt;
-    if (code === 0) await supervisor.ask({ kind: 'passed' }).catch(report);
+    if (code === 0) {
+      await supervisor.ask({ kind: 'passed' }).catch(report);
+    }
   } catch (error) {
     code = error instanceof Interrupted ? exitCodeOf(error.signal) : report(error);
   }
@@ -79,17 +85,25 @@ export async function withCluster(
     await cluster?.stop();
   } catch (error) {
     report(error);
-    if (code === 0) return undefined;
+    if (code === 0) {
+      return undefined;
+    }
   }
   const logs = request.logsFolder && join(request.logsFolder, name);
-  if (logs !== undefined && existsSync(logs)) terminal.err(`The daemons' logs are in ${logs}`);
+  if (logs !== undefined && existsSync(logs)) {
+    terminal.err(`The daemons' logs are in ${logs}`);
+  }
   return code;
 }
 
 /** Reads the manifests in this process, since the supervisor has neither its standard input nor its other descriptors. */
 async function startRequest(context: Context, flags: Flags, upArgs: readonly string[]): Promise<StartRequest> {
   const { nodes = 0, runtime, inContainer = false, filename = [], recursive, keepLogs } = flags;
-  for (const path of filename) if (typeof path === 'string') rejectKustomization(path, 'build it with -k');
+  for (const path of filename) {
+    if (typeof path === 'string') {
+      rejectKustomization(path, 'build it with -k');
+    }
+  }
   return {
     kind: 'start',
     cwd: process.cwd(),

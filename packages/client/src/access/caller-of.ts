@@ -29,15 +29,25 @@ export async function callerOf(
   const certificate = clientCertificate(socket, clients);
   const proxied = frontProxy && proxiedUser(request, clientCertificate(socket, frontProxy.authority), frontProxy);
   const user = proxied ?? certificateUser(certificate);
-  if (typeof user === 'object') return user;
+  if (typeof user === 'object') {
+    return user;
+  }
 
   const token = bearerToken(request);
   const caller = token === undefined ? undefined : await access.authenticate(token);
-  if (caller !== undefined) return caller;
+  if (caller !== undefined) {
+    return caller;
+  }
 
   const problems: string[] = [];
-  if (user !== undefined && clients !== undefined) problems.push(user);
-  if (token !== undefined) problems.push('invalid bearer token');
-  if (problems.length > 0) onRefused?.(new Error(problems.join(', ')));
+  if (user !== undefined && clients !== undefined) {
+    problems.push(user);
+  }
+  if (token !== undefined) {
+    problems.push('invalid bearer token');
+  }
+  if (problems.length > 0) {
+    onRefused?.(new Error(problems.join(', ')));
+  }
   return undefined;
 }

@@ -50,7 +50,9 @@ describe('refuseCaller', () => {
   const delegated = () => {
     const transport = new ScriptedTransport(({ body }) => {
       const { spec } = JSON.parse(String(body)) as { spec: { token?: string; groups?: string[] } };
-      if (spec.token === undefined) return json({ status: { allowed: spec.groups?.includes('admins') === true } });
+      if (spec.token === undefined) {
+        return json({ status: { allowed: spec.groups?.includes('admins') === true } });
+      }
       const user = { username: 'ann', groups: ['admins'] };
       return json({ status: spec.token === 'good' ? { authenticated: true, user } : {} });
     });

@@ -53,7 +53,9 @@ class TtlCache<T> {
   async get(key: string, load: () => Promise<T>, ttlMs: (result: T) => number): Promise<T> {
     const nowMs = this.#clock.monotonicMs();
     const cached = this.#entries.get(key);
-    if (cached !== undefined && cached.expiresMs > nowMs) return cached.result;
+    if (cached !== undefined && cached.expiresMs > nowMs) {
+      return cached.result;
+    }
     const result = await load();
     this.#entries.set(key, { expiresMs: nowMs + ttlMs(result), result }, JSON.stringify([result]).length);
     return result;
@@ -86,7 +88,9 @@ export class DelegatedAccess implements Access {
       const review: TokenReview = { spec: { token } };
       const { status } = await this.#client.create(resources.tokenreviews, review);
       const { username: name, uid, groups = [], extra } = status?.user ?? {};
-      if (status?.authenticated !== true || name === undefined) return undefined;
+      if (status?.authenticated !== true || name === undefined) {
+        return undefined;
+      }
       return withoutUndefined({ name, groups, uid, extra });
     };
     // The cache is keyed by a hash, so that it does not hold tokens in memory.
@@ -95,7 +99,9 @@ export class DelegatedAccess implements Access {
   }
 
   async permit(caller: Caller, attributes: AccessAttributes): Promise<Permission> {
-    if (caller.groups.some((group) => this.#alwaysAllowedGroups.includes(group))) return { allowed: true };
+    if (caller.groups.some((group) => this.#alwaysAllowedGroups.includes(group))) {
+      return { allowed: true };
+    }
     const { allowedMs, deniedMs } = this.#ttls;
     const { name: user, groups, uid, extra } = caller;
     const spec = { ...withoutUndefined({ user, groups, uid, extra }), ...attributes };
@@ -117,8 +123,12 @@ export async function refuseCaller(
   verb: string,
   path: string,
 ): Promise<Denial | undefined> {
-  if (caller === undefined) return { code: 401, message: 'Unauthorized' };
+  if (caller === undefined) {
+    return { code: 401, message: 'Unauthorized' };
+  }
   const { allowed } = await access.permit(caller, { nonResourceAttributes: { verb, path } });
-  if (allowed) return undefined;
+  if (allowed) {
+    return undefined;
+  }
   return { code: 403, message: `forbidden: User "${caller.name}" cannot ${verb} path "${path}"` };
 }

@@ -13,7 +13,9 @@ type ListFlags = Readonly<Record<(typeof listFlags)[number], readonly string[] |
 /** @throws Error with upstream's message */
 export function checkRequestHeaderFlags(flags: ListFlags): void {
   const blank = listFlags.find((name) => flags[name]?.some((value) => value.trim() === ''));
-  if (blank !== undefined) throw new Error(`empty value in "${blank}"`);
+  if (blank !== undefined) {
+    throw new Error(`empty value in "${blank}"`);
+  }
   const uidHeaders = flags['requestheader-uid-headers'] ?? [];
   if (uidHeaders.length > 0 && !uidHeaders.some((header) => header.toLowerCase() === 'x-remote-uid')) {
     throw new Error(

@@ -37,11 +37,19 @@ const lower = (name: string): string => name.toLowerCase();
 
 /** @returns the user, why the certificate is invalid, or undefined if it names nobody */
 export function certificateUser(certificate: ClientCertificate): Required<Caller> | string | undefined {
-  if (certificate.kind === 'untrusted') return certificate.reason;
-  if (certificate.kind === 'none' || certificate.commonName === '') return undefined;
+  if (certificate.kind === 'untrusted') {
+    return certificate.reason;
+  }
+  if (certificate.kind === 'none' || certificate.commonName === '') {
+    return undefined;
+  }
   const uids = certificate.others?.get(UID_ATTRIBUTE) ?? [];
-  if (uids.length > 1) return `expected 1 UID, but found multiple: [${uids.join(' ')}]`;
-  if (uids[0] === '') return 'UID cannot be an empty string';
+  if (uids.length > 1) {
+    return `expected 1 UID, but found multiple: [${uids.join(' ')}]`;
+  }
+  if (uids[0] === '') {
+    return 'UID cannot be an empty string';
+  }
   const extra = { [CREDENTIAL_ID]: [`X509SHA256=${certificate.fingerprint}`] };
   return authenticated({ name: certificate.commonName, uid: uids[0] ?? '', groups: certificate.organizations, extra });
 }
@@ -56,11 +64,17 @@ export function proxiedUser(
   proxy: FrontProxy,
 ): Required<Caller> | undefined {
   const { allowedNames } = proxy;
-  if (certificate.kind !== 'trusted') return undefined;
-  if (allowedNames.length > 0 && !allowedNames.includes(certificate.commonName)) return undefined;
+  if (certificate.kind !== 'trusted') {
+    return undefined;
+  }
+  if (allowedNames.length > 0 && !allowedNames.includes(certificate.commonName)) {
+    return undefined;
+  }
   const firstOf = (names: readonly string[]) => names.map((name) => headerTexts(request, name)[0]).find(Boolean);
   const name = firstOf(proxy.userHeaders);
-  if (name === undefined) return undefined;
+  if (name === undefined) {
+    return undefined;
+  }
   const groups = proxy.groupHeaders.flatMap((header) => headerTexts(request, header)).filter(Boolean);
   return authenticated({
     name,
@@ -94,7 +108,9 @@ export function extraOf(request: RequestHeaders, prefixes: readonly string[]): R
   const extra = new Map<string, readonly string[]>();
   for (const prefix of prefixes.map(lower)) {
     for (const name of request.headerNames()) {
-      if (!name.startsWith(prefix)) continue;
+      if (!name.startsWith(prefix)) {
+        continue;
+      }
       const key = unescaped(name.slice(prefix.length));
       extra.set(key, [...(extra.get(key) ?? []), ...headerTexts(request, name)]);
     }
@@ -116,6 +132,8 @@ export function authenticated<T extends Caller>(caller: T): T {
   const isStated = caller.groups.some(
     (group) => group === 'system:authenticated' || group === 'system:unauthenticated',
   );
-  if (isStated || caller.name === 'system:anonymous') return caller;
+  if (isStated || caller.name === 'system:anonymous') {
+    return caller;
+  }
   return { ...caller, groups: [...caller.groups, 'system:authenticated'] };
 }

@@ -184,7 +184,9 @@ export class ApiClient {
    */
   async raw(request: ApiRequest): Promise<ApiResponse> {
     const response = await this.#transport.request(request);
-    if (response.status >= 200 && response.status < 300) return response;
+    if (response.status >= 200 && response.status < 300) {
+      return response;
+    }
     throw await readStatusError(response, request);
   }
 
@@ -239,7 +241,9 @@ function writeQuery({ dryRun, fieldManager, fieldValidation }: WriteOptions, for
  * Adds apiVersion and kind, which list items lack. Subresources other than status have their own kind and are skipped.
  */
 function withTypeMeta<T extends ApiObject>(resource: Resource<T>, object: T, subresource: string | undefined): T {
-  if (object.kind !== undefined || (subresource !== undefined && subresource !== 'status')) return object;
+  if (object.kind !== undefined || (subresource !== undefined && subresource !== 'status')) {
+    return object;
+  }
   return { apiVersion: groupVersion(resource), kind: resource.kind, ...object };
 }
 

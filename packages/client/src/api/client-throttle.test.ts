@@ -35,7 +35,9 @@ describe('ClientThrottle', () => {
   it('sends the burst at once and the rest in order, but holds back no watch and no other client', async () => {
     const { clock, sent, limited } = setUp();
     const get = limited(2, 2);
-    for (const path of ['/a', '/b', '/c', '/d', '/e?watch=true']) void get(path);
+    for (const path of ['/a', '/b', '/c', '/d', '/e?watch=true']) {
+      void get(path);
+    }
     void limited(2, 2)('/other');
     await clock.advance(1_000);
     expect(sent).toEqual(['/e?watch=true 0', '/a 0', '/b 0', '/other 0', '/c 500', '/d 1000']);
@@ -44,7 +46,9 @@ describe('ClientThrottle', () => {
   it('has the seconds that requests have waited in its metrics', async () => {
     const { clock, limited, metrics } = setUp();
     const get = limited(2, 1);
-    for (const path of ['/a', '/b', '/c']) void get(path);
+    for (const path of ['/a', '/b', '/c']) {
+      void get(path);
+    }
     await clock.advance(1_000);
     expect(await scrape(metrics)).toMatchObject({
       'rest_client_rate_limiter_duration_seconds_sum{verb=GET}': 1.5,
@@ -62,7 +66,9 @@ describe('ClientThrottle', () => {
   it('logs a wait of more than a second, once in ten seconds', async () => {
     const { clock, logged, limited } = setUp();
     const get = limited(1, 1);
-    for (let index = 0; index < 14; index++) void get(`/${index}`);
+    for (let index = 0; index < 14; index++) {
+      void get(`/${index}`);
+    }
     await clock.advance(20_000);
     const { true: queue, false: lines } = Object.groupBy(logged, (fields) => 'wait' in fields);
     expect(lines.map(({ URL, delay }) => `${URL} ${delay}`)).toEqual(['/2 2s', '/12 12s']);

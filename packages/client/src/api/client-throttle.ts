@@ -73,12 +73,16 @@ export class ClientThrottle {
     controller?: string,
     name: WaitName = RATE_LIMIT,
   ): ApiClient {
-    if (limit === undefined) return client;
+    if (limit === undefined) {
+      return client;
+    }
     const bucket = new TokenBucket({ burst: limit.burst, refillMs: 1000 / limit.qps });
     const log = queueLog(this.#logger, controller, name);
     return client.intercepted(async (request, send) => {
       const wait = () => this.#wait(bucket, request, log);
-      if (!isWatch(request)) await wait();
+      if (!isWatch(request)) {
+        await wait();
+      }
       return send({ ...request, beforeRetry: wait });
     });
   }
@@ -86,15 +90,21 @@ export class ClientThrottle {
   async #wait(bucket: TokenBucket, { method, path, signal }: ApiRequest, log: QueueLog): Promise<void> {
     const nowMs = this.#clock.monotonicMs();
     const waitMs = bucket.reserve(nowMs, timeLeftMs(signal));
-    if (waitMs === undefined) throw waitError(new Error('rate: Wait(n=1) would exceed context deadline'));
+    if (waitMs === undefined) {
+      throw waitError(new Error('rate: Wait(n=1) would exceed context deadline'));
+    }
     this.#waits?.labels({ verb: method }).observe(waitMs / 1000);
-    if (waitMs === 0) return;
+    if (waitMs === 0) {
+      return;
+    }
     log(nowMs, waitMs);
     await this.#clock.sleep(waitMs, signal).catch((error: unknown) => {
       throw waitError(error);
     });
     const sentMs = nowMs + waitMs;
-    if (waitMs <= LOGGED_WAIT_MS_MIN || sentMs - this.#loggedMs < LOG_INTERVAL_MS) return;
+    if (waitMs <= LOGGED_WAIT_MS_MIN || sentMs - this.#loggedMs < LOG_INTERVAL_MS) {
+      return;
+    }
     this.#loggedMs = sentMs;
     const reason = 'client-side throttling, not priority and fairness';
     const delay = formatDuration(Math.round(waitMs));

@@ -4,7 +4,9 @@ import { readList } from './list-stream.ts';
 async function read(text, chunkBytes) {
   const bytes = Buffer.from(text);
   const chunks = [];
-  for (let at = 0; at < bytes.length; at += chunkBytes) chunks.push(bytes.subarray(at, at + chunkBytes));
+  for (let at = 0; at < bytes.length; at += chunkBytes) {
+    chunks.push(bytes.subarray(at, at + chunkBytes));
+  }
   const items = [];
   const metadata = await readList(chunks, (item) => items.push(JSON.parse(item)));
   return { items, metadata };
@@ -19,13 +21,16 @@ test.each([
   ['no items', JSON.stringify({ metadata, items: [] }), []],
   ['null for items', JSON.stringify({ metadata, items: null }), []],
 ])('a list is read in chunks of any size: %s', async (_, text, expected) => {
-  for (const chunkBytes of [1, 2, 3, 7, 1_000])
+  for (const chunkBytes of [1, 2, 3, 7, 1_000]) {
     expect(await read(text, chunkBytes)).toEqual({ items: expected, metadata });
+  }
 });
 
 test('a list that is cut off anywhere is an error', async () => {
   const text = JSON.stringify({ metadata, items });
-  for (let end = 0; end < text.length; end++) await expect(read(text.slice(0, end), 5)).rejects.toThrow(SyntaxError);
+  for (let end = 0; end < text.length; end++) {
+    await expect(read(text.slice(0, end), 5)).rejects.toThrow(SyntaxError);
+  }
 });
 
 test('an item that never ends is an error', async () => {

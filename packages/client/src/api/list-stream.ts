@@ -23,7 +23,9 @@ export async function readList(
   onItem: (bytes: Buffer) => void,
 ): Promise<ApiList<never>['metadata']> {
   const splitter = new Splitter(onItem);
-  for await (const chunk of body) splitter.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength));
+  for await (const chunk of body) {
+    splitter.push(Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength));
+  }
   return (parseObject(Buffer.concat(splitter.envelope)) as ApiList<never>).metadata;
 }
 
@@ -49,9 +51,11 @@ class Splitter {
     let isInString = this.#isInString;
     for (; at < chunk.length; at++) {
       const byte = chunk[at];
-      if (byte === QUOTE) isInString = !isInString;
-      else if (isInString) at += byte === BACKSLASH ? 1 : 0;
-      else if (byte === OPEN_OBJECT || byte === OPEN_LIST) {
+      if (byte === QUOTE) {
+        isInString = !isInString;
+      } else if (isInString) {
+        at += byte === BACKSLASH ? 1 : 0;
+      } else if (byte === OPEN_OBJECT || byte === OPEN_LIST) {
         this.#depth++;
         if (this.#part === undefined) {
           this.#part = this.#item;
@@ -76,6 +80,8 @@ class Splitter {
     this.#isInString = isInString;
     this.#part?.push(chunk.subarray(start));
     const sizeBytes = this.#part?.reduce((sum, { length }) => sum + length, 0) ?? 0;
-    if (sizeBytes > PART_BYTES_MAX) throw new Error(`An item of a list is larger than ${PART_BYTES_MAX} bytes`);
+    if (sizeBytes > PART_BYTES_MAX) {
+      throw new Error(`An item of a list is larger than ${PART_BYTES_MAX} bytes`);
+    }
   }
 }

@@ -82,7 +82,9 @@ export function queryText(query: Query): string {
   let text = '';
   for (const name in query) {
     const value = query[name];
-    if (value === undefined || value === '') continue;
+    if (value === undefined || value === '') {
+      continue;
+    }
     text += `${text === '' ? '?' : '&'}${name}=${encodeURIComponent(value)}`;
   }
   return text;

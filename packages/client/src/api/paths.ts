@@ -9,7 +9,9 @@ export function collectionPath(resource: Resource, namespace?: string): string {
 
 /** @throws TypeError for an empty name or a missing namespace, since the path would address something else */
 export function objectPath(resource: Resource, name: string, namespace?: string, subresource?: string): string {
-  if (name === '') throw new TypeError(`Cannot address ${resource.resource}: the name is empty`);
+  if (name === '') {
+    throw new TypeError(`Cannot address ${resource.resource}: the name is empty`);
+  }
   if (resource.namespaced && (namespace === undefined || namespace === '')) {
     throw new TypeError(`Cannot address ${resource.resource} "${name}": it needs a namespace`);
   }

@@ -32,12 +32,22 @@ export function requestLimit(
   upstream: RequestLimit,
   isUnlimitedByDefault: boolean,
 ): RequestLimit | undefined {
-  if (given.qps === undefined && isUnlimitedByDefault) return undefined;
+  if (given.qps === undefined && isUnlimitedByDefault) {
+    return undefined;
+  }
   const qps = Number(given.qps ?? upstream.qps);
-  if (given.qps === '' || !Number.isFinite(qps)) throw new Error(`--kube-api-qps is "${given.qps}", must be a number`);
-  if (qps < 0) return undefined;
+  if (given.qps === '' || !Number.isFinite(qps)) {
+    throw new Error(`--kube-api-qps is "${given.qps}", must be a number`);
+  }
+  if (qps < 0) {
+    return undefined;
+  }
   const burst = given.burst ?? upstream.burst;
-  if (qps === 0) return { qps: CLIENT_GO_DEFAULTS.qps, burst: burst > 0 ? burst : CLIENT_GO_DEFAULTS.burst };
-  if (burst <= 0) throw new Error(`The burst of requests is ${burst}, must be greater than 0 with a limit of ${qps}`);
+  if (qps === 0) {
+    return { qps: CLIENT_GO_DEFAULTS.qps, burst: burst > 0 ? burst : CLIENT_GO_DEFAULTS.burst };
+  }
+  if (burst <= 0) {
+    throw new Error(`The burst of requests is ${burst}, must be greater than 0 with a limit of ${qps}`);
+  }
   return { qps, burst };
 }

@@ -5,7 +5,9 @@ export async function unlessNotFound<T>(request: Promise<T>): Promise<T | undefi
   try {
     return await request;
   } catch (error) {
-    if (isNotFound(error)) return undefined;
+    if (isNotFound(error)) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -12,7 +12,9 @@ const NEWLINE = 0x0a;
 
 /** Splits a byte stream into lines, without the newline. An unterminated last line is truncated data and is dropped. */
 export async function* lines(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Buffer> {
-  for await (const batch of lineBatches(chunks)) yield* batch;
+  for await (const batch of lineBatches(chunks)) {
+    yield* batch;
+  }
 }
 
 /** The lines that each chunk completes. */
@@ -29,11 +31,15 @@ async function* lineBatches(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<r
       pendingBytes = 0;
       start = end + 1;
     }
-    if (batch.length > 0) yield batch;
+    if (batch.length > 0) {
+      yield batch;
+    }
     if (start < chunk.byteLength) {
       pending.push(chunk.subarray(start));
       pendingBytes += chunk.byteLength - start;
-      if (pendingBytes > LINE_BYTES_MAX) throw new Error(`A watch event is larger than ${LINE_BYTES_MAX} bytes`);
+      if (pendingBytes > LINE_BYTES_MAX) {
+        throw new Error(`A watch event is larger than ${LINE_BYTES_MAX} bytes`);
+      }
     }
   }
 }
@@ -55,7 +61,9 @@ export async function* watchEvents<T extends ApiObject>(
   body: AsyncIterable<Uint8Array>,
   skipsManagedFields = false,
 ): AsyncGenerator<WatchEvent<T>> {
-  for await (const batch of watchBatches<T>(body, skipsManagedFields)) yield* batch;
+  for await (const batch of watchBatches<T>(body, skipsManagedFields)) {
+    yield* batch;
+  }
 }
 
 /** The events that arrived together. Each is parsed as it is read, which throws StatusError for an ERROR event. */
@@ -63,14 +71,20 @@ export async function* watchBatches<T extends ApiObject>(
   body: AsyncIterable<Uint8Array>,
   skipsManagedFields = false,
 ): AsyncGenerator<Iterable<WatchEvent<T>>> {
-  for await (const batch of lineBatches(body)) yield eventsOf<T>(batch, skipsManagedFields);
+  for await (const batch of lineBatches(body)) {
+    yield eventsOf<T>(batch, skipsManagedFields);
+  }
 }
 
 function* eventsOf<T>(batch: readonly Buffer[], skipsManagedFields: boolean): Generator<WatchEvent<T>> {
   for (const line of batch) {
-    if (line.byteLength === 0) continue;
+    if (line.byteLength === 0) {
+      continue;
+    }
     const event = parseObject(line, skipsManagedFields) as { type: WatchEvent<T>['type'] | 'ERROR'; object: T };
-    if (event.type === 'ERROR') throw new StatusError(event.object as unknown as Status);
+    if (event.type === 'ERROR') {
+      throw new StatusError(event.object as unknown as Status);
+    }
     yield { type: event.type, object: event.object };
   }
 }

@@ -21,7 +21,9 @@ export function followAuthority(path: string, first: string, host: Pick<Host, 'c
   let bundle = first;
   let readAtMs = clock.monotonicMs();
   return () => {
-    if (clock.monotonicMs() - readAtMs < AUTHORITY_RELOAD.ms) return bundle;
+    if (clock.monotonicMs() - readAtMs < AUTHORITY_RELOAD.ms) {
+      return bundle;
+    }
     readAtMs = clock.monotonicMs();
     let failure = 'Failed to read CA data from file';
     try {

@@ -44,17 +44,23 @@ export class ClientCertificate implements CertificateSource {
     sockets.add(socket);
     socket.once('close', () => {
       sockets.delete(socket);
-      if (sockets.size === 0) this.#sockets.delete(server);
+      if (sockets.size === 0) {
+        this.#sockets.delete(server);
+      }
     });
   }
 
   #load(): PemPair {
     const previous = this.#pair;
     const pair = { cert: readText(this.#certPath), key: readText(this.#keyPath) };
-    if (pair.cert === previous?.cert && pair.key === previous.key) return previous;
+    if (pair.cert === previous?.cert && pair.key === previous.key) {
+      return previous;
+    }
     explaining(`${this.#certPath}, ${this.#keyPath}`, () => loadKeyPair(pair.cert, pair.key));
     this.#pair = pair;
-    if (previous !== undefined) this.#closeAll();
+    if (previous !== undefined) {
+      this.#closeAll();
+    }
     return pair;
   }
 
@@ -64,7 +70,9 @@ export class ClientCertificate implements CertificateSource {
       'Certificate rotation detected, shutting down client connections to start using new credentials',
     );
     for (const sockets of this.#sockets.values()) {
-      for (const socket of sockets) socket.destroy();
+      for (const socket of sockets) {
+        socket.destroy();
+      }
     }
   }
 }

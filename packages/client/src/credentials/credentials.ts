@@ -49,7 +49,9 @@ export function readTokenFile(path: string, readFile: ReadFile): string {
 
 /** @throws Error that names each file that cannot be read */
 function readPair(user: CredentialFields, readFile: ReadFile): { cert?: string; key?: string } {
-  if (!user['client-certificate'] && !user['client-certificate-data']) return {};
+  if (!user['client-certificate'] && !user['client-certificate-data']) {
+    return {};
+  }
   const problems: string[] = [];
   const read = (field: 'client-certificate' | 'client-key', upstreamName: string): string | undefined => {
     try {
@@ -61,7 +63,9 @@ function readPair(user: CredentialFields, readFile: ReadFile): { cert?: string; 
   };
   const cert = read('client-certificate', 'client-cert');
   const key = read('client-key', 'client-key');
-  if (problems.length > 0) throw new Error(problems.join(', '));
+  if (problems.length > 0) {
+    throw new Error(problems.join(', '));
+  }
   return withoutUndefined({ cert, key });
 }
 
@@ -75,7 +79,11 @@ export function pemOf(
   path: string | undefined,
   readFile: ReadFile,
 ): string | undefined {
-  if (data) return Buffer.from(data, 'base64').toString('utf8');
-  if (!path) return undefined;
+  if (data) {
+    return Buffer.from(data, 'base64').toString('utf8');
+  }
+  if (!path) {
+    return undefined;
+  }
   return explaining(`unable to read ${field} ${path}`, () => readFile(path));
 }

@@ -32,7 +32,9 @@ export function followCredentials(user: CredentialFields, folder: string, host: 
     return withoutUndefined({ ...ofToken, certificateSource });
   }
   // Upstream presents no certificate that lacks its key.
-  if (!cert || !key) return withoutUndefined(ofToken);
+  if (!cert || !key) {
+    return withoutUndefined(ofToken);
+  }
   loadKeyPair(cert, key);
   return withoutUndefined({ ...ofToken, cert, key });
 }

@@ -33,7 +33,9 @@ export class TokenFile {
   /** While the file is empty or missing, this is the last token that it had. */
   token(): string {
     const nowMs = this.#host.clock.monotonicMs();
-    if (nowMs < this.#readAgainAtMs) return this.#token;
+    if (nowMs < this.#readAgainAtMs) {
+      return this.#token;
+    }
     try {
       this.#token = readTokenFile(this.#path, readText);
       this.#hasRead = true;

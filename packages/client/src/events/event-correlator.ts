@@ -90,16 +90,21 @@ export class EventCorrelator {
   /** Records the name under which the series' event was stored. */
   stored(key: string, name: string): void {
     const series = this.#series.get(key);
-    if (series !== undefined && series.name !== name) this.#series.set(key, { ...series, name });
+    if (series !== undefined && series.name !== name) {
+      this.#series.set(key, { ...series, name });
+    }
   }
 
   #shouldAggregate(key: string, message: string): boolean {
     const nowMs = this.#clock.monotonicMs();
     let similar = this.#similar.get(key);
-    if (similar === undefined || nowMs - similar.lastMs > SIMILAR_WINDOW_MS)
+    if (similar === undefined || nowMs - similar.lastMs > SIMILAR_WINDOW_MS) {
       similar = { messages: new Set(), lastMs: nowMs };
+    }
     similar.lastMs = nowMs;
-    if (similar.messages.size < SIMILAR_MAX) similar.messages.add(message);
+    if (similar.messages.size < SIMILAR_MAX) {
+      similar.messages.add(message);
+    }
     setNewest(this.#similar, key, similar, SERIES_MAX);
     return similar.messages.size >= SIMILAR_MAX;
   }

@@ -29,7 +29,9 @@ it('a burst waits while the client is busy, is then written in parallel, and is 
     started++;
     return clock.sleep(10);
   };
-  for (let index = 0; index < 500; index++) queue.add(send);
+  for (let index = 0; index < 500; index++) {
+    queue.add(send);
+  }
   expect(started).toBe(1);
   isBusy = false;
   await clock.advance(10);

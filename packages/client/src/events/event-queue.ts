@@ -56,7 +56,9 @@ export class EventQueue {
   }
 
   #startWriter(): void {
-    if (this.#writers >= this.#writersWanted) return;
+    if (this.#writers >= this.#writersWanted) {
+      return;
+    }
     this.#writers++;
     this.#scope.run('send events', (signal) => this.#write(signal));
   }

@@ -67,7 +67,9 @@ describe('EventRecorder', () => {
   });
 
   it('raises the count of a repeated event instead of writing another', async () => {
-    for (let i = 0; i < 3; i++) recorder.event(pod, 'Warning', 'BackOff', 'Back-off restarting failed container');
+    for (let i = 0; i < 3; i++) {
+      recorder.event(pod, 'Warning', 'BackOff', 'Back-off restarting failed container');
+    }
     await clock.advance(1);
     expect(sent('POST')).toHaveLength(1);
     expect(sent('PATCH').map(({ count }) => count)).toEqual([2, 3]);
@@ -84,15 +86,20 @@ describe('EventRecorder', () => {
 
   it('avoids names that another component generates at the same time', async () => {
     const options = { client: new ApiClient(transport), clock, logger: silentLogger, scope };
-    for (const component of ['deployment-controller', 'endpoint-slice-controller', 'kubelet'])
+    for (const component of ['deployment-controller', 'endpoint-slice-controller', 'kubelet']) {
       new EventRecorder({ ...options, component }).event(pod, 'Normal', 'Told', 'by somebody');
+    }
     await clock.advance(1);
     expect(new Set(sent('POST').map(({ metadata }) => metadata?.name)).size).toBe(3);
   });
 
   it('aggregates similar events after ten, and rate-limits a flood', async () => {
-    for (let i = 0; i < 40; i++) recorder.event(pod, 'Warning', 'Failed', `error ${i}`);
-    for (let turn = 0; turn < 5; turn++) await clock.advance(1);
+    for (let i = 0; i < 40; i++) {
+      recorder.event(pod, 'Warning', 'Failed', `error ${i}`);
+    }
+    for (let turn = 0; turn < 5; turn++) {
+      await clock.advance(1);
+    }
     const created = sent('POST');
     expect(created).toHaveLength(10);
     expect(created.at(-1)?.message).toMatch(/^\(combined from similar events\): /);
@@ -101,9 +108,13 @@ describe('EventRecorder', () => {
 
   it('lets a Normal event pass a flood of warnings, and counts the dropped ones', async () => {
     const fail = () => recorder.event(pod, 'Warning', 'Unhealthy', 'Readiness probe failed');
-    for (let count = 0; count < 40; count++) fail();
+    for (let count = 0; count < 40; count++) {
+      fail();
+    }
     recorder.event(pod, 'Normal', 'Killing', 'Stopping container web');
-    for (let turn = 0; turn < 10; turn++) await clock.advance(30_000);
+    for (let turn = 0; turn < 10; turn++) {
+      await clock.advance(30_000);
+    }
     fail();
     await clock.advance(1);
     expect(sent('POST').map(({ reason }) => reason)).toEqual(['Unhealthy', 'Killing']);

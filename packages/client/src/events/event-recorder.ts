@@ -64,7 +64,9 @@ export class EventRecorder {
       reportingInstance: source.host ?? '',
     };
     const correlated = this.#correlator.correlate(event);
-    if (correlated.kind === 'drop') return;
+    if (correlated.kind === 'drop') {
+      return;
+    }
     const write = (): Promise<void> =>
       correlated.kind === 'create'
         ? this.#create(correlated.event, correlated.key)
@@ -80,8 +82,12 @@ export class EventRecorder {
         return await write();
       } catch (error) {
         // An earlier attempt has arrived after all.
-        if (attempt > 1 && isAlreadyExists(error)) return;
-        if (!isRetried(error, attempt) || scope.signal.aborted) throw error;
+        if (attempt > 1 && isAlreadyExists(error)) {
+          return;
+        }
+        if (!isRetried(error, attempt) || scope.signal.aborted) {
+          throw error;
+        }
         const waitMs = attempt === 1 && random !== undefined ? EVENT_RETRY.ms * random.next() : EVENT_RETRY.ms;
         logRetry(logger, EVENT_RETRY, error, waitMs);
         await clock.sleep(waitMs, scope.signal);
@@ -102,7 +108,9 @@ export class EventRecorder {
     try {
       await client.patch(resources.events, name, patch, { namespace, signal: scope.signal });
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isNotFound(error)) {
+        throw error;
+      }
       // The stored event has expired, so the series continues in a new one.
       await this.#create(event, key);
     }

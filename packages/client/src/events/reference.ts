@@ -5,7 +5,9 @@ import { withoutUndefined } from '@wherry/formats';
 export type Regarding = ObjectReference | (ApiObject & { readonly kind: string });
 
 export function referenceTo(regarding: Regarding): ObjectReference {
-  if (!('metadata' in regarding) || regarding.metadata === undefined) return regarding as ObjectReference;
+  if (!('metadata' in regarding) || regarding.metadata === undefined) {
+    return regarding as ObjectReference;
+  }
   const { apiVersion = 'v1', kind = '', metadata } = regarding as ApiObject;
   const { name, namespace, uid, resourceVersion } = metadata ?? {};
   return withoutUndefined({ apiVersion, kind, name, namespace, uid, resourceVersion });

@@ -68,11 +68,15 @@ it('writes every event of a burst, several at once, and a series only after its 
   let running = 0;
   let runningMax = 0;
   transport = new ScriptedTransport(async ({ method, path, body }) => {
-    if (method === 'PATCH' && !stored.has(path.split('/').at(-1))) early.push(path);
+    if (method === 'PATCH' && !stored.has(path.split('/').at(-1))) {
+      early.push(path);
+    }
     runningMax = Math.max(runningMax, ++running);
     await clock.sleep(10);
     running--;
-    if (method === 'POST') stored.add(JSON.parse(body).metadata.name);
+    if (method === 'POST') {
+      stored.add(JSON.parse(body).metadata.name);
+    }
     return json({});
   });
   recorder = new SeriesRecorder({
@@ -83,7 +87,9 @@ it('writes every event of a burst, several at once, and a series only after its 
     component: 's',
   });
   for (let index = 0; index < 1_100; index++) {
-    for (const _ of [1, 2]) recorder.event({ ...pod, metadata: { name: `p${index}` } }, news);
+    for (const _ of [1, 2]) {
+      recorder.event({ ...pod, metadata: { name: `p${index}` } }, news);
+    }
   }
   await clock.advance(60_000);
   expect([stored.size, sent('PATCH').length, runningMax > 1, early]).toEqual([1_100, 1_100, true, []]);
@@ -92,7 +98,9 @@ it('writes every event of a burst, several at once, and a series only after its 
 it('tries an event twelve times, 10 to 12.5 s apart, and lets later ones pass', async () => {
   const sentAtMs: number[] = [];
   transport = new ScriptedTransport(({ body }) => {
-    if (!String(body).includes('no room')) return json({});
+    if (!String(body).includes('no room')) {
+      return json({});
+    }
     sentAtMs.push(clock.monotonicMs());
     return undefined;
   });

@@ -62,7 +62,9 @@ export class SeriesRecorder {
     this.#names = new EventNames(this.#instance);
     this.#queue = new EventQueue(options.scope, options.logger, { ...LIMITS, isBusy: options.isBusy });
     options.scope.run('finish event series', async (signal) => {
-      while (await pause(options.clock, SERIES_FLUSH.ms, signal)) this.#flush();
+      while (await pause(options.clock, SERIES_FLUSH.ms, signal)) {
+        this.#flush();
+      }
       for (const timer of this.#retries) {
         timer.cancel();
       }
@@ -82,7 +84,9 @@ export class SeriesRecorder {
     if (known !== undefined) {
       known.count++;
       known.lastMs = nowMs;
-      if (known.count === 2) this.#write(known);
+      if (known.count === 2) {
+        this.#write(known);
+      }
       return;
     }
     const event: Event = {
@@ -99,7 +103,9 @@ export class SeriesRecorder {
       reportingComponent: this.#options.component,
       reportingInstance: this.#instance,
     };
-    if (this.#series.size >= SERIES_MAX) this.#finishOldest();
+    if (this.#series.size >= SERIES_MAX) {
+      this.#finishOldest();
+    }
     const series = { event, count: 1, lastMs: nowMs, writtenCount: 1, writtenMs: nowMs, writing: undefined };
     this.#series.set(key, series);
     this.#enqueue(series, () => this.#create(event));
@@ -134,7 +140,9 @@ export class SeriesRecorder {
 
   #finishOldest(): void {
     for (const [key, series] of this.#series) {
-      if (series.count > series.writtenCount) this.#write(series);
+      if (series.count > series.writtenCount) {
+        this.#write(series);
+      }
       this.#series.delete(key);
       return;
     }
@@ -145,8 +153,12 @@ export class SeriesRecorder {
     for (const [key, series] of this.#series) {
       const isFinished = nowMs - series.lastMs >= SERIES_FLUSH.ms;
       const isDue = isFinished || nowMs - series.writtenMs >= REFRESH_MS;
-      if (isDue && series.count > series.writtenCount) this.#write(series);
-      if (isFinished) this.#series.delete(key);
+      if (isDue && series.count > series.writtenCount) {
+        this.#write(series);
+      }
+      if (isFinished) {
+        this.#series.delete(key);
+      }
     }
   }
 
@@ -160,7 +172,9 @@ export class SeriesRecorder {
       try {
         await client.patch(resources.events, name, patch, { namespace, signal: scope.signal });
       } catch (error) {
-        if (!isNotFound(error)) throw error;
+        if (!isNotFound(error)) {
+          throw error;
+        }
         // The stored event has expired.
         await this.#create({ ...series.event, ...patch });
       }

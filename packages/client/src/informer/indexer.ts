@@ -20,7 +20,9 @@ export class Indexer<T> {
   readonly #indexes = new Map<string, Index<T>>();
 
   constructor(functions: Readonly<Record<string, IndexFunction<T>>> = {}) {
-    for (const [name, valuesOf] of Object.entries(functions)) this.#indexes.set(name, { valuesOf, entries: new Map() });
+    for (const [name, valuesOf] of Object.entries(functions)) {
+      this.#indexes.set(name, { valuesOf, entries: new Map() });
+    }
   }
 
   get size(): number {
@@ -42,7 +44,9 @@ export class Indexer<T> {
   /** @throws when no index has this name */
   byIndex(name: string, value: string): T[] {
     const index = this.#indexes.get(name);
-    if (index === undefined) throw new RangeError(`No index "${name}"`);
+    if (index === undefined) {
+      throw new RangeError(`No index "${name}"`);
+    }
     const entries = index.entries.get(value);
     return entries === undefined ? [] : objectsOf(entries.values());
   }
@@ -53,14 +57,24 @@ export class Indexer<T> {
     const previous = known?.object;
     const entry = known ?? { object };
     entry.object = object;
-    if (known === undefined) this.#entries.set(key, entry);
+    if (known === undefined) {
+      this.#entries.set(key, entry);
+    }
     for (const index of this.#indexes.values()) {
       const before = previous === undefined ? NONE : index.valuesOf(previous);
       const after = index.valuesOf(object);
-      if (after === before) continue;
-      for (const value of before) if (!after.includes(value)) removeFrom(index, value, entry);
+      if (after === before) {
+        continue;
+      }
+      for (const value of before) {
+        if (!after.includes(value)) {
+          removeFrom(index, value, entry);
+        }
+      }
       for (const value of after) {
-        if (!before.includes(value)) getOrInsert(index.entries, value, () => new Set()).add(entry);
+        if (!before.includes(value)) {
+          getOrInsert(index.entries, value, () => new Set()).add(entry);
+        }
       }
     }
     return previous;
@@ -68,10 +82,14 @@ export class Indexer<T> {
 
   delete(key: string): T | undefined {
     const entry = this.#entries.get(key);
-    if (entry === undefined) return undefined;
+    if (entry === undefined) {
+      return undefined;
+    }
     this.#entries.delete(key);
     for (const index of this.#indexes.values()) {
-      for (const value of index.valuesOf(entry.object)) removeFrom(index, value, entry);
+      for (const value of index.valuesOf(entry.object)) {
+        removeFrom(index, value, entry);
+      }
     }
     return entry.object;
   }
@@ -79,12 +97,16 @@ export class Indexer<T> {
 
 function objectsOf<T>(entries: Iterable<Entry<T>>): T[] {
   const objects: T[] = [];
-  for (const { object } of entries) objects.push(object);
+  for (const { object } of entries) {
+    objects.push(object);
+  }
   return objects;
 }
 
 function removeFrom<T>({ entries }: Index<T>, value: string, entry: Entry<T>): void {
   const indexed = entries.get(value);
   indexed?.delete(entry);
-  if (indexed?.size === 0) entries.delete(value);
+  if (indexed?.size === 0) {
+    entries.delete(value);
+  }
 }

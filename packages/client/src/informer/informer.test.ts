@@ -43,7 +43,9 @@ describe('Informer', () => {
     lists = [];
     watches = [];
     transport = new ScriptedTransport(({ path, signal }) => {
-      if (!path.includes('watch=true')) return lists.shift()?.();
+      if (!path.includes('watch=true')) {
+        return lists.shift()?.();
+      }
       const next = watches.shift();
       return next instanceof FedStream ? next.response(signal) : next;
     });

@@ -87,7 +87,9 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   onChange(handler: (change: Change<T>) => void): () => void {
     this.#changeHandlers.add(handler);
     for (const [key, object] of [...this.#objects.keys()].map((key) => [key, this.#objects.get(key)] as const)) {
-      if (object !== undefined) handler({ kind: 'added', key, object, previous: undefined });
+      if (object !== undefined) {
+        handler({ kind: 'added', key, object, previous: undefined });
+      }
     }
     return () => {
       this.#changeHandlers.delete(handler);
@@ -102,8 +104,12 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   }
 
   async synced(signal?: AbortSignal): Promise<void> {
-    if (this.#hasSynced) return;
-    if (signal === undefined) return this.#synced.promise;
+    if (this.#hasSynced) {
+      return;
+    }
+    if (signal === undefined) {
+      return this.#synced.promise;
+    }
     signal.throwIfAborted();
     const aborted = Promise.withResolvers<never>();
     const onAbort = () => aborted.reject(signal.reason);
@@ -136,12 +142,22 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     const changes: Change<T>[] = [];
     this.#heldChanges = changes;
     const listed = new Set<string>();
-    for (const item of items) listed.add(this.upsertProjected(item));
-    for (const key of [...this.#objects.keys()]) if (!listed.has(key)) this.remove(key);
+    for (const item of items) {
+      listed.add(this.upsertProjected(item));
+    }
+    for (const key of [...this.#objects.keys()]) {
+      if (!listed.has(key)) {
+        this.remove(key);
+      }
+    }
     this.#heldChanges = undefined;
-    for (const change of changes) this.#notify(change);
+    for (const change of changes) {
+      this.#notify(change);
+    }
     // After a restore of the store, the list is older than the cache was, and the next watch starts from the list.
-    if (resourceVersion !== '' && BigInt(resourceVersion) < this.#resourceVersion) this.#resourceVersion = 0n;
+    if (resourceVersion !== '' && BigInt(resourceVersion) < this.#resourceVersion) {
+      this.#resourceVersion = 0n;
+    }
     this.progress(resourceVersion);
     if (!this.#hasSynced) {
       this.#hasSynced = true;
@@ -160,7 +176,9 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
    */
   upsertProjected(item: T): string {
     const key = objectKey(item);
-    if (this.#objects.get(key) !== item) this.#store(key, item);
+    if (this.#objects.get(key) !== item) {
+      this.#store(key, item);
+    }
     return key;
   }
 
@@ -178,16 +196,24 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
   /** @param last the object's final state, from the DELETED event */
   remove(key: string, last?: T): void {
     const previous = this.#objects.delete(key);
-    if (previous === undefined) return;
+    if (previous === undefined) {
+      return;
+    }
     this.#notify({ kind: 'deleted', key, object: last === undefined ? previous : this.#project(last), previous });
   }
 
   progress(resourceVersion: string | undefined): void {
-    if (resourceVersion === undefined || resourceVersion === '') return;
+    if (resourceVersion === undefined || resourceVersion === '') {
+      return;
+    }
     const reached = BigInt(resourceVersion);
-    if (reached <= this.#resourceVersion) return;
+    if (reached <= this.#resourceVersion) {
+      return;
+    }
     this.#resourceVersion = reached;
-    for (const handler of this.#progressHandlers) handler();
+    for (const handler of this.#progressHandlers) {
+      handler();
+    }
   }
 
   #notify(change: Change<T>): void {
@@ -195,12 +221,16 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
       this.#heldChanges.push(change);
       return;
     }
-    for (const handler of this.#changeHandlers) handler(change);
+    for (const handler of this.#changeHandlers) {
+      handler(change);
+    }
   }
 }
 
 /** Drops managedFields, which take much memory and which no component reads. */
 export function withoutManagedFields<T extends ApiObject>(object: T): T {
-  if (object.metadata?.managedFields === undefined) return object;
+  if (object.metadata?.managedFields === undefined) {
+    return object;
+  }
   return { ...object, metadata: omit(object.metadata, 'managedFields') };
 }

@@ -47,9 +47,15 @@ describe('OwnWrites', () => {
       cache.upsert(pod('u1'));
       writes.deleted('owner', cache, 'd/p', 'u1');
       expect(writes.settled('owner')).toBe(false);
-      if (end === 'gone') cache.remove('d/p');
-      if (end === 'terminating') cache.upsert(pod('u1', '2025-01-01T00:00:00Z'));
-      if (end === 'replaced') cache.upsert(pod('u2'));
+      if (end === 'gone') {
+        cache.remove('d/p');
+      }
+      if (end === 'terminating') {
+        cache.upsert(pod('u1', '2025-01-01T00:00:00Z'));
+      }
+      if (end === 'replaced') {
+        cache.upsert(pod('u2'));
+      }
       cache.progress('2');
       expect(requeued, end).toEqual(['owner']);
     }

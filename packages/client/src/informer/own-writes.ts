@@ -61,16 +61,22 @@ export class OwnWrites {
 
   /** Records that the owner's worker created or updated an object of `informer`'s resource. */
   wrote<T extends ApiObject>(ownerKey: string, informer: Informer<T>, resourceVersion: string | undefined): void {
-    if (resourceVersion === undefined || resourceVersion === '') return;
+    if (resourceVersion === undefined || resourceVersion === '') {
+      return;
+    }
     const version = BigInt(resourceVersion);
-    if (informer.resourceVersion >= version) return;
+    if (informer.resourceVersion >= version) {
+      return;
+    }
     this.#expect(ownerKey, { kind: 'version', informer, resourceVersion: version });
   }
 
   /** Records a deletion, which is settled once the cache shows the object gone or terminating. */
   deleted<T extends ApiObject>(ownerKey: string, informer: Informer<T>, objectKey: string, uid: string): void {
     const expectation: Expectation = { kind: 'deletion', informer, key: objectKey, uid };
-    if (!isObserved(expectation)) this.#expect(ownerKey, expectation);
+    if (!isObserved(expectation)) {
+      this.#expect(ownerKey, expectation);
+    }
   }
 
   /**
@@ -79,13 +85,17 @@ export class OwnWrites {
    */
   removed<T extends ApiObject>(ownerKey: string, informer: Informer<T>, objectKey: string, uid: string): void {
     const expectation: Expectation = { kind: 'removal', informer, key: objectKey, uid };
-    if (!isObserved(expectation)) this.#expect(ownerKey, expectation);
+    if (!isObserved(expectation)) {
+      this.#expect(ownerKey, expectation);
+    }
   }
 
   /** Whether the caches show all of the owner's writes. If not, the key is requeued when they do. */
   settled(ownerKey: string): boolean {
     const owner = this.#owners.get(ownerKey);
-    if (owner === undefined) return true;
+    if (owner === undefined) {
+      return true;
+    }
     owner.pending = owner.pending.filter((expectation) => !isObserved(expectation));
     if (owner.pending.length === 0) {
       this.#owners.delete(ownerKey);
@@ -127,25 +137,35 @@ export class OwnWrites {
   }
 
   #follow(informer: Informer<ApiObject>): void {
-    if (this.#followed.has(informer)) return;
+    if (this.#followed.has(informer)) {
+      return;
+    }
     this.#followed.add(informer);
     informer.onProgress(() => {
       for (const [ownerKey, owner] of this.#owners) {
-        if (owner.waiting && owner.pending.every(isObserved)) this.#wake(ownerKey, owner);
+        if (owner.waiting && owner.pending.every(isObserved)) {
+          this.#wake(ownerKey, owner);
+        }
       }
     });
   }
 
   #wake(ownerKey: string, owner: Owner): void {
-    if (!owner.waiting || this.#owners.get(ownerKey) !== owner) return;
+    if (!owner.waiting || this.#owners.get(ownerKey) !== owner) {
+      return;
+    }
     owner.waiting = false;
     this.#requeue(ownerKey);
   }
 }
 
 function isObserved(expectation: Expectation): boolean {
-  if (expectation.kind === 'version') return expectation.informer.resourceVersion >= expectation.resourceVersion;
+  if (expectation.kind === 'version') {
+    return expectation.informer.resourceVersion >= expectation.resourceVersion;
+  }
   const metadata = expectation.informer.get(expectation.key)?.metadata;
-  if (metadata?.uid !== expectation.uid) return true;
+  if (metadata?.uid !== expectation.uid) {
+    return true;
+  }
   return expectation.kind === 'deletion' && metadata.deletionTimestamp !== undefined;
 }

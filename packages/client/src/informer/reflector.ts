@@ -89,13 +89,17 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         logState('listed, watching');
       }
       await watch(options, attempt, signal, () => {
-        if (isLost) logState('watch resumed');
+        if (isLost) {
+          logState('watch resumed');
+        }
       });
     } catch (error) {
       rethrowBrokenInvariant(error);
       attempt.error = error;
     }
-    if (signal.aborted) return;
+    if (signal.aborted) {
+      return;
+    }
 
     const { error, startedMs } = attempt;
     const endedMs = clock.monotonicMs();
@@ -103,7 +107,9 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     needsList = lists;
 
     if (error === undefined) {
-      if (!isLost && endedMs - startedMs < WATCH_TIMEOUT.ms) logState('watch lost');
+      if (!isLost && endedMs - startedMs < WATCH_TIMEOUT.ms) {
+        logState('watch lost');
+      }
     } else if (isExpired(error)) {
       logger.info({ resource: resource.resource }, 'watch expired, listing again');
     } else {
@@ -165,7 +171,9 @@ async function listOrLatest<T extends ApiObject>(options: ReflectorOptions<T>, s
     await list(options, seen, signal);
   } catch (error) {
     // A store that was restored from a snapshot may not reach that version for a long time.
-    if (seen === 0n || !isTooLargeVersion(error)) throw error;
+    if (seen === 0n || !isTooLargeVersion(error)) {
+      throw error;
+    }
     await list(options, 0n, signal);
   }
 }
@@ -190,7 +198,9 @@ async function list<T extends ApiObject>(
   const onItem = (item: Stored<T>) => {
     const projected = cache.project(item);
     items.push(projected);
-    if (options.incremental && !cache.hasSynced) cache.upsertProjected(projected);
+    if (options.incremental && !cache.hasSynced) {
+      cache.upsertProjected(projected);
+    }
   };
 
   do {

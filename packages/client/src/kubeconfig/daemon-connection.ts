@@ -28,7 +28,9 @@ export function daemonConnection(
     statSync(kubeconfig);
     return { ...followConnection(kubeconfig, host), ...(master && { server: master }) };
   }
-  if (master) return { server: master };
+  if (master) {
+    return { server: master };
+  }
   const { KUBERNETES_SERVICE_HOST: address, KUBERNETES_SERVICE_PORT: port } = environment;
   if (!address || !port) {
     throw new Error(

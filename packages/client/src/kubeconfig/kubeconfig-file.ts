@@ -54,7 +54,9 @@ export function decodeKubeconfig(source: Source, warn: Warn): KubeconfigFile {
   for (const list of ['clusters', 'users', 'contexts'] as const) {
     const names = (file[list] ?? []).map(({ name = '' }) => name);
     const repeated = names.find((name, index) => names.indexOf(name) !== index);
-    if (repeated !== undefined) throw new Error(`duplicate name ${JSON.stringify(repeated)} in list ${list}`);
+    if (repeated !== undefined) {
+      throw new Error(`duplicate name ${JSON.stringify(repeated)} in list ${list}`);
+    }
   }
   return file;
 }
@@ -86,7 +88,9 @@ export function clusterProblems(name: string, cluster: KubeconfigCluster): reado
   const problems: string[] = [];
   // The URL may hold a password, so it is not quoted.
   const ofProxy = cluster['proxy-url'] ? proxyUrlProblem(cluster['proxy-url']) : undefined;
-  if (ofProxy !== undefined) problems.push(`invalid 'proxy-url' for cluster "${name}": ${ofProxy}`);
+  if (ofProxy !== undefined) {
+    problems.push(`invalid 'proxy-url' for cluster "${name}": ${ofProxy}`);
+  }
   const hasFile = Boolean(cluster['certificate-authority']);
   const hasData = Boolean(cluster['certificate-authority-data']);
   if (hasFile && hasData) {

@@ -63,10 +63,14 @@ export function selectContext(file: KubeconfigFile, contextName = file['current-
     throw new Error(`Kubeconfig has no cluster "${clusterName}": a context must name one of the clusters (${problem})`);
   }
   const { server } = cluster;
-  if (!server) throw new Error(`Kubeconfig's cluster "${clusterName}" names no server`);
+  if (!server) {
+    throw new Error(`Kubeconfig's cluster "${clusterName}" names no server`);
+  }
   const user = named(file.users, userName)?.user ?? {};
   const problems = [...userProblems(userName, user), ...clusterProblems(clusterName, cluster)];
-  if (problems.length > 0) throw new Error(`invalid configuration: ${problems.join('; ')}`);
+  if (problems.length > 0) {
+    throw new Error(`invalid configuration: ${problems.join('; ')}`);
+  }
   return { context: contextName, namespace: namespace || 'default', cluster: { ...cluster, server }, user };
 }
 

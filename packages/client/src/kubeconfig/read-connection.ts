@@ -27,7 +27,9 @@ export function followConnection(kubeconfig: string, host: CredentialsHost): Ser
   return load(kubeconfig, host.logger, (user, cluster) => {
     const credentials = followCredentials(user, folder, host);
     const name = cluster['certificate-authority'];
-    if (!name) return credentials;
+    if (!name) {
+      return credentials;
+    }
     return { ...credentials, caSource: followAuthority(resolve(folder, name), readBeside(kubeconfig, name), host) };
   });
 }
@@ -48,7 +50,9 @@ function load(
     const headers = headersOf(user, connection);
     const { ca } = connection;
     // Otherwise the first connection would report this, without the file's name. An empty file means the machine's CAs.
-    if (ca) explaining(cluster['certificate-authority'] || 'certificate-authority-data', () => parseBundle(ca));
+    if (ca) {
+      explaining(cluster['certificate-authority'] || 'certificate-authority-data', () => parseBundle(ca));
+    }
     checkPlugins(user);
     return Object.keys(headers).length === 0 ? connection : { ...connection, headers };
   });
@@ -57,8 +61,12 @@ function load(
 /** Without the plugin's credentials the client would be anonymous. Upstream too prefers the others to `exec`. */
 function checkPlugins(user: KubeconfigUser): void {
   const hasOthers = user.token || user.tokenFile || user['client-certificate'] || user['client-certificate-data'];
-  if (user['auth-provider'] !== undefined) throw new Error('the field "auth-provider" is not supported');
-  if (user.exec !== undefined && !hasOthers) throw new Error('the field "exec" is not supported');
+  if (user['auth-provider'] !== undefined) {
+    throw new Error('the field "auth-provider" is not supported');
+  }
+  if (user.exec !== undefined && !hasOthers) {
+    throw new Error('the field "exec" is not supported');
+  }
 }
 
 function headersOf(user: KubeconfigUser, { server }: ServerConnection): Record<string, string | string[]> {
@@ -67,9 +75,15 @@ function headersOf(user: KubeconfigUser, { server }: ServerConnection): Record<s
   if (user.username && server.startsWith('https:')) {
     headers['authorization'] = `Basic ${Buffer.from(`${user.username}:${user.password ?? ''}`).toString('base64')}`;
   }
-  if (user.as) headers['impersonate-user'] = user.as;
-  if (user['as-uid']) headers['impersonate-uid'] = user['as-uid'];
-  if (user['as-groups']?.length) headers['impersonate-group'] = [...user['as-groups']];
+  if (user.as) {
+    headers['impersonate-user'] = user.as;
+  }
+  if (user['as-uid']) {
+    headers['impersonate-uid'] = user['as-uid'];
+  }
+  if (user['as-groups']?.length) {
+    headers['impersonate-group'] = [...user['as-groups']];
+  }
   for (const [key, values] of Object.entries(user['as-user-extra'] ?? {})) {
     headers[`impersonate-extra-${encodeURIComponent(key)}`] = [...values];
   }

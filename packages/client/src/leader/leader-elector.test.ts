@@ -18,14 +18,25 @@ class LeaseServer {
   transport(): ScriptedTransport {
     return new ScriptedTransport(({ method, path, body, signal }) => {
       this.onRequest(method);
-      if (this.down) return undefined;
-      if (this.silent)
+      if (this.down) {
+        return undefined;
+      }
+      if (this.silent) {
         return new Promise((_, reject) => signal?.addEventListener('abort', () => reject(signal.reason)));
-      if (method === 'GET') this.reads++;
-      if (method === 'GET' && !path.includes('resourceVersion=0')) this.consistentReads++;
-      if (method === 'GET') return this.lease === undefined ? refusal(404, 'NotFound') : json(this.lease);
+      }
+      if (method === 'GET') {
+        this.reads++;
+      }
+      if (method === 'GET' && !path.includes('resourceVersion=0')) {
+        this.consistentReads++;
+      }
+      if (method === 'GET') {
+        return this.lease === undefined ? refusal(404, 'NotFound') : json(this.lease);
+      }
       const sent = JSON.parse(String(body)) as Lease;
-      if (method === 'POST' && this.lease !== undefined) return refusal(409, 'AlreadyExists');
+      if (method === 'POST' && this.lease !== undefined) {
+        return refusal(409, 'AlreadyExists');
+      }
       if (method === 'PUT' && sent.metadata?.resourceVersion !== this.lease?.metadata?.resourceVersion) {
         return refusal(409, 'Conflict');
       }
@@ -82,7 +93,9 @@ describe('LeaderElector', () => {
     const scope = candidate('a', { ...silentLogger, warn: (_, message) => warnings.push(message) });
     await clock.advance(1_000);
     server.onRequest = (method) => {
-      if (method === 'PUT') server.lease = { ...server.lease, metadata: named('another') };
+      if (method === 'PUT') {
+        server.lease = { ...server.lease, metadata: named('another') };
+      }
       server.onRequest = () => {};
     };
     await clock.advance(4_000);
@@ -105,7 +118,9 @@ describe('LeaderElector', () => {
   it('does not warn when another candidate creates the lease first', async () => {
     const warnings: string[] = [];
     server.onRequest = (method) => {
-      if (method === 'POST') server.lease = { metadata: named('0'), spec: { holderIdentity: 'quicker' } };
+      if (method === 'POST') {
+        server.lease = { metadata: named('0'), spec: { holderIdentity: 'quicker' } };
+      }
     };
     candidate('a', { ...silentLogger, warn: (_, message) => warnings.push(message) });
     await clock.advance(1_000);
@@ -165,7 +180,9 @@ describe('LeaderElector', () => {
     function waitsOf(identity: string, options = {}): string[] {
       const waits: string[] = [];
       const info = ({ wait }) => {
-        if (wait === undefined) return;
+        if (wait === undefined) {
+          return;
+        }
         const endMs = clock.monotonicMs() + wait.leftMs;
         waits.push(`${wait.isCancelled ? 'cancelled: ' : ''}${wait.reason}, ${wait.ms / 1000} until ${endMs / 1000}`);
       };
@@ -278,7 +295,9 @@ describe('LeaderElector', () => {
       await clock.advance(100);
       server.lease = { metadata: named('1'), spec: { holderIdentity: 'dying', renewTime: '2026-01-01T00:00:00Z' } };
       const renewedMs = clock.monotonicMs();
-      while (log.length < seed) await clock.advance(100);
+      while (log.length < seed) {
+        await clock.advance(100);
+      }
       tookMs.push(clock.monotonicMs() - renewedMs);
       await standby.close();
     }
@@ -412,7 +431,9 @@ describe('LeaderElector', () => {
     const scope = candidate('a');
     await clock.advance(1_000);
     server.onRequest = (method) => {
-      if (method === 'PUT') server.lease = { ...server.lease, metadata: named('late') };
+      if (method === 'PUT') {
+        server.lease = { ...server.lease, metadata: named('late') };
+      }
     };
     await scope.close();
     expect(server.lease.spec.holderIdentity).toBeUndefined();

@@ -126,7 +126,9 @@ export class LeaderElector {
     scope.run('leader election', async (signal) => {
       const { logger, name, identity, renewDeadlineMs } = this.#options;
       logger.info({ lock: this.#lock }, 'Attempting to acquire leader lease...');
-      if (!(await this.#acquire(signal))) return;
+      if (!(await this.#acquire(signal))) {
+        return;
+      }
       this.#leading = true;
       logger.info({ lock: this.#lock }, 'Successfully acquired lease');
       logger.info({ lease: name, identity }, 'became leader');
@@ -165,8 +167,9 @@ export class LeaderElector {
         return true;
       }
       const holder = this.#lease?.spec?.holderIdentity;
-      if (holder && holder !== loggedHolder)
+      if (holder && holder !== loggedHolder) {
         logger.info({ namespace, lease: name, holder }, 'standing by: another process holds the lease');
+      }
       loggedHolder = holder;
       const pauseMs = jitter(random, retryPeriodMs, JITTER_FACTOR);
       const hold =
@@ -201,7 +204,9 @@ export class LeaderElector {
       (message: string) =>
       (error: unknown): false => {
         this.#hasFailed = true;
-        if (!closed.aborted && !isConflict(error)) logger.warn({ err: error, lock: this.#lock }, message);
+        if (!closed.aborted && !isConflict(error)) {
+          logger.warn({ err: error, lock: this.#lock }, message);
+        }
         return false;
       };
     const isValid = this.#leading && this.#isHolder() && !this.#isExpired();
@@ -210,11 +215,16 @@ export class LeaderElector {
       (await this.#renewOptimistically(signal).catch(
         failed('Failed to update lease optimistically, falling back to slow path'),
       ))
-    )
+    ) {
       return true;
-    if (signal.aborted) return false;
+    }
+    if (signal.aborted) {
+      return false;
+    }
     const lease = await this.#read(signal).catch(failed('Error retrieving lease lock'));
-    if (lease === false) return false;
+    if (lease === false) {
+      return false;
+    }
     const failure = lease === undefined ? 'Error initially creating lease lock' : 'Failed to update lease';
     return this.#createOrUpdate(lease, signal).catch(failed(failure));
   }
@@ -243,14 +253,20 @@ export class LeaderElector {
         this.#lease = await this.#request(signal, (signal) => client.create(resources.leases, created, { signal }));
         return true;
       } catch (error) {
-        if (isAlreadyExists(error)) return false;
+        if (isAlreadyExists(error)) {
+          return false;
+        }
         throw error;
       }
     }
     const isHolder = this.#isHolder();
     const isVacant = (lease.spec?.holderIdentity ?? '') === '';
-    if (!isHolder && !isVacant && !this.#isExpired()) return false;
-    if (isHolder) this.#slowRenewals?.inc({ name });
+    if (!isHolder && !isVacant && !this.#isExpired()) {
+      return false;
+    }
+    if (isHolder) {
+      this.#slowRenewals?.inc({ name });
+    }
     const spec = {
       ...lease.spec,
       ...this.#record(now),
@@ -274,7 +290,9 @@ export class LeaderElector {
       this.#observe(lease);
       return lease;
     } catch (error) {
-      if (isNotFound(error)) return undefined;
+      if (isNotFound(error)) {
+        return undefined;
+      }
       throw error;
     }
   }
@@ -287,7 +305,9 @@ export class LeaderElector {
   #observe(lease: Lease): void {
     this.#lease = lease;
     const record = JSON.stringify(lease.spec);
-    if (this.#observed?.record !== record) this.#observed = { record, atMs: this.#options.clock.monotonicMs() };
+    if (this.#observed?.record !== record) {
+      this.#observed = { record, atMs: this.#options.clock.monotonicMs() };
+    }
   }
 
   /** The holder's duration counts, not this candidate's: the holder's renew deadline is below only its own. */

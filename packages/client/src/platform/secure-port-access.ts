@@ -31,7 +31,9 @@ const mayLookUp = (flags: SecurePortFlags): boolean =>
 export function readAuthorities(flags: SecurePortFlags, host: Host, platform: Platform): Authorities {
   const authorities: { -readonly [K in keyof Authorities]: Authorities[K] } = { clients: undefined };
   const follow = (purpose: string, path: string | undefined, failure: string, use: (text: string) => void): void => {
-    if (path === undefined) return;
+    if (path === undefined) {
+      return;
+    }
     const bundle = explaining(failure, () => certificatesOf(platform).openBundle(purpose, path));
     use(bundle.initial);
     bundle.follow(use, host);
@@ -64,7 +66,9 @@ export async function checkLookup(
   given: Authorities,
 ): Promise<void> {
   const kubeconfig = flags['authentication-kubeconfig'];
-  if (kubeconfig === undefined || !mayLookUp(flags) || given.frontProxy) return;
+  if (kubeconfig === undefined || !mayLookUp(flags) || given.frontProxy) {
+    return;
+  }
   const client = platform.connect(kubeconfig, { userAgent: 'delegated-auth' });
   const lookup = withTimeout(host.clock, LOOKUP_MS_MAX, (signal) => readPublished(client, signal));
   await lookup.catch(ignoreErrors(isNotFound)).catch((cause: unknown) => {
@@ -89,9 +93,13 @@ export function delegatedAuthorization(
   given: Authorities,
 ): OpsServerOptions['refuse'] {
   const kubeconfig = flags['authorization-kubeconfig'];
-  if (kubeconfig === undefined && !flags['require-https']) return undefined;
+  if (kubeconfig === undefined && !flags['require-https']) {
+    return undefined;
+  }
   const connect = (purpose: string, path: string | undefined): ApiClient | undefined => {
-    if (path === undefined) return undefined;
+    if (path === undefined) {
+      return undefined;
+    }
     return explaining(`failed to get delegated ${purpose} kubeconfig`, () =>
       platform.connect(path, { userAgent: 'delegated-auth' }),
     );
@@ -109,7 +117,9 @@ export function delegatedAuthorization(
   const looksUp = mayLookUp(flags) && !(given.clients && given.frontProxy);
   const lookUp = client && looksUp ? publishedAuthorities(client, host) : undefined;
   return async (request, path) => {
-    if (flags['authorization-always-allow-paths'].some((pattern) => matchesPath(pattern, path))) return undefined;
+    if (flags['authorization-always-allow-paths'].some((pattern) => matchesPath(pattern, path))) {
+      return undefined;
+    }
     const published = await lookUp?.();
     const authorities = {
       clients: given.clients ?? published?.clients,

@@ -124,7 +124,9 @@ export function checkSecurePortFlags(flags: SecurePortFlags): readonly string[] 
     throw new Error('--tls-cert-file and --tls-private-key-file must be given together');
   }
   const pattern = flags['authorization-always-allow-paths'].find((path) => path.slice(0, -1).includes('*'));
-  if (pattern !== undefined) throw new Error(`only trailing * allowed in "${pattern.replace(/^\//, '')}"`);
+  if (pattern !== undefined) {
+    throw new Error(`only trailing * allowed in "${pattern.replace(/^\//, '')}"`);
+  }
   return [];
 }
 
@@ -136,9 +138,13 @@ export function checkHttp2Suites(
   flags: FlagValues<typeof tlsPolicyFlags> & { readonly 'disable-http2-serving'?: boolean },
 ): void {
   const { 'tls-cipher-suites': suites, 'tls-min-version': version } = flags;
-  if (suites.length === 0 || version === 'VersionTLS13' || flags['disable-http2-serving']) return;
+  if (suites.length === 0 || version === 'VersionTLS13' || flags['disable-http2-serving']) {
+    return;
+  }
   const required = ['TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256', 'TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256'];
-  if (required.some((suite) => suites.includes(suite))) return;
+  if (required.some((suite) => suites.includes(suite))) {
+    return;
+  }
   throw new Error(
     `error configuring http2: http2: TLSConfig.CipherSuites is missing an HTTP/2-required AES_128_GCM_SHA256 cipher (need at least one of ${required.join(' or ')})`,
   );

@@ -16,7 +16,9 @@ export async function serveSecurePort(
   extra?: (clientCa: string | undefined) => OpsServerOptions['extra'],
 ): Promise<void> {
   const { 'secure-port': port, 'require-https': requiresHttps } = flags;
-  if (requiresHttps && port === 0) return;
+  if (requiresHttps && port === 0) {
+    return;
+  }
   checkHttp2Suites(flags);
   const pair = keyPair(flags, host, platform);
   const authorities = pair === undefined ? { clients: undefined } : readAuthorities(flags, host, platform);
@@ -49,14 +51,20 @@ export async function serveSecurePort(
 }
 
 function withProfiles(profiles: Profiles | undefined, others: OpsServerOptions['extra']): OpsServerOptions['extra'] {
-  if (profiles === undefined) return others;
+  if (profiles === undefined) {
+    return others;
+  }
   return (request, response) => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://daemon');
     profiles(pathname, searchParams).then(
       (answer) => {
-        if (answer !== undefined) response.writeHead(answer.status, answer.headers).end(answer.body);
-        else if (others !== undefined) others(request, response);
-        else response.writeHead(404).end('404 page not found\n');
+        if (answer !== undefined) {
+          response.writeHead(answer.status, answer.headers).end(answer.body);
+        } else if (others !== undefined) {
+          others(request, response);
+        } else {
+          response.writeHead(404).end('404 page not found\n');
+        }
       },
       (error: unknown) => response.writeHead(500).end(messageOf(error)),
     );
@@ -67,7 +75,9 @@ function withProfiles(profiles: Profiles | undefined, others: OpsServerOptions['
 function keyPair(flags: SecurePortFlags, host: Host, platform: Platform): OpsServerOptions['tls'] {
   const { 'tls-cert-file': certPath, 'tls-private-key-file': keyPath } = flags;
   if (certPath === undefined || keyPath === undefined) {
-    if (!flags['require-https']) return undefined;
+    if (!flags['require-https']) {
+      return undefined;
+    }
     return platform.selfSign?.(['localhost', '127.0.0.1']);
   }
   const pair = certificatesOf(platform).openKeyPair('serving-cert', certPath, keyPath);

@@ -11,7 +11,9 @@ export async function pollUntil(
   done: () => Promise<boolean>,
 ): Promise<boolean> {
   while (!(await done())) {
-    if (!(await pause(clock, everyMs, signal))) return false;
+    if (!(await pause(clock, everyMs, signal))) {
+      return false;
+    }
   }
   return true;
 }

@@ -40,7 +40,9 @@ export function ownSlice({ name, service, manager, address, ports }: OwnEndpoint
 }
 
 export function planPublication(desired: EndpointSlice, current: EndpointSlice | undefined): PublishPlan {
-  if (current === undefined) return { kind: 'create', slice: desired, why: 'the endpoint of this server is missing' };
+  if (current === undefined) {
+    return { kind: 'create', slice: desired, why: 'the endpoint of this server is missing' };
+  }
   if (current.addressType !== desired.addressType) {
     return {
       kind: 'replace',
@@ -48,7 +50,9 @@ export function planPublication(desired: EndpointSlice, current: EndpointSlice |
       why: `the endpoint is of family ${current.addressType}, not ${desired.addressType}`,
     };
   }
-  if (comparedFields(current) === comparedFields(desired)) return { kind: 'none' };
+  if (comparedFields(current) === comparedFields(desired)) {
+    return { kind: 'none' };
+  }
   const { resourceVersion, uid } = current.metadata ?? {};
   const metadata = {
     ...desired.metadata,

@@ -34,7 +34,9 @@ describe('EndpointPublisher', () => {
     requests = [];
     revision = 10;
     answer = ({ method, body }) => {
-      if (method === 'DELETE') return json(200, { kind: 'Status', status: 'Success' });
+      if (method === 'DELETE') {
+        return json(200, { kind: 'Status', status: 'Success' });
+      }
       const object: EndpointSlice = JSON.parse(String(body));
       revision++;
       const stored = { ...object, metadata: { ...object.metadata, uid: 'u1', resourceVersion: String(revision) } };

@@ -62,7 +62,9 @@ export class EndpointPublisher {
 
   async #reconcile(signal: AbortSignal): Promise<void> {
     const { client, slices, wanted } = this.#options;
-    if (!this.#writes.settled(this.#key)) return;
+    if (!this.#writes.settled(this.#key)) {
+      return;
+    }
     const current = slices.get(this.#key);
     const plan = planPublication(wanted, current);
     try {

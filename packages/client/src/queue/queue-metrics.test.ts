@@ -14,7 +14,9 @@ it('shows the backlog of a busy worker, and how long each key waited', async () 
   runWorkers({ name: 'q', queue, workers: 1, scope, logger: silentLogger, metrics: measured, reconcile });
   queue.add('a');
   await clock.advance(500);
-  for (const key of ['a', 'a', 'b', 'b']) queue.add(key);
+  for (const key of ['a', 'a', 'b', 'b']) {
+    queue.add(key);
+  }
   const busy = await metrics.registry.metrics();
   expect(busy).toContain('workqueue_adds_total{name="q"} 3\n');
   expect(busy).toContain('workqueue_unfinished_work_seconds{name="q"} 0.5\n');

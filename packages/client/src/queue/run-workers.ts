@@ -83,10 +83,14 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
   try {
     const outcome = await reconcile(key, signal);
     queue.forget(key);
-    if (outcome?.requeueAfterMs !== undefined) queue.addAfter(key, outcome.requeueAfterMs);
+    if (outcome?.requeueAfterMs !== undefined) {
+      queue.addAfter(key, outcome.requeueAfterMs);
+    }
     return outcome?.requeueAfterMs !== undefined;
   } catch (error) {
-    if (signal.aborted) return false;
+    if (signal.aborted) {
+      return false;
+    }
     if (error instanceof TerminalError) {
       queue.forget(key);
       logger.error({ controller: name, key, err: error }, 'reconcile failed with a terminal error');
@@ -103,8 +107,11 @@ async function processKey(options: WorkersOptions, key: string, signal: AbortSig
     // Conflict and NotFound are routine with optimistic concurrency and lagging caches.
     const isRoutine = error instanceof StatusError && (error.code === 409 || error.code === 404);
     const fields = { controller: name, key, err: error, waitMs };
-    if (!isRoutine && options.logFailure !== undefined) options.logFailure(key, error);
-    else logger[isRoutine ? 'debug' : 'warn'](fields, 'reconcile failed, will retry');
+    if (!isRoutine && options.logFailure !== undefined) {
+      options.logFailure(key, error);
+    } else {
+      logger[isRoutine ? 'debug' : 'warn'](fields, 'reconcile failed, will retry');
+    }
     return true;
   } finally {
     queue.done(key);

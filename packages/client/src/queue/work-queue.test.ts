@@ -82,7 +82,9 @@ describe('runWorkers', () => {
     clock.monotonicMs = () => calls.filter((call) => call !== 'timer').length * 10;
     const queue = new WorkQueue(clock);
     const scope = new Scope('test', silentLogger);
-    for (const key of 'abcde') queue.add(key);
+    for (const key of 'abcde') {
+      queue.add(key);
+    }
     clock.setTimer(0, () => calls.push('timer'));
     const reconcile = async (key) => void calls.push(key);
     runWorkers({ name: 'test', queue, workers: 1, scope, logger: silentLogger, reconcile });
@@ -104,12 +106,18 @@ describe('runWorkers', () => {
       logger: silentLogger,
       reconcile: async (key) => {
         calls.push(`${key}@${clock.monotonicMs()}`);
-        if (key === 'fails-once' && queue.failures(key) === 0) throw new Error('once');
-        if (key === 'terminal') throw new TerminalError('never again');
+        if (key === 'fails-once' && queue.failures(key) === 0) {
+          throw new Error('once');
+        }
+        if (key === 'terminal') {
+          throw new TerminalError('never again');
+        }
         return key === 'periodic' && calls.length < 6 ? { requeueAfterMs: 25 } : undefined;
       },
     });
-    for (const key of ['fails-once', 'terminal', 'periodic']) queue.add(key);
+    for (const key of ['fails-once', 'terminal', 'periodic']) {
+      queue.add(key);
+    }
     await clock.advance(100);
     await scope.close();
     expect(calls).toEqual(['fails-once@0', 'terminal@0', 'periodic@0', 'fails-once@10', 'periodic@25', 'periodic@50']);

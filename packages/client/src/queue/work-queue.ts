@@ -89,11 +89,16 @@ export class WorkQueue {
   }
 
   add(key: string): void {
-    if (this.#closed || this.#queue.has(key) || this.#dirty.has(key)) return;
+    if (this.#closed || this.#queue.has(key) || this.#dirty.has(key)) {
+      return;
+    }
     this.#adds++;
     const entry = { key, addedMs: this.#clock.monotonicMs() };
-    if (this.#processing.has(key)) this.#dirty.set(key, entry);
-    else this.#enqueue(entry);
+    if (this.#processing.has(key)) {
+      this.#dirty.set(key, entry);
+    } else {
+      this.#enqueue(entry);
+    }
   }
 
   #enqueue(entry: Entry): void {
@@ -114,7 +119,9 @@ export class WorkQueue {
 
   /** Adds the key after `ms`. If the key is already delayed, the earlier time wins. */
   addAfter(key: string, ms: number): void {
-    if (this.#closed) return;
+    if (this.#closed) {
+      return;
+    }
     if (ms <= 0) {
       this.add(key);
       return;
@@ -122,7 +129,9 @@ export class WorkQueue {
     const atMs = this.#clock.monotonicMs() + ms;
     const waiting = this.#delayed.get(key);
     if (waiting !== undefined) {
-      if (waiting.atMs <= atMs) return;
+      if (waiting.atMs <= atMs) {
+        return;
+      }
       waiting.timer.cancel();
     }
     const timer = this.#clock.setTimer(ms, () => {
@@ -156,11 +165,19 @@ export class WorkQueue {
 
   /** Waits for the next key; undefined once the queue is closed. The caller must call `done` for every key it takes. */
   take(): Promise<string | undefined> {
-    if (this.#closed) return Promise.resolve(undefined);
-    if (this.#isSliceOver()) return this.#startSliceInNextTurn().then(() => this.take());
+    if (this.#closed) {
+      return Promise.resolve(undefined);
+    }
+    if (this.#isSliceOver()) {
+      return this.#startSliceInNextTurn().then(() => this.take());
+    }
     const entry = this.#queue.shift();
-    if (this.#queue.size === 0) this.#sliceEndMs = undefined;
-    if (entry === undefined) return new Promise((resolve) => this.#idleWorkers.push(resolve));
+    if (this.#queue.size === 0) {
+      this.#sliceEndMs = undefined;
+    }
+    if (entry === undefined) {
+      return new Promise((resolve) => this.#idleWorkers.push(resolve));
+    }
     this.#processing.set(entry.key, entry);
     return Promise.resolve(entry.key);
   }
@@ -183,14 +200,20 @@ export class WorkQueue {
     this.#processing.delete(key);
     const entry = this.#dirty.get(key);
     this.#dirty.delete(key);
-    if (entry !== undefined && !this.#closed) this.#enqueue(entry);
+    if (entry !== undefined && !this.#closed) {
+      this.#enqueue(entry);
+    }
   }
 
   close(): void {
     this.#closed = true;
-    for (const { timer } of this.#delayed.values()) timer.cancel();
+    for (const { timer } of this.#delayed.values()) {
+      timer.cancel();
+    }
     this.#delayed.clear();
     this.#queue.clear();
-    for (const worker of this.#idleWorkers.splice(0)) worker(undefined);
+    for (const worker of this.#idleWorkers.splice(0)) {
+      worker(undefined);
+    }
   }
 }

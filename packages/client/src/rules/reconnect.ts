@@ -72,14 +72,18 @@ export class BackedOffReconnect implements Reconnect {
   after(ending: Ending): NextAttempt {
     const { during, error, endedMs } = ending;
     this.#resetMs ??= ending.startedMs;
-    if (during === 'list') return { lists: true, waitMs: this.#backOff(endedMs) };
+    if (during === 'list') {
+      return { lists: true, waitMs: this.#backOff(endedMs) };
+    }
     if (isTooManyRequests(error) || hasCode(error, 'ECONNREFUSED')) {
       return { lists: false, waitMs: this.#backOff(endedMs) };
     }
     // Every other error leads to a list: 410, but also 403, 500, and a server that stopped answering pings.
     const hasFailed = during === 'open' || error instanceof StatusError || isTimeout(error);
     const isVeryShort = !ending.hadEvents && endedMs - ending.startedMs < SHORT_WATCH_MS;
-    if (hasFailed || isVeryShort) return { lists: true, waitMs: this.#backOff(endedMs) };
+    if (hasFailed || isVeryShort) {
+      return { lists: true, waitMs: this.#backOff(endedMs) };
+    }
     return { lists: false, waitMs: 0 };
   }
 
@@ -117,9 +121,13 @@ export class QuickReconnect implements Reconnect {
 
   after({ during, error, hasListed, startedMs, endedMs }: Ending): NextAttempt {
     const hasLasted = endedMs - startedMs > SHORT_WATCH_MS;
-    if (hasLasted || hasListed) this.#backoffs = 0;
+    if (hasLasted || hasListed) {
+      this.#backoffs = 0;
+    }
     // Only a watch that lasted is renewed without a delay; otherwise this could become a busy loop.
-    if (hasLasted && error === undefined) return { lists: false, waitMs: 0 };
+    if (hasLasted && error === undefined) {
+      return { lists: false, waitMs: 0 };
+    }
     const baseMs = exponentialBackoffMs(QUICK_BACKOFF_MS_MIN, QUICK_BACKOFF_MS_MAX, this.#backoffs);
     this.#backoffs++;
     return { lists: during === 'list' || isExpired(error), waitMs: jitter(this.#random, baseMs, 0.5) };

@@ -54,16 +54,22 @@ export const renewUntilDeadline: RenewUntilLost = async (lease, closed) => {
   const renew = async (signal: AbortSignal): Promise<boolean> => {
     for (;;) {
       const nextMs = clock.monotonicMs() + retryPeriodMs;
-      if (await lease.renew(signal)) return true;
+      if (await lease.renew(signal)) {
+        return true;
+      }
       const waitMs = Math.max(0, nextMs - clock.monotonicMs());
-      if (!(await pause(clock, waitMs, signal))) return false;
+      if (!(await pause(clock, waitMs, signal))) {
+        return false;
+      }
     }
   };
   while (await pause(clock, retryPeriodMs, closed)) {
     const deadline = watchDeadline(lease);
     const isRenewed = await withTimeout(clock, renewDeadlineMs, renew, closed);
     deadline.cancel();
-    if (!isRenewed && !closed.aborted) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+    if (!isRenewed && !closed.aborted) {
+      return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+    }
   }
   return undefined;
 };
@@ -76,7 +82,9 @@ export const renewUntilInDoubt: RenewUntilLost = async (lease, closed) => {
   const leftMs = () => Math.max(0, renewedMs + retryPeriodMs + renewDeadlineMs - clock.monotonicMs());
   try {
     while (await pause(clock, Math.min(retryPeriodMs, leftMs()), closed)) {
-      if (leftMs() === 0) return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+      if (leftMs() === 0) {
+        return `was not renewed for ${retryPeriodMs + renewDeadlineMs} ms`;
+      }
       deadline ??= watchDeadline(lease);
       const isRenewed = await withTimeout(clock, leftMs(), lease.renew, closed);
       if (isRenewed) {
@@ -85,7 +93,9 @@ export const renewUntilInDoubt: RenewUntilLost = async (lease, closed) => {
         deadline = undefined;
       }
       const holder = lease.otherHolder();
-      if (!closed.aborted && holder !== undefined) return `is held by ${holder}`;
+      if (!closed.aborted && holder !== undefined) {
+        return `is held by ${holder}`;
+      }
     }
     return undefined;
   } finally {

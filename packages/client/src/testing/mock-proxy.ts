@@ -29,15 +29,21 @@ export class MockProxy {
 
   close(): void {
     this.#server.close();
-    for (const socket of this.#sockets) socket.destroy();
+    for (const socket of this.#sockets) {
+      socket.destroy();
+    }
   }
 
   async #serve(socket: Socket): Promise<void> {
     const first = await next(socket);
     const port = first[0] === 5 ? await this.#socks(socket, first) : this.#http(socket, first);
-    if (this.refuses) socket.end();
+    if (this.refuses) {
+      socket.end();
+    }
     // On an error, pipeline destroys both sockets, which tells the peers.
-    else pipeline(socket, connect(port, '127.0.0.1'), socket, () => {});
+    else {
+      pipeline(socket, connect(port, '127.0.0.1'), socket, () => {});
+    }
   }
 
   /** A request with a whole URL is passed on as it is. */
@@ -45,9 +51,13 @@ export class MockProxy {
     const [, method, target = '', port] = /^(\w+) ((?:http:\/\/)?[^ /]+:(\d+))/.exec(head.toString()) ?? [];
     const [, login] = /^proxy-authorization: Basic (\S+)/im.exec(head.toString()) ?? [];
     this.requests.push(`${method} ${target}${login === undefined ? '' : ` as ${atob(login)}`}`);
-    if (this.refuses) socket.write('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n');
-    else if (method === 'CONNECT') socket.write('HTTP/1.1 200 OK\r\n\r\n');
-    else socket.unshift(head);
+    if (this.refuses) {
+      socket.write('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n');
+    } else if (method === 'CONNECT') {
+      socket.write('HTTP/1.1 200 OK\r\n\r\n');
+    } else {
+      socket.unshift(head);
+    }
     return Number(port);
   }
 

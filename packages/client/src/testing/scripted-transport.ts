@@ -14,7 +14,9 @@ export class ScriptedTransport implements Transport {
   async request(request: ApiRequest): Promise<ApiResponse> {
     this.requests.push(request);
     const response = await this.#answer(request);
-    if (response === undefined) throw new Error(`Connection refused: ${request.method} ${request.path}`);
+    if (response === undefined) {
+      throw new Error(`Connection refused: ${request.method} ${request.path}`);
+    }
     return response;
   }
 
@@ -48,8 +50,12 @@ export class FedStream {
 
   async *#body(): AsyncGenerator<Uint8Array> {
     for (;;) {
-      for (const chunk of this.#chunks.splice(0)) yield chunk;
-      if (this.#ended) return;
+      for (const chunk of this.#chunks.splice(0)) {
+        yield chunk;
+      }
+      if (this.#ended) {
+        return;
+      }
       await this.#wake.promise;
       this.#wake = Promise.withResolvers<void>();
     }

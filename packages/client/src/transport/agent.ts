@@ -36,8 +36,12 @@ export function createAgent(options: AgentOptions): Agent {
 
 function connectorOf(options: AgentOptions): buildConnector.connector {
   const { tls, proxy, faults, connectTimeoutMs } = options;
-  if (proxy !== undefined) return proxyConnector(options, proxy);
-  if (faults !== undefined) return faultInjectingConnector(options, faults);
+  if (proxy !== undefined) {
+    return proxyConnector(options, proxy);
+  }
+  if (faults !== undefined) {
+    return faultInjectingConnector(options, faults);
+  }
   return tls.connectorOf((own) =>
     buildConnector({
       ...own,
@@ -57,8 +61,12 @@ class CheckingAgent extends Agent {
       throw new Error(`Cannot request ${JSON.stringify(path)}: the path ${problem}`);
     };
     // A request to a proxy has the server's origin before its path.
-    if (path[0] !== '/' && !path.startsWith(`${request.origin}/`)) refuse('does not start with a slash');
-    if (/[^\x21-\xff]/.test(path)) refuse('has a character that must be percent-encoded');
+    if (path[0] !== '/' && !path.startsWith(`${request.origin}/`)) {
+      refuse('does not start with a slash');
+    }
+    if (/[^\x21-\xff]/.test(path)) {
+      refuse('has a character that must be percent-encoded');
+    }
     for (const [name, value] of Object.entries(headers ?? {})) {
       validateHeaderName(name);
       validateHeaderValue(name, String(value));

@@ -12,8 +12,11 @@ it.each([
 ])('%s whose %s finds its kept connection closed: %s', async (_, method, outcome, transportOf) => {
   const used = new Set();
   const server = createServer(await selfSigned(), ({ socket }, response) => {
-    if (used.has(socket)) socket.destroy();
-    else response.end();
+    if (used.has(socket)) {
+      socket.destroy();
+    } else {
+      response.end();
+    }
     used.add(socket);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

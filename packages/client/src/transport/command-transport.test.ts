@@ -47,8 +47,11 @@ test('a server that is not trusted gets no request', async () => {
 test("an abort rejects with the signal's reason, and a body that is cut off is an error", async () => {
   const stop = new AbortController();
   const { get } = await serve(({ url }, response) => {
-    if (url.endsWith('/hangs')) stop.abort('enough');
-    else response.write('half', () => response.destroy());
+    if (url.endsWith('/hangs')) {
+      stop.abort('enough');
+    } else {
+      response.write('half', () => response.destroy());
+    }
   });
   await expect(get('/hangs', stop.signal)).rejects.toBe('enough');
   await expect(get('/cut')).rejects.toMatchObject({ code: 'ECONNRESET' });

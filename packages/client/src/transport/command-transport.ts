@@ -26,7 +26,9 @@ import {
  * requests, so plain GETs use node:https until some other request has loaded it.
  */
 export function commandTransport(connection: ServerConnection): Transport {
-  if (!connection.server.startsWith('https:') || connection.proxyUrl !== undefined) return undiciTransport(connection);
+  if (!connection.server.startsWith('https:') || connection.proxyUrl !== undefined) {
+    return undiciTransport(connection);
+  }
   // The first requests, those of discovery, share one connection: a second handshake would cost more than waiting.
   const limits = { keepAlive: true, maxSockets: 1, timeout: KEEP_ALIVE_MS, maxCachedSessions: 0 };
   const agent = new TlsAgent(new TlsClient(connection), limits);
@@ -34,7 +36,9 @@ export function commandTransport(connection: ServerConnection): Transport {
   let isClosed = false;
   return {
     async request(request) {
-      if (isClosed) throw new Error('The client is closed');
+      if (isClosed) {
+        throw new Error('The client is closed');
+      }
       if (general === undefined && request.method === 'GET' && request.whole === true) {
         return getWhole(agent, connection, request);
       }
@@ -72,8 +76,11 @@ function getWhole(agent: TlsAgent, connection: ServerConnection, request: ApiReq
   sent.on('error', (error) => {
     // The server may close a kept connection just as it is used again. Each retry uses up one of them.
     const isStale = sent.reusedSocket && !isAnswered && isClosedByPeer(error) && signal?.aborted !== true;
-    if (isStale) resolve(getWhole(agent, connection, request));
-    else fail(error);
+    if (isStale) {
+      resolve(getWhole(agent, connection, request));
+    } else {
+      fail(error);
+    }
   });
   sent.on('response', (response) => {
     isAnswered = true;
@@ -92,8 +99,11 @@ function limitWaiting(sent: ClientRequest, fail: (error: Error) => void): void {
     sent.setTimeout(HEADERS_TIMEOUT_MS);
   };
   sent.on('socket', (socket) => {
-    if (socket.connecting) socket.once('secureConnect', connected);
-    else connected();
+    if (socket.connecting) {
+      socket.once('secureConnect', connected);
+    } else {
+      connected();
+    }
   });
   sent.on('timeout', () => fail(connectionError('ETIMEDOUT', problem)));
 }

@@ -46,7 +46,9 @@ function metricsOf({ registry }: Metrics): RequestMetrics {
 
 /** Callers tell failures apart by their `code`, so that stays. Events and logs quote the message. */
 function requestError(error: unknown, { method, path }: ApiRequest, origin: string): unknown {
-  if (!(error instanceof Error && 'code' in error && typeof error.code === 'string')) return error;
+  if (!(error instanceof Error && 'code' in error && typeof error.code === 'string')) {
+    return error;
+  }
   const verb = method.charAt(0) + method.slice(1).toLowerCase();
   return Object.assign(new Error(`${verb} "${origin}${path}": ${goErrorText(error)}`), { code: error.code });
 }
@@ -73,7 +75,9 @@ export function countedTransport(transport: Transport, server: string, metrics: 
         throw request.signal?.aborted ? error : requestError(error, request, origin);
       } finally {
         getOrInsert(counts, method + code, () => requests.labels({ code, host, method })).inc();
-        if (request.isRetry) retries.labels({ code, host, verb: method }).inc();
+        if (request.isRetry) {
+          retries.labels({ code, host, verb: method }).inc();
+        }
         if (clock !== undefined && !isWatch(request)) {
           const series = getOrInsert(durations, method, () => duration.labels({ host, verb: method }));
           series.observe((clock.monotonicMs() - startMs) / 1000);

@@ -9,7 +9,9 @@ import type { ServerConnection } from './undici-transport.ts';
 /** An agent for requests that a `Transport` cannot make, such as upgrades. It connects as a transport would. */
 export function httpAgent(connection: ServerConnection): Agent {
   const { server, proxyUrl } = connection;
-  if (proxyUrl !== undefined) return new TunnelAgent(connection, proxyUrl);
+  if (proxyUrl !== undefined) {
+    return new TunnelAgent(connection, proxyUrl);
+  }
   return server.startsWith('https:') ? new TlsAgent(new TlsClient(connection)) : new Agent();
 }
 

@@ -31,17 +31,25 @@ export function addressOf({ protocol, hostname, port }: URL): Address {
  */
 export function proxyFromEnvironment(server: string, environment: Environment): string | undefined {
   const url = URL.parse(server);
-  if (url === null) return undefined;
+  if (url === null) {
+    return undefined;
+  }
   const read = (name: string): string => environment[name] || environment[name.toLowerCase()] || '';
   const variable = url.protocol === 'https:' ? 'HTTPS_PROXY' : 'HTTP_PROXY';
   const value = read(variable);
   const address = addressOf(url);
-  if (value === '' || isLoopback(address.host)) return undefined;
+  if (value === '' || isLoopback(address.host)) {
+    return undefined;
+  }
   const exceptions = read('NO_PROXY').toLowerCase().split(',');
-  if (exceptions.some((entry) => matches(entry.trim(), address))) return undefined;
+  if (exceptions.some((entry) => matches(entry.trim(), address))) {
+    return undefined;
+  }
   const proxy = URL.parse(value.includes('://') ? value : `http://${value}`);
   // The value may hold a password, so it is not quoted.
-  if (!proxy?.host) throw new Error(`invalid proxy address in $${variable}: write http://host:port`);
+  if (!proxy?.host) {
+    throw new Error(`invalid proxy address in $${variable}: write http://host:port`);
+  }
   return proxy.href;
 }
 
@@ -51,17 +59,27 @@ function isLoopback(host: string): boolean {
 
 /** An entry is `*`, a CIDR, or an address or a domain with an optional port. */
 function matches(entry: string, { host, port }: Address): boolean {
-  if (entry === '*') return true;
+  if (entry === '*') {
+    return true;
+  }
   const ip = parseIp(host);
   const cidr = parseCidr(entry);
-  if (cidr !== undefined) return ip !== undefined && cidrContains(cidr, unmapIp(ip));
+  if (cidr !== undefined) {
+    return ip !== undefined && cidrContains(cidr, unmapIp(ip));
+  }
   const withPort = parseHostPort(entry);
-  if (withPort !== undefined && withPort.port !== port) return false;
+  if (withPort !== undefined && withPort.port !== port) {
+    return false;
+  }
   const name = withPort?.host ?? entry;
-  if (ip !== undefined) return canonicalIp(name) === canonicalIp(host);
+  if (ip !== undefined) {
+    return canonicalIp(name) === canonicalIp(host);
+  }
   // With a leading dot it stands only for the names below the domain.
   const suffix = name.replace(/^\*\./, '.');
-  if (suffix.startsWith('.')) return host.endsWith(suffix);
+  if (suffix.startsWith('.')) {
+    return host.endsWith(suffix);
+  }
   return name !== '' && (host === name || host.endsWith(`.${name}`));
 }
 

@@ -38,7 +38,9 @@ export class ProxyDialer {
 
   /** For each request that the proxy itself reads. */
   get headers(): Readonly<Record<string, string>> {
-    if (this.#credentials === undefined) return {};
+    if (this.#credentials === undefined) {
+      return {};
+    }
     const { user, password } = this.#credentials;
     return { 'proxy-authorization': `Basic ${Buffer.from(`${user}:${password}`).toString('base64')}` };
   }
@@ -50,7 +52,9 @@ export class ProxyDialer {
 
   /** A connection whose bytes the proxy passes to the target. The proxy resolves the target's name. */
   async tunnel(target: Address): Promise<Socket> {
-    if (this.isHttp) return this.#dial((socket) => this.#httpConnect(socket, target));
+    if (this.isHttp) {
+      return this.#dial((socket) => this.#httpConnect(socket, target));
+    }
     // Loaded on demand, since few clients have such a proxy.
     const { socksConnect } = await import('./socks.ts');
     const route = { proxy: addressOf(this.#url), target, timeoutMs: this.#options.timeoutMs };
@@ -83,7 +87,11 @@ export class ProxyDialer {
     const headers = { host: path, connection: 'keep-alive', ...this.headers };
     const sent = request({ method: 'CONNECT', path, headers, createConnection: () => socket }).end();
     const [response, , head] = (await once(sent, 'connect')) as [IncomingMessage, Socket, Buffer];
-    if (response.statusCode !== 200) throw new Error(`${response.statusCode} ${response.statusMessage}`);
-    if (head.length > 0) socket.unshift(head);
+    if (response.statusCode !== 200) {
+      throw new Error(`${response.statusCode} ${response.statusMessage}`);
+    }
+    if (head.length > 0) {
+      socket.unshift(head);
+    }
   }
 }

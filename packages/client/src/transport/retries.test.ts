@@ -45,8 +45,11 @@ it.each(['its signal aborts', 'the transport is closed'])('stops waiting when %s
   const stop = new AbortController();
   const failure = transport.request({ ...create, signal: stop.signal }).catch((error) => error);
   await clock.advance(1_000);
-  if (cause === 'its signal aborts') stop.abort();
-  else await transport.close();
+  if (cause === 'its signal aborts') {
+    stop.abort();
+  } else {
+    await transport.close();
+  }
   await clock.advance(60_000);
   expect(await failure).toBeInstanceOf(Error);
   expect(sentAtMs).toEqual([0]);

@@ -127,7 +127,9 @@ function logBroken(logger: Logger, request: ApiRequest, failedAfterMs: number): 
 
 /** As in client-go, a date in the header does not count. */
 function retryAfterMs({ status, headers }: ApiResponse): number | undefined {
-  if (status !== 429 && status < 500) return undefined;
+  if (status !== 429 && status < 500) {
+    return undefined;
+  }
   const seconds = headers['retry-after'];
   return typeof seconds === 'string' && /^\d+$/.test(seconds) ? Number(seconds) * 1000 : undefined;
 }

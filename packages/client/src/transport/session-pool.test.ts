@@ -83,7 +83,9 @@ describe('a dial', () => {
   ])('for %j that connects after %s ms ends with %s', async (request, connectedMs, wanted) => {
     const { clock, log, dials, pool } = setUp();
     const failed = expect(pool.reserve(request)).rejects.toMatchObject({ code: 'ETIMEDOUT' });
-    if (connectedMs !== undefined) clock.setTimer(connectedMs, () => dials[0].connected());
+    if (connectedMs !== undefined) {
+      clock.setTimer(connectedMs, () => dials[0].connected());
+    }
     await clock.advance(60_000);
     await failed;
     expect(log).toEqual([wanted]);

@@ -40,7 +40,9 @@ describe('multiplexed requests', () => {
       stream.write('one\n');
     });
     server.on('request', (request, response) => {
-      if (request.httpVersion === '1.1') response.end('http/1.1');
+      if (request.httpVersion === '1.1') {
+        response.end('http/1.1');
+      }
     });
     server.listen(0, '127.0.0.1');
     await once(server, 'listening');
@@ -48,7 +50,9 @@ describe('multiplexed requests', () => {
   });
   afterEach(async () => {
     await transport.close();
-    for (const session of sessions) session.destroy();
+    for (const session of sessions) {
+      session.destroy();
+    }
     server.close();
   });
 
@@ -66,8 +70,11 @@ describe('multiplexed requests', () => {
     server.removeAllListeners('request').removeAllListeners('stream');
     server.on('stream', (stream) => {
       stream.on('error', () => undefined);
-      if (streams.push(stream) <= refusals) stream.close(constants.NGHTTP2_REFUSED_STREAM);
-      else stream.respond({ ':status': 200 });
+      if (streams.push(stream) <= refusals) {
+        stream.close(constants.NGHTTP2_REFUSED_STREAM);
+      } else {
+        stream.respond({ ':status': 200 });
+      }
     });
     const ended = transport.request(watch).then(
       ({ status }) => status,
@@ -91,7 +98,9 @@ describe('multiplexed requests', () => {
     expect(sessions).toHaveLength(1);
     const plain = await transport.request({ method: 'GET', path: '/api/v1/pods' });
     expect(await text(plain.body)).toBe('http/1.1');
-    for (const { body } of responses) expect(await first(body)).toBe('one\n');
+    for (const { body } of responses) {
+      expect(await first(body)).toBe('one\n');
+    }
   });
 
   it('leave whole responses to HTTP/1.1, which verifies the server too', async () => {
@@ -162,7 +171,9 @@ describe('multiplexed requests', () => {
       relay = createServer((socket) => {
         const { port } = server.address() as AddressInfo;
         const behind = connect(port, '127.0.0.1');
-        for (const end of [socket, behind]) end.on('error', () => undefined);
+        for (const end of [socket, behind]) {
+          end.on('error', () => undefined);
+        }
         peers.push(socket, behind);
         socket.pipe(behind).pipe(socket);
       });
@@ -173,11 +184,15 @@ describe('multiplexed requests', () => {
     });
     afterEach(() => {
       connections.close();
-      for (const peer of peers) peer.destroy();
+      for (const peer of peers) {
+        peer.destroy();
+      }
       relay.close();
     });
     const silence = () => {
-      for (const peer of peers) peer.unpipe().pause();
+      for (const peer of peers) {
+        peer.unpipe().pause();
+      }
     };
 
     it('end, and the next one opens another connection', async () => {
@@ -252,11 +267,15 @@ describe('multiplexed requests', () => {
 
 async function text(body: AsyncIterable<Uint8Array>): Promise<string> {
   let read = '';
-  for await (const chunk of body) read += Buffer.from(chunk).toString();
+  for await (const chunk of body) {
+    read += Buffer.from(chunk).toString();
+  }
   return read;
 }
 
 async function first(body: AsyncIterable<Uint8Array>): Promise<string> {
-  for await (const chunk of body) return Buffer.from(chunk).toString();
+  for await (const chunk of body) {
+    return Buffer.from(chunk).toString();
+  }
   throw new Error('nothing came');
 }

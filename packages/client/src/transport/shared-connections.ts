@@ -69,7 +69,9 @@ export class SharedConnections {
         { endStream: body === undefined },
       );
       stream.once('close', () => session.release());
-      if (body !== undefined) stream.end(body);
+      if (body !== undefined) {
+        stream.end(body);
+      }
       return this.#response(session, stream, request);
     } catch (error) {
       // No stream was created.
@@ -113,7 +115,9 @@ export class SharedConnections {
  */
 function bodyOf(session: Session<SocketLink>, stream: ClientHttp2Stream): ApiResponse['body'] {
   async function* buffered(): AsyncGenerator<Buffer> {
-    for (let chunk = stream.read(); chunk !== null; chunk = stream.read()) yield chunk;
+    for (let chunk = stream.read(); chunk !== null; chunk = stream.read()) {
+      yield chunk;
+    }
   }
   function arriving(): AsyncIterator<Buffer> {
     const chunks = stream[Symbol.asyncIterator]();

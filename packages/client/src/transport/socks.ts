@@ -29,7 +29,9 @@ export async function socksConnect(
   ) {
     throw new Error(`a name or password has more than ${TEXT_BYTES_MAX} bytes`);
   }
-  if (!socket.readable) throw closedByProxy();
+  if (!socket.readable) {
+    throw closedByProxy();
+  }
   const login = credentials && { userId: credentials.user, password: credentials.password };
   try {
     await SocksClient.createConnection({

@@ -29,7 +29,9 @@ export class SwitchingTransport implements Transport {
     this.#current = next;
     this.#draining.add(old);
     this.#clock.setTimer(DRAIN_MS, () => {
-      if (this.#draining.delete(old)) void old.close();
+      if (this.#draining.delete(old)) {
+        void old.close();
+      }
     });
   }
 

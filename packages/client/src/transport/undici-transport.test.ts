@@ -43,8 +43,9 @@ test('a stream may pause indefinitely', async () => {
 });
 
 test('a hundred open streams keep no other request waiting', async () => {
-  for (let count = 0; count <= 100; count++)
+  for (let count = 0; count <= 100; count++) {
     expect((await transport.request({ method: 'GET', path: '/logs' })).status).toBe(200);
+  }
 });
 
 test('deletions keep their connection, though they have a body', async () => {

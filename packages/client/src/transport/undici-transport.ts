@@ -84,7 +84,9 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
   const closeIdleConnections = (): void => {
     void shared?.then((connections) => connections.closeIdle());
     const old = agent;
-    if (old === undefined || isClosed) return;
+    if (old === undefined || isClosed) {
+      return;
+    }
     agent = undefined;
     retired.add(old);
     // It fails only if the transport is closed meanwhile.
@@ -114,9 +116,13 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
           },
         );
         const response = await (await shared).request({ ...request, path, headers });
-        if (response !== undefined) return response;
+        if (response !== undefined) {
+          return response;
+        }
       }
-      if (isClosed) throw new Error('The client is closed');
+      if (isClosed) {
+        throw new Error('The client is closed');
+      }
       agent ??= import('./agent.ts').then(
         ({ createAgent }) => createAgent(options),
         (error: unknown) => {
@@ -128,11 +134,15 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
       const sent = { origin, method, path, headers, body: body ?? null, reset: false };
       const pool = await agent;
       const send = async (): Promise<ApiResponse> => {
-        if (request.whole === true) return requestWhole(pool, { ...sent, bodyTimeout: responseTimeoutMs }, signal);
+        if (request.whole === true) {
+          return requestWhole(pool, { ...sent, bodyTimeout: responseTimeoutMs }, signal);
+        }
         const response = await pool.request({ ...sent, signal: signal ?? null });
         return { status: response.statusCode, headers: response.headers, body: response.body };
       };
-      if (method !== 'GET') return send();
+      if (method !== 'GET') {
+        return send();
+      }
       // The server may close a kept connection just as it is used again. undici does not tell whether it was kept.
       return send().catch((error: unknown) => (isClosedByPeer(error) && !isClosed ? send() : Promise.reject(error)));
     },
@@ -140,7 +150,9 @@ export function undiciTransport(connection: ServerConnection, responseTimeoutMs 
     async close() {
       isClosed = true;
       (await shared)?.close();
-      for (const pool of [agent, ...retired]) await (await pool)?.destroy();
+      for (const pool of [agent, ...retired]) {
+        await (await pool)?.destroy();
+      }
     },
   };
 }
@@ -156,7 +168,9 @@ export function headersOf(connection: ServerConnection): Record<string, string |
   const { userAgent = 'wherry', headers } = connection;
   const all: Record<string, string | string[]> = { 'user-agent': userAgent, ...headers };
   const token = tokenOf(connection);
-  if (token !== undefined) all['authorization'] = `Bearer ${token}`;
+  if (token !== undefined) {
+    all['authorization'] = `Bearer ${token}`;
+  }
   return all;
 }
 

@@ -10,8 +10,11 @@ let transport: Transport;
 const server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
   seen.push(request);
   const body = await text(request);
-  if (request.url === '/reset') request.socket.destroy();
-  else if (request.url !== '/hang') response.end(`${request.url} ${body}`);
+  if (request.url === '/reset') {
+    request.socket.destroy();
+  } else if (request.url !== '/hang') {
+    response.end(`${request.url} ${body}`);
+  }
 });
 const send = async (path, more) =>
   String(await readBody(await transport.request({ method: 'POST', path, whole: true, ...more })));

@@ -27,7 +27,9 @@ export function requestWhole(
       // A request may wait for a connection, and can be stopped only from here on.
       onRequestStart(controller) {
         running = controller;
-        if (signal?.aborted) abort();
+        if (signal?.aborted) {
+          abort();
+        }
       },
       onResponseStart(_, code, received) {
         status = code;
@@ -35,8 +37,11 @@ export function requestWhole(
       },
       onResponseData(controller, part) {
         sizeBytes += part.length;
-        if (sizeBytes > BODY_BYTES_MAX) controller.abort(new Error(BODY_TOO_LARGE));
-        else parts.push(part);
+        if (sizeBytes > BODY_BYTES_MAX) {
+          controller.abort(new Error(BODY_TOO_LARGE));
+        } else {
+          parts.push(part);
+        }
       },
       onResponseEnd() {
         signal?.removeEventListener('abort', abort);

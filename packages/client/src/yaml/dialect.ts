@@ -41,7 +41,9 @@ class Rewriter {
   }
 
   rewritten(): string {
-    for (let at = 0; at < this.#text.length;) at = this.#skip(REST_OF_LINE, this.#line(at));
+    for (let at = 0; at < this.#text.length;) {
+      at = this.#skip(REST_OF_LINE, this.#line(at));
+    }
     return this.#parts.join('') + this.#text.slice(this.#copied);
   }
 
@@ -58,15 +60,23 @@ class Rewriter {
       if (at === start) {
         const first = this.#text[start] ?? '\n';
         if ('|>'.includes(first)) {
-          if (isFirst && column === this.#parent) this.#replace(start, start, ' ');
+          if (isFirst && column === this.#parent) {
+            this.#replace(start, start, ' ');
+          }
           return this.#scalarEnd(this.#separateComment(this.#skip(BLOCK_HEADER, start)));
         }
-        if ('#\r\n'.includes(first) || (column === 0 && this.#text.startsWith('---', start))) return start;
+        if ('#\r\n'.includes(first) || (column === 0 && this.#text.startsWith('---', start))) {
+          return start;
+        }
         const isFlow = `"'[{`.includes(first);
         const end = isFlow ? this.#separateComment(this.#flow(start)) : this.#skip(PLAIN, start);
         at = this.#skip(KEY_END, end);
-        if (at === end) return isFlow ? end : this.#scalarEnd(end);
-        if (first === '*') this.#replace(end, end, ' ');
+        if (at === end) {
+          return isFlow ? end : this.#scalarEnd(end);
+        }
+        if (first === '*') {
+          this.#replace(end, end, ' ');
+        }
       }
       this.#parent = column;
     }
@@ -79,7 +89,9 @@ class Rewriter {
   #scalarEnd(from: number): number {
     let last = from;
     for (let line = this.#skip(REST_OF_LINE, from); line < this.#text.length; line = this.#skip(REST_OF_LINE, line)) {
-      if (this.#skip(SPACES, line) - line <= this.#parent && this.#skip(BLANK_LINE, line) === line) break;
+      if (this.#skip(SPACES, line) - line <= this.#parent && this.#skip(BLANK_LINE, line) === line) {
+        break;
+      }
       last = line;
     }
     return last;
@@ -94,21 +106,33 @@ class Rewriter {
     let at = start;
     do {
       const first = this.#text[at] ?? '';
-      if ('[{'.includes(first)) depth++;
-      else if (']}'.includes(first)) depth--;
+      if ('[{'.includes(first)) {
+        depth++;
+      } else if (']}'.includes(first)) {
+        depth--;
+      }
       const end = this.#flowTokenEnd(at, first);
       const token = this.#text.slice(at, end);
-      if (token === '-') this.#replace(at, end, '"-"');
-      else if (token.includes('\n') || token.includes("\\'")) this.#replace(at, end, this.#flowToken(token));
+      if (token === '-') {
+        this.#replace(at, end, '"-"');
+      } else if (token.includes('\n') || token.includes("\\'")) {
+        this.#replace(at, end, this.#flowToken(token));
+      }
       at = end;
     } while (depth > 0 && at < this.#text.length);
     return at;
   }
 
   #flowTokenEnd(at: number, first: string): number {
-    if (`"'`.includes(first)) return this.#skip(QUOTED, at);
-    if (first === '#') return this.#skip(REST_OF_LINE, at);
-    if ('&!*'.includes(first)) return this.#skip(FLOW_PROPERTY, at);
+    if (`"'`.includes(first)) {
+      return this.#skip(QUOTED, at);
+    }
+    if (first === '#') {
+      return this.#skip(REST_OF_LINE, at);
+    }
+    if ('&!*'.includes(first)) {
+      return this.#skip(FLOW_PROPERTY, at);
+    }
     return '[]{},:? \t\r\n'.includes(first) ? at + 1 : this.#skip(PLAIN_IN_FLOW, at);
   }
 
@@ -116,12 +140,16 @@ class Rewriter {
     const unescaped = token.startsWith('"') ? token.replace(/\\./g, (pair) => (pair === "\\'" ? "'" : pair)) : token;
     const lines = unescaped.split('\n');
     this.#added += (lines.length - 1) * (this.#parent + 1);
-    if (this.#added > ADDED_CHARACTERS_MAX) throw new Error('too many lines are indented less than their key');
+    if (this.#added > ADDED_CHARACTERS_MAX) {
+      throw new Error('too many lines are indented less than their key');
+    }
     return (token.startsWith('#') ? ' ' : '') + lines.join(`\n${' '.repeat(this.#parent + 1)}`);
   }
 
   #separateComment(at: number): number {
-    if (this.#text[at] === '#') this.#replace(at, at, ' ');
+    if (this.#text[at] === '#') {
+      this.#replace(at, at, ' ');
+    }
     return at;
   }
 

@@ -26,17 +26,24 @@ function yamlDocuments(text: string, firstLine: number): readonly YamlDocument[]
   let lines: string[] = [];
   let line = firstLine;
   const endDocument = (): void => {
-    if (lines.length > 0) documents.push(readYaml(`${lines.join('\n')}\n`, line - lines.length));
+    if (lines.length > 0) {
+      documents.push(readYaml(`${lines.join('\n')}\n`, line - lines.length));
+    }
     lines = [];
   };
   for (const current of text === '' ? [] : text.replace(/\r?\n$/, '').split(/\r?\n/)) {
     const isMarker = /^(?:---|\.\.\.)(?:\s|#|$)/.test(current);
     // kubectl rejects directives, and content on a marker's line. Both are unambiguous YAML, so they are accepted here.
     const followsDirectives = isMarker && lines.find((before) => !/^\s*(?:#|$)/.test(before))?.startsWith('%') === true;
-    if (followsDirectives && !lines.some((before) => before.startsWith('---'))) lines.push(current);
-    else {
-      if (isMarker) endDocument();
-      if (!isMarker || !/^...\s*(?:#|$)/.test(current)) lines.push(current);
+    if (followsDirectives && !lines.some((before) => before.startsWith('---'))) {
+      lines.push(current);
+    } else {
+      if (isMarker) {
+        endDocument();
+      }
+      if (!isMarker || !/^...\s*(?:#|$)/.test(current)) {
+        lines.push(current);
+      }
     }
     line++;
   }
@@ -49,12 +56,16 @@ function leadingJsonObjects(text: string): { readonly values: readonly unknown[]
   const values: unknown[] = [];
   for (let end = 0; ;) {
     const next = jsonObjectEnd(text, end);
-    if (next === undefined) return { values, end };
+    if (next === undefined) {
+      return { values, end };
+    }
     try {
       values.push(parseJson(text.slice(end, next)));
     } catch (error) {
       // The text may still be a YAML flow mapping.
-      if (error instanceof SyntaxError) return { values, end };
+      if (error instanceof SyntaxError) {
+        return { values, end };
+      }
       throw error;
     }
     end = next;
@@ -68,13 +79,22 @@ function jsonObjectEnd(text: string, start: number): number | undefined {
   for (let at = start; at < text.length; at++) {
     const character = text[at];
     if (inString) {
-      if (character === '\\') at++;
-      else if (character === '"') inString = false;
-    } else if (character === '{') depth++;
-    else if (depth === 0) {
-      if (!/\s/.test(character ?? '')) return undefined;
-    } else if (character === '"') inString = true;
-    else if (character === '}' && --depth === 0) return at + 1;
+      if (character === '\\') {
+        at++;
+      } else if (character === '"') {
+        inString = false;
+      }
+    } else if (character === '{') {
+      depth++;
+    } else if (depth === 0) {
+      if (!/\s/.test(character ?? '')) {
+        return undefined;
+      }
+    } else if (character === '"') {
+      inString = true;
+    } else if (character === '}' && --depth === 0) {
+      return at + 1;
+    }
   }
   return undefined;
 }

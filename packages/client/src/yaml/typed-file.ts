@@ -33,7 +33,9 @@ export function fileWarnings(logger: Pick<Logger, 'warn'> | undefined, configFil
  */
 export function parseTypedFile(source: Source): YamlDocument {
   const text = decodeText(source, 'refused');
-  if (!text.trimStart().startsWith('{')) return readYaml(text);
+  if (!text.trimStart().startsWith('{')) {
+    return readYaml(text);
+  }
   try {
     parseJson(text);
   } catch (cause) {
@@ -56,7 +58,9 @@ export function decodeTypedFile<const S extends { readonly [field: string]: Shap
 ): Decoded<S> {
   checkKind(document.value, format);
   const { fields, problems } = decodeFields(document, { ...format.shape, ...typeMetaShape });
-  for (const problem of problems) warn(problem);
+  for (const problem of problems) {
+    warn(problem);
+  }
   return fields as Decoded<S>;
 }
 

@@ -48,13 +48,19 @@ export class DocumentValue {
 
   #value(depth: number): unknown {
     const node = this.#node(depth);
-    if (typeof node === 'bigint') return jsonInteger(node);
-    if (typeof node === 'number' && !Number.isFinite(node)) throw new Error(`JSON has no value ${keyText(node)}`);
+    if (typeof node === 'bigint') {
+      return jsonInteger(node);
+    }
+    if (typeof node === 'number' && !Number.isFinite(node)) {
+      throw new Error(`JSON has no value ${keyText(node)}`);
+    }
     return node;
   }
 
   #node(depth: number): Scalar | Mapping | unknown[] {
-    if (depth > YAML_DEPTH_MAX) throw new Error(`exceeded max depth of ${YAML_DEPTH_MAX}`);
+    if (depth > YAML_DEPTH_MAX) {
+      throw new Error(`exceeded max depth of ${YAML_DEPTH_MAX}`);
+    }
     const at = this.#next++;
     const event = this.#events[at];
     if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) {
@@ -62,18 +68,30 @@ export class DocumentValue {
     }
     this.#count(event.type === EVENT_ID.SCALAR ? event.valueEnd - event.valueStart : 0);
     const anchor = this.#text.slice(event.anchorStart, event.anchorEnd);
-    if (event.type === EVENT_ID.ALIAS) return this.#alias(at, anchor, depth);
-    if (anchor !== '' && this.#expanding.size === 0) this.#anchors.set(anchor, at);
-    if (event.type === EVENT_ID.SCALAR) return this.#scalar(event);
-    if (event.type === EVENT_ID.MAPPING) return this.#mapping(depth + 1);
+    if (event.type === EVENT_ID.ALIAS) {
+      return this.#alias(at, anchor, depth);
+    }
+    if (anchor !== '' && this.#expanding.size === 0) {
+      this.#anchors.set(anchor, at);
+    }
+    if (event.type === EVENT_ID.SCALAR) {
+      return this.#scalar(event);
+    }
+    if (event.type === EVENT_ID.MAPPING) {
+      return this.#mapping(depth + 1);
+    }
     const items: unknown[] = [];
-    while (!this.#takeEnd()) items.push(this.#value(depth + 1));
+    while (!this.#takeEnd()) {
+      items.push(this.#value(depth + 1));
+    }
     return items;
   }
 
   #count(characters: number): void {
     this.#nodes++;
-    if (this.#expanding.size === 0) return;
+    if (this.#expanding.size === 0) {
+      return;
+    }
     this.#aliasedNodes++;
     this.#aliasedCharacters += characters + 1;
     // Upstream's allowed ratio of aliased nodes falls from 99 % at 400,000 nodes to 10 % at 4,000,000.
@@ -86,8 +104,12 @@ export class DocumentValue {
 
   #alias(at: number, name: string, depth: number): Scalar | Mapping | unknown[] {
     const target = this.#targets.get(at) ?? this.#anchors.get(name);
-    if (target === undefined) throw new Error(`unknown anchor '${name}' referenced`);
-    if (this.#expanding.has(at)) throw new Error(`anchor '${name}' value contains itself`);
+    if (target === undefined) {
+      throw new Error(`unknown anchor '${name}' referenced`);
+    }
+    if (this.#expanding.has(at)) {
+      throw new Error(`anchor '${name}' value contains itself`);
+    }
     this.#targets.set(at, target);
     this.#expanding.add(at);
     this.#next = target;
@@ -100,7 +122,9 @@ export class DocumentValue {
   #scalar(event: ScalarEvent): Scalar {
     const text = getScalarValue(this.#text, event);
     const tag = this.#text.slice(event.tagStart, event.tagEnd).replace(/^!<tag:yaml\.org,2002:(\w+)>$/, '!!$1');
-    if (tag !== '') return taggedScalar(tag, text);
+    if (tag !== '') {
+      return taggedScalar(tag, text);
+    }
     return event.style === SCALAR_STYLE.PLAIN ? plainScalar(text) : text;
   }
 
@@ -114,7 +138,9 @@ export class DocumentValue {
         this.#merge(entries, depth);
         continue;
       }
-      if (typeof key === 'object') throw new Error('invalid map key: it must be a string, a number or a boolean');
+      if (typeof key === 'object') {
+        throw new Error('invalid map key: it must be a string, a number or a boolean');
+      }
       const name = keyText(key);
       if (written.has(name) && this.repeatedKeys.length < REPEATED_KEYS_MAX) {
         const position = Math.max(startOf(this.#events[this.#next]), startOf(keyEvent));
@@ -132,19 +158,27 @@ export class DocumentValue {
       if (typeof merged !== 'object' || merged === null || Object.getPrototypeOf(merged) !== Object.prototype) {
         throw new Error('map merge requires map or sequence of maps as the value');
       }
-      for (const [name, value] of Object.entries(merged)) entries.set(name, value);
+      for (const [name, value] of Object.entries(merged)) {
+        entries.set(name, value);
+      }
     }
   }
 
   #takeEnd(): boolean {
     const isEnd = this.#events[this.#next]?.type === EVENT_ID.POP;
-    if (isEnd) this.#next++;
+    if (isEnd) {
+      this.#next++;
+    }
     return isEnd;
   }
 }
 
 function startOf(event: Event | undefined): number {
-  if (event === undefined) return -1;
-  if ('start' in event) return event.start;
+  if (event === undefined) {
+    return -1;
+  }
+  if ('start' in event) {
+    return event.start;
+  }
   return 'valueStart' in event ? event.valueStart : -1;
 }

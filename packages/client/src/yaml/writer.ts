@@ -12,15 +12,20 @@ const SIMPLE_KEY_BYTES_MAX = 128;
 
 export function toYaml(value: unknown): string {
   const parts: string[] = [];
-  if (isCollection(value)) writeCollection(parts, value, 0, '');
-  else parts.push(leaf(value, 2, 0));
+  if (isCollection(value)) {
+    writeCollection(parts, value, 0, '');
+  } else {
+    parts.push(leaf(value, 2, 0));
+  }
   parts.push('\n');
   return parts.join('');
 }
 
 /** Whether the value takes lines of its own, unlike a scalar, `[]` and `{}`. */
 function isCollection(value: unknown): value is object {
-  if (typeof value !== 'object' || value === null) return false;
+  if (typeof value !== 'object' || value === null) {
+    return false;
+  }
   return Array.isArray(value) ? value.length > 0 : Object.values(value).some((child) => child !== undefined);
 }
 
@@ -44,18 +49,26 @@ function writeCollection(parts: string[], collection: object, indent: number, st
     }
     // go-yaml leaves `<<` plain, and then reads it as a merge.
     const name = key === '<<' ? '"<<"' : stringText(key, 0, Number.NEGATIVE_INFINITY);
-    if (!isCollection(child)) parts.push(name, ': ', leaf(child, indent + 2, indent + name.length + 2));
+    if (!isCollection(child)) {
+      parts.push(name, ': ', leaf(child, indent + 2, indent + name.length + 2));
+    }
     // A list in a map stays at the map's indentation.
-    else if (Array.isArray(child)) writeCollection(parts, child, indent, `${name}:${newLine}`);
-    else writeCollection(parts, child, indent + 2, `${name}:${newLine}  `);
+    else if (Array.isArray(child)) {
+      writeCollection(parts, child, indent, `${name}:${newLine}`);
+    } else {
+      writeCollection(parts, child, indent + 2, `${name}:${newLine}  `);
+    }
   }
 }
 
 /** Writes a value whose first line follows an indicator such as `-`. */
 function writeItem(parts: string[], indicator: string, item: unknown, indent: number): void {
   parts.push(indicator, ' ');
-  if (isCollection(item)) writeCollection(parts, item, indent + 2, '');
-  else parts.push(leaf(item, indent + 2, indent + 2));
+  if (isCollection(item)) {
+    writeCollection(parts, item, indent + 2, '');
+  } else {
+    parts.push(leaf(item, indent + 2, indent + 2));
+  }
 }
 
 function spaces(count: number): string {
@@ -63,23 +76,37 @@ function spaces(count: number): string {
 }
 
 function leaf(value: unknown, indent: number, column: number): string {
-  if (value === null || value === undefined) return 'null';
-  if (typeof value === 'object') return Array.isArray(value) ? '[]' : '{}';
-  if (typeof value === 'string') return stringText(value, indent, column);
+  if (value === null || value === undefined) {
+    return 'null';
+  }
+  if (typeof value === 'object') {
+    return Array.isArray(value) ? '[]' : '{}';
+  }
+  if (typeof value === 'string') {
+    return stringText(value, indent, column);
+  }
   return typeof value === 'number' ? numberText(value) : String(value);
 }
 
 /** @param column where the text starts; at minus infinity it is never folded */
 function stringText(value: string, indent: number, column: number): string {
-  if (value.includes('\n') && mayBeLiteral(value)) return literal(value, indent);
-  if (value.includes('\n') || hasSpecial(value) || !readsAsString(value)) return doubleQuoted(value, indent, column);
-  if (mayBePlain(value)) return fold(value, indent, column);
+  if (value.includes('\n') && mayBeLiteral(value)) {
+    return literal(value, indent);
+  }
+  if (value.includes('\n') || hasSpecial(value) || !readsAsString(value)) {
+    return doubleQuoted(value, indent, column);
+  }
+  if (mayBePlain(value)) {
+    return fold(value, indent, column);
+  }
   return `'${fold(value.replaceAll("'", "''"), indent, column + 1)}'`;
 }
 
 /** Upstream reads the number's JSON as YAML, so it is an integer within 64 bits, and otherwise written with `%g`. */
 function numberText(value: number): string {
-  if (Number.isInteger(value) && value > -(2 ** 63) && value < 2 ** 64) return String(value);
+  if (Number.isInteger(value) && value > -(2 ** 63) && value < 2 ** 64) {
+    return String(value);
+  }
   const isShort = Math.abs(value) >= 1e-4 && Math.abs(value) < 1e6;
   return isShort ? String(value) : value.toExponential().replace(/(?<=e[-+])\d$/, '0$&');
 }
@@ -94,10 +121,18 @@ function readsAsString(value: string): boolean {
 }
 
 function mayBePlain(text: string): boolean {
-  if (text === '' || /^[ ]|[ ]$/.test(text)) return false;
-  if (/^(---|\.\.\.)/.test(text)) return false;
-  if (/^[#,[\]{}&*!|>'"%@`]/.test(text)) return false;
-  if (/^[-?:]( |$)/.test(text)) return false;
+  if (text === '' || /^[ ]|[ ]$/.test(text)) {
+    return false;
+  }
+  if (/^(---|\.\.\.)/.test(text)) {
+    return false;
+  }
+  if (/^[#,[\]{}&*!|>'"%@`]/.test(text)) {
+    return false;
+  }
+  if (/^[-?:]( |$)/.test(text)) {
+    return false;
+  }
   return !/:( |$)| #/.test(text);
 }
 
@@ -125,13 +160,17 @@ function literal(text: string, indent: number): string {
 
 /** Tells a reader what to do with the newlines at the end of a literal: `-` drops them, `+` keeps all, and none keeps one. */
 function chompingIndicator(text: string): string {
-  if (!text.endsWith('\n')) return '-';
+  if (!text.endsWith('\n')) {
+    return '-';
+  }
   return text === '\n' || text.endsWith('\n\n') ? '+' : '';
 }
 
 /** Folds at single spaces once a line is too long. */
 function fold(text: string, indent: number, column: number): string {
-  if (column + text.length <= LINE_MAX) return text;
+  if (column + text.length <= LINE_MAX) {
+    return text;
+  }
   let line = '';
   let at = column;
   let out = '';
@@ -174,12 +213,20 @@ const namedEscapes: Readonly<Record<string, string>> = {
 
 function escaped(character: string): string {
   const known = namedEscapes[character];
-  if (known !== undefined) return known;
-  if (!hasSpecial(character)) return character;
+  if (known !== undefined) {
+    return known;
+  }
+  if (!hasSpecial(character)) {
+    return character;
+  }
   const code = character.codePointAt(0) ?? 0;
   const hex = code.toString(16).toUpperCase();
-  if (code <= 0xff) return `\\x${hex.padStart(2, '0')}`;
-  if (code <= 0xffff) return `\\u${hex.padStart(4, '0')}`;
+  if (code <= 0xff) {
+    return `\\x${hex.padStart(2, '0')}`;
+  }
+  if (code <= 0xffff) {
+    return `\\u${hex.padStart(4, '0')}`;
+  }
   return `\\U${hex.padStart(8, '0')}`;
 }
 

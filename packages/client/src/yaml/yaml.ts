@@ -35,7 +35,9 @@ export function readYaml(source: Source, firstLine = 1): YamlDocument {
     );
     return { value, repeatedKeys: lines.length === 0 ? undefined : YAML_STRICT_ERRORS + lines.join('\n') };
   } catch (cause) {
-    if (!(cause instanceof YAMLException)) throw new YamlError(`yaml: ${yamlProblem(cause)}`, { cause });
+    if (!(cause instanceof YAMLException)) {
+      throw new YamlError(`yaml: ${yamlProblem(cause)}`, { cause });
+    }
     const line = cause.mark === undefined ? '' : `line ${firstLine + cause.mark.line}: `;
     throw new YamlError(`yaml: ${line}${cause.reason}${noBreakSpaceHint(input, firstLine)}`, { cause });
   }
@@ -50,7 +52,9 @@ export function parseYaml(input: string): { readonly text: string; readonly even
   try {
     return parsed(input);
   } catch (error) {
-    if (!(error instanceof YAMLException)) throw error;
+    if (!(error instanceof YAMLException)) {
+      throw error;
+    }
     return parsed(toYaml12(input));
   }
 }
@@ -69,7 +73,9 @@ export function noBreakSpaceHint(text: string, firstLine = 1): string {
 
 export function lineBreaksBefore(text: string, position: number): number {
   let count = 0;
-  for (let at = text.indexOf('\n'); at !== -1 && at < position; at = text.indexOf('\n', at + 1)) count++;
+  for (let at = text.indexOf('\n'); at !== -1 && at < position; at = text.indexOf('\n', at + 1)) {
+    count++;
+  }
   return count;
 }
 

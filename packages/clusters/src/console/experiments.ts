@@ -56,7 +56,9 @@ async function runInChild(
   signal: AbortSignal,
 ): Promise<RunOutcome> {
   const result = await runLabInChild(context, words, onLine, signal);
-  if (result === undefined) return { verdict: signal.aborted ? 'stopped' : 'could not run' };
+  if (result === undefined) {
+    return { verdict: signal.aborted ? 'stopped' : 'could not run' };
+  }
   return {
     verdict: signal.aborted ? 'stopped' : String(result.verdict),
     report: await readFile(result.report, 'utf8'),

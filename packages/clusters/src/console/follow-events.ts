@@ -32,10 +32,14 @@ export async function* followEvents(
       const options = { resourceVersion: String(shownRevision), timeoutSeconds: WATCH_SECONDS, signal };
       for await (const change of client.watch(resources.events, options)) {
         shownRevision = Number(change.object.metadata?.resourceVersion);
-        if (change.type === 'ADDED' || change.type === 'MODIFIED') yield toTimelineEvent(change.object);
+        if (change.type === 'ADDED' || change.type === 'MODIFIED') {
+          yield toTimelineEvent(change.object);
+        }
       }
     } catch (error) {
-      if (stop.aborted) break;
+      if (stop.aborted) {
+        break;
+      }
       const details = [describeError(error)];
       yield { atMs: clock.now(), lane: 'console', kind: 'problem', text: 'cannot read Events', details };
     }

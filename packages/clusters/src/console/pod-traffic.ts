@@ -37,7 +37,9 @@ export function podTraffic(client: ApiClient, clock: Clock): NonNullable<Console
   };
   return (map) => {
     const ageMs = clock.monotonicMs() - askedMs;
-    if (ageMs > STATS_MS_MAX) counts = new Map();
+    if (ageMs > STATS_MS_MAX) {
+      counts = new Map();
+    }
     if (ageMs >= STATS_EVERY_MS) {
       askedMs = clock.monotonicMs();
       void ask(map);

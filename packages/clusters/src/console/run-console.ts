@@ -42,7 +42,9 @@ export async function runConsole(
     const link = await servePage(context, port, (token) => consoleServer(token, monitor, page));
     terminal.out(link);
     terminal.err(`The console of cluster "${name}". Whoever has this link is its administrator. Press Ctrl-C to stop.`);
-    if (failures === 'mitigated') terminal.err(mitigatedNote(cluster));
+    if (failures === 'mitigated') {
+      terminal.err(mitigatedNote(cluster));
+    }
     await Promise.all([monitor.run(signal), open && showLink(context, link)]);
   } finally {
     await client.close();

@@ -8,16 +8,21 @@ export const STEP_MS_MAX = 600_000;
 /** The time limit for one step of a cluster's start: `up --timeout` or $WHERRY_TIMEOUT, otherwise `defaultMs`. */
 export function waitLimitMs({ environment }: Pick<Context, 'environment'>, defaultMs: number): number {
   const text = environment['WHERRY_TIMEOUT'];
-  if (!text) return defaultMs;
+  if (!text) {
+    return defaultMs;
+  }
   const ms = parseDuration(text);
-  if (ms === undefined || ms <= 0)
+  if (ms === undefined || ms <= 0) {
     throw new Failure(`Cannot use the timeout ${JSON.stringify(text)}: write a duration such as 90s or 5m`);
+  }
   return ms;
 }
 
 /** The context in which `up --timeout` applies. */
 export function withWaitLimit(context: Context, timeout: string | undefined): Context {
-  if (timeout === undefined) return context;
+  if (timeout === undefined) {
+    return context;
+  }
   return { ...context, environment: { ...context.environment, WHERRY_TIMEOUT: timeout } };
 }
 

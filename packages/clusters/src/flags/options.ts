@@ -35,12 +35,16 @@ export const failureModeOptions = (fallback: string): readonly [Option, Option] 
 
 /** @throws InvalidArgumentError, which commander shows as a usage error */
 export function parseCount(text: string): number {
-  if (!/^\d{1,5}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
+  if (!/^\d{1,5}$/.test(text)) {
+    throw new InvalidArgumentError('It must be a whole number.');
+  }
   return Number(text);
 }
 
 export function parsePort(text: string): number {
   const port = parseCount(text);
-  if (port < 1 || port > 65535) throw new InvalidArgumentError('It must be from 1 to 65535.');
+  if (port < 1 || port > 65535) {
+    throw new InvalidArgumentError('It must be from 1 to 65535.');
+  }
   return port;
 }

@@ -12,7 +12,9 @@ const FILE_BYTES_MAX = FILE_MEBIBYTES_MAX << 20;
 export function readLabFile(path: string): string {
   try {
     const bytes = readStart(path, FILE_BYTES_MAX + 1);
-    if (bytes.length <= FILE_BYTES_MAX) return decodeText(bytes);
+    if (bytes.length <= FILE_BYTES_MAX) {
+      return decodeText(bytes);
+    }
   } catch (cause) {
     throw new Failure(`Cannot read ${path}`, { cause });
   }
@@ -27,7 +29,9 @@ function readStart(path: string, sizeBytes: number): Buffer {
     let length = 0;
     while (length < sizeBytes) {
       const count = readSync(descriptor, buffer, length, sizeBytes - length, null);
-      if (count === 0) break;
+      if (count === 0) {
+        break;
+      }
       length += count;
     }
     return buffer.subarray(0, length);

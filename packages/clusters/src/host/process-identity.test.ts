@@ -30,7 +30,7 @@ test('a killed process is gone only once its sockets are closed', { repeats: 3 }
   const [port] = await once(child.stdout, 'data');
   const identity = identify(child.pid);
   signalProcess(identity, 'SIGKILL');
-  while (stateOf(identity) !== 'gone');
+  while (stateOf(identity) !== 'gone') {}
   await expect(once(connect(Number(port), '127.0.0.1'), 'connect')).rejects.toMatchObject({ code: 'ECONNREFUSED' });
 });
 

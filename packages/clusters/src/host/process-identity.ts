@@ -23,7 +23,9 @@ export function identify(pid: number): ProcessIdentity | undefined {
 
 export function stateOf(identity: ProcessIdentity): ProcessState {
   const found = readProcess(identity.pid);
-  if (found === undefined || found.startTime !== identity.startTime || bootId() !== identity.bootId) return 'gone';
+  if (found === undefined || found.startTime !== identity.startTime || bootId() !== identity.bootId) {
+    return 'gone';
+  }
   return isPaused(found) ? 'paused' : 'running';
 }
 
@@ -32,23 +34,31 @@ export function stateOf(identity: ProcessIdentity): ProcessState {
  * @returns false if the process has exited
  */
 export function signalProcess(identity: ProcessIdentity, signal: NodeJS.Signals): boolean {
-  if (stateOf(identity) === 'gone') return false;
+  if (stateOf(identity) === 'gone') {
+    return false;
+  }
   return unlessCode(['ESRCH'], () => process.kill(identity.pid, signal)) ?? false;
 }
 
 /** Kills a process, if it still runs, and what it has started. */
 export function killWithDescendants(identity: ProcessIdentity): void {
-  if (stateOf(identity) === 'gone') return;
+  if (stateOf(identity) === 'gone') {
+    return;
+  }
   const parents = listParents();
   const family = new Set([identity.pid]);
   // The loop also visits the members that it adds.
   for (const member of family) {
     for (const [pid, parent] of parents) {
-      if (parent === member) family.add(pid);
+      if (parent === member) {
+        family.add(pid);
+      }
     }
   }
   // What `sudo` has started is out of reach.
-  for (const pid of family) unlessCode(['ESRCH', 'EPERM'], () => process.kill(pid, 'SIGKILL'));
+  for (const pid of family) {
+    unlessCode(['ESRCH', 'EPERM'], () => process.kill(pid, 'SIGKILL'));
+  }
 }
 
 function listParents(): readonly (readonly [pid: number, parent: number])[] {
@@ -71,9 +81,13 @@ export interface ProcessActivity {
 export function activityOf(identity: ProcessIdentity, platform = process.platform): ProcessActivity | undefined {
   const { pid } = identity;
   const found = readProcess(pid, platform);
-  if (found === undefined || stateOf(identity) === 'gone') return undefined;
+  if (found === undefined || stateOf(identity) === 'gone') {
+    return undefined;
+  }
   const { cpuTime } = found;
-  if (isPaused(found)) return { state: 'paused', cpuTime };
+  if (isPaused(found)) {
+    return { state: 'paused', cpuTime };
+  }
   const states = platform === 'linux' ? threadStates(pid) : found.state;
   // Uninterruptible sleep is D on Linux and U on macOS.
   return { state: /[RDU]/.test(states) ? 'busy' : 'sleeping', cpuTime };

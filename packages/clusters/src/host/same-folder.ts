@@ -15,8 +15,12 @@ export function folderId(path: string): string | undefined {
 
 /** Whether two paths lead to one folder, however they are spelled. */
 export function isSameFolder(first: string | undefined, second: string): boolean {
-  if (first === undefined) return false;
-  if (first === second) return true;
+  if (first === undefined) {
+    return false;
+  }
+  if (first === second) {
+    return true;
+  }
   const id = folderId(first);
   return id !== undefined && id === folderId(second);
 }

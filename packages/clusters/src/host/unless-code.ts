@@ -8,7 +8,9 @@ export function unlessCode<T>(codes: readonly string[], call: () => T): T | unde
   try {
     return call();
   } catch (error) {
-    if (hasCode(error, ...codes)) return undefined;
+    if (hasCode(error, ...codes)) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -23,7 +23,9 @@ function inContainer(context: Context, { name, port = 0, open }: ConsoleFlags): 
   const onOutput = async (bytes: Buffer) => {
     await context.terminal.write(bytes);
     const [link] = /^http:\/\/127\.0\.0\.1:\d+\/\w+\/$/m.exec(String(bytes)) ?? [];
-    if (link !== undefined && open) await (await import('../console/run-console.ts')).showLink(context, link);
+    if (link !== undefined && open) {
+      await (await import('../console/run-console.ts')).showLink(context, link);
+    }
   };
   return { words: ['console', '--name', name], pagePort: port, changes: 'runs', onOutput };
 }

@@ -116,8 +116,9 @@ export function labCommands(parent: Command, host: LabHost): void {
     .addHelpText('after', outcome)
     .action(async (name: string, flags: RunFlags) => {
       const { isStudy } = await import('../lab/study/check-study.ts');
-      if (isStudy(flags))
+      if (isStudy(flags)) {
         return (await import('../lab/study/run-study.ts')).runStudy(await host.labContext(), name, flags);
+      }
       await (await import('../lab/run-lab.ts')).runLab(await host.labContext(), name, flags);
     });
   group

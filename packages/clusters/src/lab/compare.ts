@@ -17,7 +17,9 @@ import { pageAssets, readRun, type Saved } from './runs.ts';
 const sides = ['A', 'B'];
 
 function yesOrNo(value: boolean | null): string {
-  if (value === null) return 'not known';
+  if (value === null) {
+    return 'not known';
+  }
   return value ? 'yes' : 'no';
 }
 
@@ -46,7 +48,9 @@ export async function compareSavedRuns(
   }
   const comparison = compareRuns(both);
   await writeAtomically(page, renderComparison(comparison, results, pageAssets(context, 'compare.js')), 0o600);
-  if (output === 'json') return out(JSON.stringify({ page, ...comparison }, undefined, 2));
+  if (output === 'json') {
+    return out(JSON.stringify({ page, ...comparison }, undefined, 2));
+  }
   const { opening, runs, expectations, invariants, facts, timeline } = comparison;
   out(opening.map((text) => wrapAfter('', text, width ?? Infinity)).join('\n'));
   const figures = expectations.map(({ what, figures: ofBoth, wanted }) => [

@@ -61,12 +61,16 @@ export const relativeTo =
 export function findExperimentFile(context: Checkout, name: string): ExperimentFile {
   if (isExperimentFile(name)) {
     const path = resolve(name);
-    if (!existsSync(path)) throw new Failure(`There is no file ${path}`);
+    if (!existsSync(path)) {
+      throw new Failure(`There is no file ${path}`);
+    }
     return { name: nameOf(path), text: readLabFile(path), folder: dirname(name) };
   }
   const all = builtInFiles(context);
   const found = all.find((path) => nameOf(path) === name);
-  if (found !== undefined) return builtInFile(context, found);
+  if (found !== undefined) {
+    return builtInFile(context, found);
+  }
   const listed = ': "wherry lab list" lists them. The name of a file must end in .yaml, .yml or .json';
   throw new Failure(`There is no experiment "${name}"${didYouMean(name, all.map(nameOf)) ?? listed}`);
 }
@@ -106,7 +110,9 @@ export function experimentOf(
     const experiment = readExperiment(name, text, isSized, given, profile, relativeTo(folder));
     return isOwnService ? asOwnService(experiment, given) : experiment;
   } catch (error) {
-    if (!(error instanceof BadExperiment)) throw error;
+    if (!(error instanceof BadExperiment)) {
+      throw error;
+    }
     const values = Object.keys(given).length === 0 ? '' : ` (with ${describeValues(given)})`;
     throw new Failure(`${error.message}${values}`);
   }

@@ -49,7 +49,9 @@ export async function exploreLab(context: LabContext, flags: ExploreFlags): Prom
   const trialsMax = countOf('--trials', flags.trials, Number.MAX_SAFE_INTEGER);
   const duration = flags.for ?? (trialsMax === undefined ? DEFAULT_DURATION : undefined);
   const forMs = duration === undefined ? Number.POSITIVE_INFINITY : (parseDuration(duration) ?? 0);
-  if (forMs <= 0) throw new Failure(`--for is "${flags.for}", must be a duration such as 30s or 5m`);
+  if (forMs <= 0) {
+    throw new Failure(`--for is "${flags.for}", must be a duration such as 30s or 5m`);
+  }
   const parallel =
     countOf('--parallel', flags.parallel, PARALLEL_MAX) ?? Math.min(availableParallelism(), DEFAULT_PARALLEL_MAX);
   const seed = chooseSeed(context, flags.seed);
@@ -58,11 +60,17 @@ export async function exploreLab(context: LabContext, flags: ExploreFlags): Prom
   const say: Say = flags.output === undefined ? terminal.out : terminal.err;
   using pool = new TrialPool(context, bugs);
   const { play } = pool;
-  if (given !== undefined) await requirePassing(given, play, say);
+  if (given !== undefined) {
+    await requirePassing(given, play, say);
+  }
 
   const limits: string[] = [];
-  if (trialsMax !== undefined) limits.push(counted(trialsMax, 'trial'));
-  if (duration !== undefined) limits.push(duration);
+  if (trialsMax !== undefined) {
+    limits.push(counted(trialsMax, 'trial'));
+  }
+  if (duration !== undefined) {
+    limits.push(duration);
+  }
   say(`Exploring with seed ${seed} for ${limits.join(' or ')}, ${counted(parallel, 'trial')} at a time`);
   const startedMs = clock.monotonicMs();
   const coverage = new Coverage(given !== undefined);
@@ -80,7 +88,9 @@ export async function exploreLab(context: LabContext, flags: ExploreFlags): Prom
     onTrial(trial, number) {
       coverage.add(trial);
       counts.played++;
-      if (trial.endedEarly !== undefined) counts.endedEarly++;
+      if (trial.endedEarly !== undefined) {
+        counts.endedEarly++;
+      }
       terminal.status('');
       say(trialLine(trial, number));
       showProgress();
@@ -91,14 +101,18 @@ export async function exploreLab(context: LabContext, flags: ExploreFlags): Prom
   const summary = { seed, bugs, trials, endedEarly: counts.endedEarly, found: found !== undefined, exercised };
   let details = {};
   if (found === undefined) {
-    for (const line of exercisedLines(exercised)) say(line);
+    for (const line of exercisedLines(exercised)) {
+      say(line);
+    }
     const early = counts.endedEarly === 0 ? '' : `, of which ${counts.endedEarly} ended early`;
     say(`\nNo violation in ${counted(trials, 'trial')}${early}.`);
   } else {
     details = await saveFinding(context, found, play, bugs, say);
     process.exitCode = CHECK_FAILED;
   }
-  if (flags.output === 'json') terminal.out(JSON.stringify({ ...summary, ...details }, undefined, 2));
+  if (flags.output === 'json') {
+    terminal.out(JSON.stringify({ ...summary, ...details }, undefined, 2));
+  }
 }
 
 function readFileOfUser(path: string): GivenFile {
@@ -113,8 +127,9 @@ async function requirePassing(given: GivenFile, play: Play, say: Say): Promise<v
   say('Playing the file without added faults');
   const { violations, endedEarly } = await playGivenFile(given, seededRandom(1), play);
   const problem = violations[0]?.problem ?? endedEarly;
-  if (problem !== undefined)
+  if (problem !== undefined) {
     throw new Failure(`The file fails without added faults, so there is nothing to search for: ${problem}`);
+  }
 }
 
 /** Saves the file and the report of the trial that failed, and replaces them with those of the shrunk one. */
@@ -146,8 +161,12 @@ async function saveFinding(
 
   const { lines, result, violations } = shrunk;
   say(`From ${counted(found.lines.length, 'step')} to ${lines.length}:`);
-  for (const { what } of result.steps) say(`  ${what}`);
-  for (const { invariant, problem } of violations) say(`\n✗ ${invariant}: ${problem}`);
+  for (const { what } of result.steps) {
+    say(`  ${what}`);
+  }
+  for (const { invariant, problem } of violations) {
+    say(`\n✗ ${invariant}: ${problem}`);
+  }
   say(`\nReport: ${page}\nReplay: ${command}`);
   return { violations, steps: lines.length, file, command, trace: result.trace, run, report: page };
 }
@@ -157,7 +176,9 @@ const wholeSeconds = (ms: number): number => Math.round(ms / 1000) * 1000;
 function trialLine({ result, violations: [violation], endedEarly }: Trial, number: number): string {
   const { outages, startedMs, endedMs, failures } = result;
   const played = `trial ${number}, ${failures}: ${counted(outages.length, 'fault')} in ${formatDuration(wholeSeconds(endedMs - startedMs))} of virtual time`;
-  if (violation !== undefined) return `  ✗ ${played}: ${violation.invariant}`;
+  if (violation !== undefined) {
+    return `  ✗ ${played}: ${violation.invariant}`;
+  }
   return endedEarly === undefined ? `  ✓ ${played}` : `  - ${played}, ended early at ${endedEarly}`;
 }
 

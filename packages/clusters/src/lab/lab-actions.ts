@@ -30,9 +30,13 @@ export function list(context: Context, output: 'json' | undefined): void {
     runsOn.join(),
   ]);
   const { columns } = context.terminal;
-  if (output === 'json') context.terminal.out(JSON.stringify(experiments, undefined, 2));
-  else if (columns === undefined) context.terminal.out(table(['NAME', 'WHAT HAPPENS', 'RUNS ON'], rows));
-  else context.terminal.out(listByTopic(experiments, columns));
+  if (output === 'json') {
+    context.terminal.out(JSON.stringify(experiments, undefined, 2));
+  } else if (columns === undefined) {
+    context.terminal.out(table(['NAME', 'WHAT HAPPENS', 'RUNS ON'], rows));
+  } else {
+    context.terminal.out(listByTopic(experiments, columns));
+  }
 }
 
 interface Listed extends Pick<Experiment, 'name' | 'title'> {
@@ -60,14 +64,20 @@ function listByTopic(experiments: readonly Listed[], columns: number): string {
 
 export function listBugs({ terminal }: Context, output: 'json' | undefined): void {
   const rows = bugs.map(({ name, what, experiment, invariant }) => [name, what, experiment, invariant]);
-  if (output === 'json') terminal.out(JSON.stringify(bugs, undefined, 2));
-  else terminal.out(fitTable(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows, terminal.columns));
+  if (output === 'json') {
+    terminal.out(JSON.stringify(bugs, undefined, 2));
+  } else {
+    terminal.out(fitTable(['NAME', 'WHAT IS WRONG', 'EXPERIMENT', 'VIOLATES'], rows, terminal.columns));
+  }
 }
 
 export function listMitigations({ terminal }: Context, output: 'json' | undefined): void {
   const rows = mitigations.map(({ name, what, experiment }) => [name, what, experiment]);
-  if (output === 'json') terminal.out(JSON.stringify(mitigations, undefined, 2));
-  else terminal.out(fitTable(['NAME', 'WHAT IT CHANGES', 'EXPERIMENT'], rows, terminal.columns));
+  if (output === 'json') {
+    terminal.out(JSON.stringify(mitigations, undefined, 2));
+  } else {
+    terminal.out(fitTable(['NAME', 'WHAT IT CHANGES', 'EXPERIMENT'], rows, terminal.columns));
+  }
 }
 
 export async function show(context: Context, name: string, output: 'yaml' | undefined): Promise<void> {
@@ -85,16 +95,25 @@ export async function show(context: Context, name: string, output: 'yaml' | unde
     incident && `The real incident: ${incident.where}, ${incident.source}\n${read}${incident.differences.trim()}`;
   const defaults = parameters && `Parameters, which --set changes: ${describeValues(parameters)}`;
   out([title, description, origin, defaults, 'Steps:'].filter(Boolean).join('\n\n'));
-  for (const line of steps.flatMap(stepLines)) out(`  ${line}`);
-  if (expect.length > 0) out('\nExpected or measured, and what upstream says:');
-  for (const each of withMeasured(context.root, name, expect))
+  for (const line of steps.flatMap(stepLines)) {
+    out(`  ${line}`);
+  }
+  if (expect.length > 0) {
+    out('\nExpected or measured, and what upstream says:');
+  }
+  for (const each of withMeasured(context.root, name, expect)) {
     out(`  ${[each.name, upstreamText(each)].filter(Boolean).join(': ')}`);
+  }
   const runs = officialRuns(context.root, name);
-  if (runs.length === 0) return;
+  if (runs.length === 0) {
+    return;
+  }
   const programs = describePrograms(runs[0]?.official ?? {});
   out(`\nObserved in ${runs.length === 1 ? 'one run' : `${runs.length} runs`} on the official ${programs}:`);
   const observed = observedIn(runs);
-  for (const fact of observed.length > 0 ? observed : ['none of the facts']) out(`  ${fact}`);
+  for (const fact of observed.length > 0 ? observed : ['none of the facts']) {
+    out(`  ${fact}`);
+  }
 }
 
 function stepLines(step: Experiment['steps'][number]): readonly string[] {
@@ -111,7 +130,9 @@ function stepLines(step: Experiment['steps'][number]): readonly string[] {
 export async function report(context: Context, run: string | undefined, open: boolean): Promise<void> {
   const { page } = findSaved(context, run);
   context.terminal.out(page);
-  if (open) await openBrowser(context, page);
+  if (open) {
+    await openBrowser(context, page);
+  }
 }
 
 /** Prints the latest real run of each experiment on Wherry's own programs, with its default values, as a Markdown table. */
@@ -135,7 +156,9 @@ export function results(context: Context): void {
     });
   });
   const header = ['Experiment', 'What', 'Here (profile)', 'Upstream'];
-  for (const row of [header, header.map(() => '---'), ...rows]) context.terminal.out(`| ${row.join(' | ')} |`);
+  for (const row of [header, header.map(() => '---'), ...rows]) {
+    context.terminal.out(`| ${row.join(' | ')} |`);
+  }
 }
 
 export function schema(context: Context): void {

@@ -51,7 +51,9 @@ async function streamEvents(
     const writers = new Writers();
     let index = 0;
     for await (const event of followLogs(() => cluster.logs(), { clock, signal: listening })) {
-      if (!wanted(event)) continue;
+      if (!wanted(event)) {
+        continue;
+      }
       writers.note(index, event);
       const cause = writers.causeOf(index++, event);
       pending.push(cause === undefined ? event : { ...event, cause });
@@ -60,7 +62,9 @@ async function streamEvents(
   const flush = async () => {
     while (await pause(clock, FLUSH_MS, listening)) {
       send('told', { events: pending.splice(0), nowMs: clock.now() });
-      if (response.writableLength > BEHIND_BYTES_MAX) response.destroy();
+      if (response.writableLength > BEHIND_BYTES_MAX) {
+        response.destroy();
+      }
     }
   };
   await Promise.all([collect(), flush()]);

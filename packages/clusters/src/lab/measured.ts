@@ -85,7 +85,9 @@ export function currentFacts({ expect }: Experiment, { facts, figures, profile }
   const expectations = { ...facts.expectations };
   for (const expectation of expect) {
     const figure = figures[expectation.name];
-    if (figure !== undefined) expectations[expectation.name] = isWithinBounds(expectation, profile, figure);
+    if (figure !== undefined) {
+      expectations[expectation.name] = isWithinBounds(expectation, profile, figure);
+    }
   }
   return { ...facts, expectations };
 }
@@ -111,12 +113,16 @@ export function withMeasured<T extends Pick<Expectation, 'name' | 'measure'>>(
 ): readonly (T & Pick<Expectation, 'measured'>)[] {
   const runs = officialRuns(root, experiment);
   const [first] = runs;
-  if (first === undefined) return expectations;
+  if (first === undefined) {
+    return expectations;
+  }
   const programs = describePrograms(first.official ?? {});
   return expectations.map((expectation) => {
     const { name, measure } = expectation;
     const observedMs = isTime(measure) ? medianFigure(runs, name) : undefined;
-    if (observedMs === undefined) return expectation;
+    if (observedMs === undefined) {
+      return expectation;
+    }
     return { ...expectation, measured: { observedMs, profile: first.profile, programs } };
   });
 }

@@ -32,7 +32,9 @@ export const MITIGATED_ADVICE =
 
 /** The experiment that stands for this one where daemons are processes. */
 export function onRealProcesses({ terminal }: Context, name: string): string {
-  if (name !== 'power-loss') return name;
+  if (name !== 'power-loss') {
+    return name;
+  }
   terminal.err('Only with --simulate can a daemon lose power. This runs store-crash, which kills the members instead.');
   return 'store-crash';
 }

@@ -28,8 +28,9 @@ export const UNLIKE_KUBERNETES = 'Unlike Kubernetes:';
 
 export function stepLine(step: StepResult): string {
   const { what, problem, ignoredProblem } = step;
-  if (ignoredProblem !== undefined)
+  if (ignoredProblem !== undefined) {
     return `  - ${what}${step.isNotKnown ? '' : ' (optional)'}: ${indented(ignoredProblem)}`;
+  }
   const took = roughly(stepMs(step));
   return problem === undefined ? `  ✓ ${what} (${took})` : `  ✗ ${what}: ${indented(problem)}`;
 }
@@ -40,7 +41,9 @@ function invariantLine(invariant: RunResult['invariants'][number]): string {
   const { what, unchecked, isViolationExpected } = invariant;
   const mark = isAsExpected(invariant) ? '✓' : '✗';
   const reason = unchecked === undefined ? '' : ` (not checked: ${unchecked})`;
-  if (isViolationExpected) return `${mark} expected to be violated: ${what}${reason}`;
+  if (isViolationExpected) {
+    return `${mark} expected to be violated: ${what}${reason}`;
+  }
   return `${unchecked === undefined ? mark : '-'} ${what}${reason}`;
 }
 
@@ -73,14 +76,22 @@ export function printResult({ terminal }: Context, result: RunResult, listsSteps
   ];
   const text = parts.filter((lines) => lines.length > 0).map((lines) => lines.join('\n'));
   terminal.out(`${listsSteps ? '' : '\n'}${text.join('\n\n')}`);
-  for (const table of runWorkloadTables(result)) terminal.out(`\n${workloadsText(table)}`);
+  for (const table of runWorkloadTables(result)) {
+    terminal.out(`\n${workloadsText(table)}`);
+  }
   if (facts !== undefined) {
     const observed = [...facts.observed, ...(facts.incomplete ? ['other facts about the daemons are not known'] : [])];
     terminal.out(`\nObserved: ${observed.join('; ') || 'none of the facts'}`);
   }
-  if (simulated) terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
-  if (verdict !== 'inconclusive') terminal.out(`\nThe run ${verdict}.`);
-  if (host === undefined) return;
+  if (simulated) {
+    terminal.out(`\nSimulated: all times are virtual. Seed ${seed}, trace ${trace}`);
+  }
+  if (verdict !== 'inconclusive') {
+    terminal.out(`\nThe run ${verdict}.`);
+  }
+  if (host === undefined) {
+    return;
+  }
   const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
   const excuse = `\nInconclusive: the host was overloaded (${load}), so the missed times may be the host's and not the cluster's.`;
   terminal.out(verdict === 'inconclusive' ? excuse : `Host: ${load}${host.overloaded ? ', overloaded' : ''}`);

@@ -63,7 +63,9 @@ function wrapAnswerLine(line: string, width: number): string {
 
 function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, width: number): readonly string[] {
   const [first] = episodes;
-  if (first === undefined) return [];
+  if (first === undefined) {
+    return [];
+  }
 
   const line = (when: string, text: string) => wrapAfter(`${when.padStart(9)}  `, text, width);
   const told = episodes.map(({ statements }) =>
@@ -82,7 +84,9 @@ function happenings({ setup, episodes, untold }: ReturnType<typeof tellStory>, w
 function whereTimeWent({ expectations }: RunResult, width: number): readonly string[] {
   const times = expectations.flatMap((each) => {
     const { name, parts = [] } = each;
-    if (parts.every(({ reason }) => reason === undefined)) return [];
+    if (parts.every(({ reason }) => reason === undefined)) {
+      return [];
+    }
     return [wrapAfter('  ', `${name}: ${figureOf(each).text}`, width), ...partLines(parts, width)];
   });
   const doubts = differenceLines(expectations).map((line) => wrapAfter('  ', `${UNLIKE_KUBERNETES} ${line}`, width));
@@ -90,7 +94,9 @@ function whereTimeWent({ expectations }: RunResult, width: number): readonly str
 }
 
 function teaching({ description, held }: RunResult, width: number): readonly string[] {
-  if (description === '') return [];
+  if (description === '') {
+    return [];
+  }
   const paragraphs = description.split(/\n\s*\n/).map((text) => wrapAfter('  ', text.replaceAll('\n', ' '), width));
   return [held ? 'What it teaches' : 'What the experiment expects', paragraphs.join('\n\n')];
 }
@@ -138,10 +144,14 @@ function suggestions(result: RunResult, { name, run, next }: StoryOptions, width
 
   const mitigation = mitigations.find((each) => each.experiment === name && !result.mitigations?.includes(each.name));
   const bug = bugs.find((each) => each.experiment === name && !result.bugs?.includes(each.name));
-  if (mitigation !== undefined)
+  if (mitigation !== undefined) {
     entries.push(entry('See what a mitigation changes', `${labRun(name)} --mitigation ${mitigation.name}`));
-  else if (bug !== undefined) entries.push(entry('See it go wrong with a bug', `${labRun(name)} --bug ${bug.name}`));
+  } else if (bug !== undefined) {
+    entries.push(entry('See it go wrong with a bug', `${labRun(name)} --bug ${bug.name}`));
+  }
 
-  if (next !== undefined) entries.push(entry(next.title, labRun(next.name)));
+  if (next !== undefined) {
+    entries.push(entry(next.title, labRun(next.name)));
+  }
   return ['What to try next', ...entries];
 }

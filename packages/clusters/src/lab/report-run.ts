@@ -75,8 +75,11 @@ export async function report(
     node: process.version,
     signal: context.signal,
     onStep: (step) => {
-      if (showsSteps) terminal.out(stepLine(step));
-      else if (columns !== undefined && terminal.interactive) showProgress(context, flags, stepLine(step));
+      if (showsSteps) {
+        terminal.out(stepLine(step));
+      } else if (columns !== undefined && terminal.interactive) {
+        showProgress(context, flags, stepLine(step));
+      }
       showUnrecorded(context, flags, step);
     },
   });
@@ -101,12 +104,16 @@ export async function report(
     terminal.out(storyText({ ...result, bugs }, { columns, name, run, next }));
   }
   const caveat = overloadCaveat(result);
-  if (caveat !== undefined) terminal.err(`\n${caveat}`);
+  if (caveat !== undefined) {
+    terminal.err(`\n${caveat}`);
+  }
 
   if (flags.output === 'json') {
     printJson(context, { run, page }, { ...result, bugs });
   }
-  if (!result.held) process.exitCode = CHECK_FAILED;
+  if (!result.held) {
+    process.exitCode = CHECK_FAILED;
+  }
 }
 
 /** A pipe may end in the log of a CI, so it gets a text that could hold a Secret only with `--verbose`. */
@@ -136,7 +143,9 @@ export function printJson({ terminal }: LabContext, saved: { run: string; page: 
 function nextExperiment(context: LabContext, name: string, flags: RunFlags): Experiment | undefined {
   for (const each of experimentsAfter(name)) {
     const next = findExperiment(context, each);
-    if (obstacleOn(context.clusters.kindOf(context, flags), next) === undefined) return next;
+    if (obstacleOn(context.clusters.kindOf(context, flags), next) === undefined) {
+      return next;
+    }
   }
   return undefined;
 }
@@ -172,12 +181,16 @@ export function announceOwn(context: LabContext, experiment: Experiment, run: Ru
   const mode = describeMode(programs, { profile, failures, mitigations, bugs, ...(simulate && { simulated: true }) });
   announce(context, experiment, run, mode, failures === 'mitigated' ? MITIGATED_ADVICE : undefined);
   // On real processes, `up` warns.
-  for (const warning of simulate ? replacedValues(experiment.cluster) : []) context.terminal.err(`Warning: ${warning}`);
+  for (const warning of simulate ? replacedValues(experiment.cluster) : []) {
+    context.terminal.err(`Warning: ${warning}`);
+  }
 }
 
 /** The width at which the run is told as a story. Undefined if its steps and checks are listed. */
 function storyColumns(context: LabContext, { output, verbose }: RunFlags): number | undefined {
-  if (output !== undefined || verbose) return undefined;
+  if (output !== undefined || verbose) {
+    return undefined;
+  }
   return columnsOf(context);
 }
 
@@ -185,6 +198,9 @@ function storyColumns(context: LabContext, { output, verbose }: RunFlags): numbe
 export function showProgress(context: LabContext, flags: RunFlags, line: string): void {
   const { terminal } = context;
   const columns = storyColumns(context, flags);
-  if (columns === undefined || !terminal.interactive) terminal.err(line);
-  else terminal.status(line.replaceAll('\n', ' ').slice(0, columns - 1));
+  if (columns === undefined || !terminal.interactive) {
+    terminal.err(line);
+  } else {
+    terminal.status(line.replaceAll('\n', ' ').slice(0, columns - 1));
+  }
 }

@@ -193,8 +193,12 @@ function inContainer(layout: ClusterLayout, { name, seed, flags, values }: RunRe
   const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(seed)];
   // The user has been asked outside, where the terminal is.
   words.push(flags.cluster === undefined ? '--own-cluster' : '--yes');
-  if (flags.output !== undefined) words.push('-o', flags.output);
-  if (flags.verbose) words.push('--verbose');
+  if (flags.output !== undefined) {
+    words.push('-o', flags.output);
+  }
+  if (flags.verbose) {
+    words.push('--verbose');
+  }
   words.push(...setFlags(values), '--', name);
   return { words, changes: 'runs', ...(isExperimentFile(name) && { reads: name }) };
 }
@@ -223,7 +227,9 @@ function virtualWaits(context: LabContext, flags: RunFlags): NonNullable<RunOpti
   const { clock } = context;
   let toldMs = clock.monotonicMs();
   return (what, waitedMs) => {
-    if (clock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) return;
+    if (clock.monotonicMs() - toldMs < PROGRESS_EVERY_MS) {
+      return;
+    }
     toldMs = clock.monotonicMs();
     showProgress(context, flags, `  … ${what} (${formatDuration(waitedMs)} of virtual time so far)`);
   };

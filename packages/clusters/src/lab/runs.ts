@@ -202,8 +202,12 @@ function timeOfStamp(stamp: string): number | undefined {
 export function findSaved(context: Context, name: string | undefined): Saved {
   const all = allSaved(context);
   const found = name === undefined ? all.at(-1) : all.find((each) => each.name === name);
-  if (found !== undefined) return found;
-  if (all.length === 0) throw new Failure('There is no run yet: see "wherry lab list"');
+  if (found !== undefined) {
+    return found;
+  }
+  if (all.length === 0) {
+    throw new Failure('There is no run yet: see "wherry lab list"');
+  }
   const names = all.map((each) => each.name);
   const latest = `: the latest are ${names.slice(-NAMES_LISTED_MAX).join(', ')}. "wherry lab runs" lists all`;
   throw new Failure(`There is no run "${name}"${didYouMean(name ?? '', names) ?? latest}`);

@@ -17,7 +17,9 @@ export async function servePage(
   const origin = await create(token)
     .listen({ host: '127.0.0.1', port, signal })
     .catch((cause: unknown) => {
-      if (!hasCode(cause, 'EADDRINUSE', 'EACCES')) throw cause;
+      if (!hasCode(cause, 'EADDRINUSE', 'EACCES')) {
+        throw cause;
+      }
       throw new Failure(`Cannot serve the page on port ${port}; choose another with --port`, { cause });
     });
   return `${origin}/${token}/`;

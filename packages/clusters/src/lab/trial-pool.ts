@@ -102,7 +102,9 @@ export class TrialPool implements Disposable {
   }
 
   [Symbol.dispose](): void {
-    for (const worker of this.#all) this.#end(worker);
+    for (const worker of this.#all) {
+      this.#end(worker);
+    }
   }
 
   #end(worker: Worker): void {

@@ -38,7 +38,9 @@ export async function watchLab(
     `Streaming decisions, leader changes and client requests of cluster "${cluster.name}". Press Ctrl-C to stop.`,
   );
   for await (const event of followLogs(() => cluster.logs(), { clock, signal })) {
-    if (isWanted(event)) terminal.out(formatEvent(event), terminal.interactive ? colours[event.kind] : undefined);
+    if (isWanted(event)) {
+      terminal.out(formatEvent(event), terminal.interactive ? colours[event.kind] : undefined);
+    }
   }
 }
 

@@ -38,11 +38,15 @@ export function readVersioned<T extends object>(
   migrate: Migrate<T> = (fields) => fields,
 ): T | 'missing' | 'damaged' {
   const found = readOwnFile(file);
-  if (typeof found === 'string') return found;
+  if (typeof found === 'string') {
+    return found;
+  }
   const { formatVersion = 1, ...fields } = found;
   const isKnown =
     Number.isInteger(formatVersion) && Number(formatVersion) >= 1 && Number(formatVersion) <= FORMAT_VERSION_MAX;
-  if (isKnown) return hasShape(fields, shape) ? migrate(fields as T, Number(formatVersion)) : 'damaged';
+  if (isKnown) {
+    return hasShape(fields, shape) ? migrate(fields as T, Number(formatVersion)) : 'damaged';
+  }
   throw new UnknownFormat(
     `${file} has format version ${JSON.stringify(formatVersion)}, and this wherry reads versions up to ${FORMAT_VERSION_MAX}: it was written by a newer release. Upgrade wherry to use this cluster. Nothing was changed`,
   );
@@ -71,10 +75,16 @@ export function readVersionedIfExists<T extends object>(
   migrate?: Migrate<T>,
 ): T | undefined {
   const own = readVersioned(file, shape, migrate);
-  if (typeof own !== 'string') return own;
+  if (typeof own !== 'string') {
+    return own;
+  }
   const copy = readVersioned(withCopy(file)[1], shape, migrate);
-  if (typeof copy !== 'string') return copy;
-  if (own === 'missing') return undefined;
+  if (typeof copy !== 'string') {
+    return copy;
+  }
+  if (own === 'missing') {
+    return undefined;
+  }
   throw new Damaged(`Cannot read ${file}: it is damaged. ${advice}`);
 }
 
@@ -83,18 +93,24 @@ export function unlessDamaged<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if (error instanceof Damaged) return undefined;
+    if (error instanceof Damaged) {
+      return undefined;
+    }
     throw error;
   }
 }
 
 export async function writeVersioned(file: string, fields: object, formatVersion = FORMAT_VERSION): Promise<void> {
   const text = `${JSON.stringify({ formatVersion, ...fields }, undefined, 2)}\n`;
-  for (const path of withCopy(file)) await writeAtomically(path, text);
+  for (const path of withCopy(file)) {
+    await writeAtomically(path, text);
+  }
 }
 
 export async function removeVersioned(file: string): Promise<void> {
-  for (const path of withCopy(file)) await rm(path, { force: true });
+  for (const path of withCopy(file)) {
+    await rm(path, { force: true });
+  }
 }
 
 /**
@@ -108,7 +124,9 @@ export function unknownFormat(folder: string): UnknownFormat | undefined {
       readVersioned(join(folder, name), {});
     } catch (error) {
       // Other errors are reported by the command that needs the file; `down --delete` does not need it.
-      if (error instanceof UnknownFormat) return error;
+      if (error instanceof UnknownFormat) {
+        return error;
+      }
     }
   }
   return undefined;
@@ -117,5 +135,7 @@ export function unknownFormat(folder: string): UnknownFormat | undefined {
 /** @throws UnknownFormat */
 export function checkFormat(folder: string): void {
   const error = unknownFormat(folder);
-  if (error !== undefined) throw error;
+  if (error !== undefined) {
+    throw error;
+  }
 }

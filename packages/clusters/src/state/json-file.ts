@@ -14,8 +14,12 @@ export function readJsonFile<T extends object>(path: string, shape: Shape): T | 
     const value: unknown = JSON.parse(readFileSync(path, 'utf8'));
     return hasShape(value, shape) ? (value as T) : 'damaged';
   } catch (error) {
-    if (hasCode(error, 'ENOENT', 'ENOTDIR')) return 'missing';
-    if (error instanceof SyntaxError || hasCode(error, 'EISDIR')) return 'damaged';
+    if (hasCode(error, 'ENOENT', 'ENOTDIR')) {
+      return 'missing';
+    }
+    if (error instanceof SyntaxError || hasCode(error, 'EISDIR')) {
+      return 'damaged';
+    }
     throw error;
   }
 }

@@ -43,8 +43,9 @@ export function clusterLayout(home: string, name: string): ClusterLayout {
       `Cannot name a cluster "${name}": use up to ${NAME_CHARACTERS_MAX} lower case letters, digits and "-", with a letter or digit at both ends`,
     );
   }
-  if (name === ENGINE_FOLDER_NAME)
+  if (name === ENGINE_FOLDER_NAME) {
     throw new Failure(`Cannot name a cluster "${name}": that folder holds the Docker engine's state`);
+  }
   const folder = join(home, name);
   const recorded = readLocation(folder)?.folder;
   return layoutAt(recorded !== undefined && isSameFolder(recorded, folder) ? recorded : folder);

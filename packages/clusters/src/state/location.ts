@@ -24,7 +24,9 @@ export function readLocation(folder: string): Location | undefined {
 export async function writeLocation(folder: string): Promise<void> {
   const id = folderId(folder);
   const recorded = readLocation(folder);
-  if (recorded?.folder === folder && recorded.id === id) return;
+  if (recorded?.folder === folder && recorded.id === id) {
+    return;
+  }
   // After `sudo wherry up`, the commands of the user who called sudo read it too.
   await writeAtomically(join(folder, LOCATION_FILE_NAME), `${JSON.stringify({ folder, id }, undefined, 2)}\n`, 0o644);
 }

@@ -41,13 +41,17 @@ export async function withLock<T>(
         `Cannot write to ${layout.folder}: use sudo if root made it, or set WHERRY_HOME to a folder of yours`,
       );
     }
-    if (options.freesSpace !== true || !hasCode(cause, 'ENOSPC', 'EDQUOT')) throw cause;
+    if (options.freesSpace !== true || !hasCode(cause, 'ENOSPC', 'EDQUOT')) {
+      throw cause;
+    }
   }
   try {
     return await work();
   } finally {
     // `work` may have removed the folder, and another command may have made it again.
-    if (holderOf(layout.lock)?.pid === pid) rmSync(layout.lock, { force: true });
+    if (holderOf(layout.lock)?.pid === pid) {
+      rmSync(layout.lock, { force: true });
+    }
     // So that a rejected command leaves no empty cluster folder behind.
     unlessCode(['ENOTEMPTY', 'ENOENT', 'ENOTDIR', 'EBUSY', 'EACCES'], () => rmdirSync(layout.folder));
   }
@@ -71,8 +75,12 @@ export async function withLockInTurn<T>(
     try {
       return await withLock(layout, context.pid, begin, options);
     } catch (error) {
-      if (hasBegun || !(error instanceof Locked) || clock.monotonicMs() > deadlineMs) throw error;
-      if (isFirst) context.terminal.err(`  · waiting for another command that is changing cluster "${layout.name}"`);
+      if (hasBegun || !(error instanceof Locked) || clock.monotonicMs() > deadlineMs) {
+        throw error;
+      }
+      if (isFirst) {
+        context.terminal.err(`  · waiting for another command that is changing cluster "${layout.name}"`);
+      }
     }
     await clock.sleep(POLL_MS, context.signal);
   }
@@ -88,7 +96,9 @@ function acquire(layout: Lockable, pid: number): void {
       symlinkSync(`${pid}_${own?.startTime}_${own?.bootId}`, layout.lock);
       return;
     } catch (error) {
-      if (!hasCode(error, 'EEXIST', 'ENOENT')) throw error;
+      if (!hasCode(error, 'EEXIST', 'ENOENT')) {
+        throw error;
+      }
     }
     rejectIfHeld(layout);
     removeStale(layout, pid);
@@ -103,7 +113,9 @@ function removeStale(layout: Lockable, pid: number): void {
   try {
     const isStale = unlessCode(['ENOENT'], () => lstatSync(layout.lock)) !== undefined;
     rejectIfHeld(layout);
-    if (isStale) rmSync(layout.lock, { force: true, recursive: true });
+    if (isStale) {
+      rmSync(layout.lock, { force: true, recursive: true });
+    }
   } finally {
     rmSync(guard.lock, { force: true });
   }

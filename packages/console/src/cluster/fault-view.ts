@@ -12,7 +12,9 @@ export function faultView(fault: FaultRecord, daemons: readonly Pick<Member, 'na
       const others = daemons.filter(({ addresses }) => addresses.some((address) => peers.includes(address)));
       links.push(...others.map(({ name }): [string, string] => [step.member, name]));
       // Both ends are injected, the first target's before the others.
-      if (targets.size === 0 || request.targets[0]?.split(',').includes(step.member)) targets.add(step.member);
+      if (targets.size === 0 || request.targets[0]?.split(',').includes(step.member)) {
+        targets.add(step.member);
+      }
     } else if ('pod' in step) {
       targets.add(step.pod);
     } else {
@@ -39,7 +41,9 @@ export function existingPartition(
   faults: readonly FaultView[],
   daemons: readonly Pick<DaemonView, 'name' | 'kind'>[],
 ): FaultView | undefined {
-  if (kind !== 'partition') return undefined;
+  if (kind !== 'partition') {
+    return undefined;
+  }
   const [near = [], far = []] = targets.map((target) => {
     const words = target.split(',');
     return daemons
@@ -47,7 +51,9 @@ export function existingPartition(
       .map(({ name }) => name);
   });
   const wanted = near.flatMap((from) => far.filter((to) => !near.includes(to)).map((to) => `${from} ${to}`));
-  if (wanted.length === 0) return undefined;
+  if (wanted.length === 0) {
+    return undefined;
+  }
   return faults.find((fault) => {
     const cut = fault.links.flatMap(([from, to]) => [`${from} ${to}`, `${to} ${from}`]);
     return fault.kind === 'partition' && !fault.oneWay && wanted.every((link) => cut.includes(link));
@@ -56,19 +62,26 @@ export function existingPartition(
 
 /** The far ends of a fault on a link. That of one of upstream's programs is a loss of packets. */
 function peersOf(step: FaultStep): readonly string[] | undefined {
-  if (step.act === 'inject') return step.fault.kind === 'link' ? step.fault.peers : undefined;
+  if (step.act === 'inject') {
+    return step.fault.kind === 'link' ? step.fault.peers : undefined;
+  }
   return step.act === 'lose' ? step.loss.connections?.peers : undefined;
 }
 
 /** The links to an API server of the daemons whose requests a fault hits. */
 function clientLinks(step: FaultStep, daemons: readonly Pick<Member, 'name'>[]): readonly [string, string][] {
-  if (step.act !== 'inject' || step.fault.kind !== 'client') return [];
+  if (step.act !== 'inject' || step.fault.kind !== 'client') {
+    return [];
+  }
   const { user = '', agent = '' } = step.fault;
   const client = `${user} ${agent}`;
   const isHit = (name: string): boolean => {
-    if (name.startsWith('scheduler')) return client.includes('kube-scheduler');
-    if (name.startsWith('controller-manager'))
+    if (name.startsWith('scheduler')) {
+      return client.includes('kube-scheduler');
+    }
+    if (name.startsWith('controller-manager')) {
       return /kube-controller-manager|:kube-system:\S+-(controller|collector)/.test(client);
+    }
     return name === user.replace('system:node:', 'kubelet-');
   };
   return daemons.filter(({ name }) => isHit(name)).map(({ name }) => [name, step.member]);

@@ -14,8 +14,12 @@ export interface Count {
 }
 
 export function nextCount(last: Count | undefined, value: number, atMs: number): Count {
-  if (last === undefined || value < last.value) return { atMs, value };
-  if (atMs <= last.atMs) return last;
+  if (last === undefined || value < last.value) {
+    return { atMs, value };
+  }
+  if (atMs <= last.atMs) {
+    return last;
+  }
   const rate = Math.ceil((1000 * (value - last.value)) / (atMs - last.atMs));
   return { atMs, value, rate };
 }

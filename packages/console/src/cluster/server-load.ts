@@ -38,7 +38,9 @@ export function nextLoad(last: LoadReading | undefined, metrics: string, atMs: n
   };
   const queue = sumOf(metrics, WAITING) + sumOf(metrics, SERVING);
   // A restart resets the counters.
-  if (last === undefined || counters.ended < last.ended || atMs <= last.atMs) return { ...counters, view: { queue } };
+  if (last === undefined || counters.ended < last.ended || atMs <= last.atMs) {
+    return { ...counters, view: { queue } };
+  }
   const ended = counters.ended - last.ended;
   const rejected = (1000 * (counters.rejected - last.rejected)) / (atMs - last.atMs);
   const latency = ended > 0 && { latencyMs: (1000 * (counters.seconds - last.seconds)) / ended };
@@ -62,7 +64,9 @@ export function nextClientsLoad(
   last: ClientsReading | undefined,
   clients: readonly ClientsView[],
 ): ClientsReading | undefined {
-  if (clients.every(({ isStopped }) => isStopped)) return undefined;
+  if (clients.every(({ isStopped }) => isStopped)) {
+    return undefined;
+  }
   const sum = (figure: 'waiting' | 'ended' | 'waitedMs') => clients.reduce((total, each) => total + each[figure], 0);
   const counters = { ended: sum('ended'), waitedMs: sum('waitedMs') };
   const queue = sum('waiting');

@@ -40,7 +40,9 @@ export class ActivityLog {
   /** @returns its row, unless it has none or the page folds it with the warning before */
   add(event: TimelineEvent): Activity | undefined {
     const { atMs, lane, kind, text } = event;
-    if (kind === 'watch' || UNSHOWN.includes(deedOf(event)?.kind)) return undefined;
+    if (kind === 'watch' || UNSHOWN.includes(deedOf(event)?.kind)) {
+      return undefined;
+    }
     const activity = activityOf(event);
     // Many daemons log the same warning, each for several resources.
     const key = kind === 'problem' ? text : `${lane} ${text}`;
@@ -48,11 +50,15 @@ export class ActivityLog {
     const isRepeat = first !== undefined && Math.abs(atMs - first.lastMs) < REPEAT_MS;
     if (isRepeat) {
       const saysSomethingNew = fold(first, activity);
-      if (!saysSomethingNew && kind === 'problem') return undefined;
+      if (!saysSomethingNew && kind === 'problem') {
+        return undefined;
+      }
     }
     const dropped = insert(this.#events, withoutInputs(event), this.#max);
     this.droppedUntilMs = Math.max(this.droppedUntilMs, dropped?.atMs ?? 0);
-    if (isRepeat || !isNotable(event)) return undefined;
+    if (isRepeat || !isNotable(event)) {
+      return undefined;
+    }
     const followsWarning = this.#rows.at(-1)?.kind === 'problem';
     const row = { ...activity, repeats: [], total: 0, lastMs: atMs };
     insert(this.#rows, row, this.#max);
@@ -60,10 +66,14 @@ export class ActivityLog {
       insert(this.#requests, row, this.#max);
       // The reactions to this change get rows, even if they read like those to the last one.
       for (const [name, other] of this.#folds) {
-        if (other.kind !== 'problem') this.#folds.delete(name);
+        if (other.kind !== 'problem') {
+          this.#folds.delete(name);
+        }
       }
     } else {
-      if (this.#folds.size >= FOLDS_MAX) this.endFolds();
+      if (this.#folds.size >= FOLDS_MAX) {
+        this.endFolds();
+      }
       this.#folds.set(key, row);
     }
     return kind === 'problem' && followsWarning ? undefined : activity;
@@ -113,7 +123,9 @@ function fold(row: Row, repeat: Activity): boolean {
   row.total++;
   row.lastMs = Math.max(row.lastMs, repeat.atMs);
   const isSame = ({ lane, text }: Activity) => lane === repeat.lane && text === repeat.text;
-  if (row.repeats.length >= REPEATS_KEPT || isSame(row) || row.repeats.some(isSame)) return false;
+  if (row.repeats.length >= REPEATS_KEPT || isSame(row) || row.repeats.some(isSame)) {
+    return false;
+  }
   row.repeats.push(repeat);
   return true;
 }

@@ -13,7 +13,9 @@ const record = (atMs, wait, text = 'wait') => ({ atMs, lane, kind: 'other', text
 
 function shownAt(events, timesMs, changes = {}, reachesApi = true) {
   const log = new CountdownLog();
-  for (const event of events) log.add(event);
+  for (const event of events) {
+    log.add(event);
+  }
   return timesMs.map((atMs) =>
     log
       .at(

@@ -62,14 +62,26 @@ export class CountdownLog {
     const running = this.#countdowns.filter(({ shownMs, hiddenMs }) => shownMs <= atMs && atMs < hiddenMs);
     const canEnd = ({ view, lane, outlivesProcess, endsLeadership }: Countdown): boolean => {
       const daemon = daemons.find(({ name }) => name === lane);
-      if (daemon === undefined || daemon.state === 'unknown') return false;
-      if (outlivesProcess) return true;
-      if (daemon.state !== 'running') return false;
-      if (endsLeadership || daemon.kind === 'kubelet') return true;
+      if (daemon === undefined || daemon.state === 'unknown') {
+        return false;
+      }
+      if (outlivesProcess) {
+        return true;
+      }
+      if (daemon.state !== 'running') {
+        return false;
+      }
+      if (endsLeadership || daemon.kind === 'kubelet') {
+        return true;
+      }
 
       // The other outcomes are writes, and only a leader writes to nodes and pods.
-      if (!reachesApi(lane)) return false;
-      if (view.target === lane) return true;
+      if (!reachesApi(lane)) {
+        return false;
+      }
+      if (view.target === lane) {
+        return true;
+      }
       const isLosingLease = running.some((other) => other.lane === lane && other.endsLeadership);
       return (daemon.leader || daemon.isUnanswered === true) && !isLosingLease;
     };

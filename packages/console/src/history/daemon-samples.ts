@@ -14,8 +14,12 @@ interface Sample {
 }
 
 function stateOf({ name, state, healthy, isUnanswered, leader, raft }: DaemonView): string {
-  if (state !== 'running') return `${name} is ${state === 'gone' ? 'not running' : state}`;
-  if (isUnanswered) return `${name} has not answered within 1 s`;
+  if (state !== 'running') {
+    return `${name} is ${state === 'gone' ? 'not running' : state}`;
+  }
+  if (isUnanswered) {
+    return `${name} has not answered within 1 s`;
+  }
   const role = raft?.role ?? (leader ? 'leader' : 'running');
   const term = raft?.term === undefined ? '' : ` in term ${raft.term}`;
   const health = healthy ? '' : ', and unhealthy';
@@ -48,8 +52,9 @@ export class DaemonSamples {
   add(atMs: number, daemons: readonly DaemonView[]): string | undefined {
     const before = new Set(this.last?.daemons.map(stateOf));
     const change = daemons.map(stateOf).find((state) => !before.has(state));
-    if (this.#samples.length >= this.#max)
+    if (this.#samples.length >= this.#max) {
       this.#samples = this.#samples.filter(({ isChange }, index) => isChange || index >= this.#max / 2);
+    }
     makeRoom(this.#samples, this.#max);
     this.#samples.push({ atMs, daemons, isChange: change !== undefined });
     return change;
@@ -71,7 +76,9 @@ export class DaemonSamples {
   /** @returns undefined before the first sample */
   at(atMs: number): readonly DaemonView[] | undefined {
     const sample = this.#samples[countUntil(this.#samples, atMs) - 1];
-    if (sample === undefined) return undefined;
+    if (sample === undefined) {
+      return undefined;
+    }
     const isOld = atMs - sample.atMs > SAMPLE_MS_MAX;
     return isOld ? sample.daemons.map(withoutFigures) : sample.daemons;
   }

@@ -14,8 +14,9 @@ test('gives each revision the earliest time known, whatever the order of the not
     [20, 200],
     [10, 100],
     [20, 500],
-  ])
+  ]) {
     times.note(revision, atMs);
+  }
   expect([9, 10, 15, 20, 30].map((revision) => times.timeOf(revision))).toEqual([undefined, 100, 200, 200, 900]);
   expect([99, 100, 899, 900].map((atMs) => times.revisionAt(atMs))).toEqual([0, 10, 20, 30]);
   // A restore.
@@ -49,7 +50,9 @@ test('keeps of old samples the changes of state, without figures that were true 
     state: second < 5 ? 'gone' : 'running',
     raft: { role: 'leader', committed: second },
   });
-  for (let second = 0; second < 1_000; second++) samples.add(second * 1_000, [store(second)]);
+  for (let second = 0; second < 1_000; second++) {
+    samples.add(second * 1_000, [store(second)]);
+  }
   expect(samples.at(4_000)[0].state).toBe('gone');
   expect(samples.at(500_000)).toEqual([{ name: 's', state: 'running', raft: { role: 'leader' } }]);
   expect(samples.at(998_000)[0].raft.committed).toBe(998);
@@ -66,7 +69,9 @@ test("reports only the first of several warnings, and keeps a person's change be
     true,
   ]);
   expect([add('problem', 'x', 5), add('problem', 'y', 6), add('problem', 'x', 7)]).toEqual([true, false, false]);
-  for (let atMs = 10; atMs < 300; atMs++) add('plan', `plan ${atMs}`, atMs);
+  for (let atMs = 10; atMs < 300; atMs++) {
+    add('plan', `plan ${atMs}`, atMs);
+  }
   expect(log.rows(Infinity).at(-1).text).toBe('alice: patch');
   expect(log.rows(7)[1]).toMatchObject({ text: 'x', repeats: { total: 1, lastMs: 7 } });
   expect(log.rows(6)[1]).not.toHaveProperty('repeats');

@@ -30,7 +30,9 @@ export class OutageLog {
   noteFaults(nowMs: number, faults: readonly FaultView[], daemons: readonly DaemonView[]): void {
     // The earliest time at which it can have ended, so that all that follows from its end comes after it.
     const endOf = ({ fault }: SeenOutage) => {
-      if (fault === undefined) return undefined;
+      if (fault === undefined) {
+        return undefined;
+      }
       return fault.endsAtMs <= nowMs ? fault.endsAtMs : this.#faultsSeenMs;
     };
     this.#update(
@@ -69,13 +71,19 @@ export class OutageLog {
   #update(current: readonly SeenOutage[], endOf: (outage: SeenOutage) => number | undefined): void {
     const added = new Map(current.map((outage) => [outage.id, outage]));
     for (const [index, outage] of this.all.entries()) {
-      if (outage.toMs !== Number.POSITIVE_INFINITY) continue;
+      if (outage.toMs !== Number.POSITIVE_INFINITY) {
+        continue;
+      }
       const still = added.get(outage.id);
       added.delete(outage.id);
       const toMs = still === undefined ? endOf(outage) : undefined;
       // A fault's steps are recorded one by one.
-      if (still?.fault !== undefined) this.all[index] = still;
-      if (toMs === undefined) continue;
+      if (still?.fault !== undefined) {
+        this.all[index] = still;
+      }
+      if (toMs === undefined) {
+        continue;
+      }
       this.all[index] = { ...outage, toMs: Math.max(toMs, outage.fromMs) };
       this.#onChange(`“${outage.what}” ends`);
     }
@@ -103,7 +111,9 @@ function outageOf(fault: FaultView, daemons: readonly DaemonView[]): SeenOutage 
     fromMs,
     toMs: Number.POSITIVE_INFINITY,
   };
-  if (links.length === 0) return outage;
+  if (links.length === 0) {
+    return outage;
+  }
   const far = links.filter(([from]) => from === links[0]?.[0]).map(([, to]) => to);
   const near = [...new Set(links.map(([from]) => from))].filter((name) => !far.includes(name));
   return { ...outage, members: [...near, ...far], sides: [near, far], ...(oneWay && { oneWay }) };

@@ -19,7 +19,9 @@ export class RevisionTimes {
   /** Notes that the store had reached a revision by a time. Notes may come late, and in any order. */
   note(revision: number, atMs: number): void {
     makeRoom(this.#marks, MARKS_MAX);
-    if (this.revisionAt(atMs) >= revision) return;
+    if (this.revisionAt(atMs) >= revision) {
+      return;
+    }
     const from = countWhile(this.#marks, (mark) => mark.atMs < atMs);
     const to = countWhile(this.#marks, (mark) => mark.revision <= revision);
     this.#marks.splice(from, to - from, { revision, atMs, lastMs: atMs });
@@ -27,9 +29,13 @@ export class RevisionTimes {
 
   /** Notes that the store had not passed a revision at a time. Marks that disagree are from before a restore. */
   noteNewest(revision: number, atMs: number): void {
-    if (this.revisionAt(atMs - 1) > revision) this.#marks.splice(0, countUntil(this.#marks, atMs - 1));
+    if (this.revisionAt(atMs - 1) > revision) {
+      this.#marks.splice(0, countUntil(this.#marks, atMs - 1));
+    }
     const newest = this.#marks.at(-1);
-    if (newest?.revision === revision) newest.lastMs = Math.max(newest.lastMs, atMs);
+    if (newest?.revision === revision) {
+      newest.lastMs = Math.max(newest.lastMs, atMs);
+    }
   }
 
   /** @returns 0 before the first mark */
@@ -45,7 +51,9 @@ export class RevisionTimes {
     const index = countWhile(this.#marks, (mark) => mark.revision < revision);
     const before = this.#marks[index - 1];
     const after = this.#marks[index];
-    if (after === undefined || after.revision === revision) return after?.atMs;
+    if (after === undefined || after.revision === revision) {
+      return after?.atMs;
+    }
     return before !== undefined && after.atMs - before.lastMs <= GAP_MS_MAX ? after.atMs : undefined;
   }
 

@@ -4,8 +4,11 @@ export function countWhile<T>(list: readonly T[], test: (item: T) => boolean): n
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (test(list[middle] as T)) low = middle + 1;
-    else high = middle;
+    if (test(list[middle] as T)) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
   }
   return low;
 }

@@ -107,7 +107,9 @@ export class DaemonWatcher {
       if (event.kind === 'problem' && deedOf(event)?.kind === 'audit-events-lost') {
         this.gaps.add(gapInLog(event.lane, 'it could not write to its audit log').text, event.atMs, event.atMs);
       }
-      for (const revision of event.wrote ?? []) times.note(Number(revision), event.atMs);
+      for (const revision of event.wrote ?? []) {
+        times.note(Number(revision), event.atMs);
+      }
       this.countdowns.add(event);
       const row = this.activity.add(event);
       if (row !== undefined) {

@@ -16,7 +16,9 @@ export class ExperimentRunner {
   }
 
   get view(): RunView | undefined {
-    if (this.#last === undefined) return undefined;
+    if (this.#last === undefined) {
+      return undefined;
+    }
     const { experiment, lines, outcome } = this.#last;
     return { experiment, lines, ...(outcome && { verdict: outcome.verdict }), hasReport: this.report !== undefined };
   }
@@ -27,19 +29,25 @@ export class ExperimentRunner {
 
   /** @param experiment a built-in one; `lab run` would also take a file's path */
   start(experiment: string, here: boolean): void {
-    if (this.#last !== undefined && this.#last.outcome === undefined)
+    if (this.#last !== undefined && this.#last.outcome === undefined) {
       throw new Refused(409, `The experiment ${this.#last.experiment} is still running.`);
+    }
     const found = this.#host.experiments().find(({ name }) => name === experiment);
-    if (found === undefined) throw new Refused(404, `There is no experiment "${experiment}".`);
-    if (here && found.lacks.length > 0)
+    if (found === undefined) {
+      throw new Refused(404, `There is no experiment "${experiment}".`);
+    }
+    if (here && found.lacks.length > 0) {
       throw new Refused(409, `This experiment needs a cluster with ${found.lacks.join(' ')}.`);
+    }
     if (here && found.needsOwnCluster) {
       throw new Refused(409, 'This experiment reaches beyond objects of its own, so it needs a cluster of its own.');
     }
     const lines: string[] = [];
     const onLine = (line: string) => {
       lines.push(line);
-      if (lines.length > LINES_MAX) lines.shift();
+      if (lines.length > LINES_MAX) {
+        lines.shift();
+      }
     };
     this.#last = { experiment, lines };
     this.#stop = new AbortController();

@@ -42,7 +42,9 @@ export async function search(monitor: Monitor, query: string, revision?: number)
 /** The object's current version, or else its last. */
 function lastKnown({ objects: { journal } }: Monitor, key: string): ObjectRecord {
   const record = journal.latest.get(key) ?? journal.changes.findLast(({ before }) => before?.item.key === key)?.before;
-  if (record === undefined) throw new Refused(404, `The console knows no object ${key}.`);
+  if (record === undefined) {
+    throw new Refused(404, `The console knows no object ${key}.`);
+  }
   return record;
 }
 
@@ -81,7 +83,9 @@ export async function inspect(monitor: Monitor, key: string, revision?: number):
 }
 
 function absence({ resource, item }: ObjectRecord, revision: number | undefined): string {
-  if (revision === undefined) return 'It has been deleted. This is its last version.';
+  if (revision === undefined) {
+    return 'It has been deleted. This is its last version.';
+  }
   const why = hasHistory(resource) ? `It did not exist at revision ${revision}` : `No history of ${item.kind}s is kept`;
   return `${why}. This is its latest version.`;
 }
@@ -130,7 +134,9 @@ function readable(line: string): string {
   } catch {
     return line;
   }
-  if (!isObject(record) || typeof record['time'] !== 'string') return line;
+  if (!isObject(record) || typeof record['time'] !== 'string') {
+    return line;
+  }
   const { time, msg, level: _, monotonicUs: __, component: ___, ...fields } = record;
   // An error's stack would fill the panel.
   const brief = isObject(fields['err']) ? { ...fields, err: fields['err']['message'] } : fields;
@@ -166,7 +172,9 @@ export async function deletePod(monitor: Monitor, key: string, force: boolean): 
 }
 
 async function podLog({ host, client, clock }: Monitor, pod: Item, container: string): Promise<string> {
-  if (host.podLog !== undefined) return host.podLog(pod, container, LOG_LINES);
+  if (host.podLog !== undefined) {
+    return host.podLog(pod, container, LOG_LINES);
+  }
   const query = `container=${encodeURIComponent(container)}&tailLines=${LOG_LINES}&limitBytes=${LOG_BYTES_MAX}`;
   const path = `${objectPath(resources.pods, pod.name, pod.namespace, 'log')}?${query}`;
   return withTimeout(clock, REQUEST_MS_MAX, async (signal) =>

@@ -102,7 +102,9 @@ export class Monitor {
   /** Whether the journal may lack changes to these resources. An outage leaves the past as complete as it was. */
   isStale(types: readonly string[], isPast: boolean): boolean {
     const { outage, behind, revision } = this.objects;
-    if (outage !== undefined) return !isPast;
+    if (outage !== undefined) {
+      return !isPast;
+    }
     return revision === 0 || types.some((type) => behind.has(type));
   }
 
@@ -111,8 +113,9 @@ export class Monitor {
     const { journal } = this.objects;
     const deleted = this.#deletedPods(journal.latest, journal.head, this.clock.now());
     const version = `${journal.generation} ${deleted.length}`;
-    if (this.#shown?.journal !== journal || this.#shown.version !== version)
+    if (this.#shown?.journal !== journal || this.#shown.version !== version) {
       this.#shown = { journal, version, map: objectMap(journal.latest, deleted) };
+    }
     const { map } = this.#shown;
     const probe = this.traffic.probe(map);
     const { load } = this.daemons;
@@ -143,8 +146,9 @@ export class Monitor {
 
   async #past(givenRevision: number | undefined, givenMs = 0) {
     const { times, oldest, outages } = this.objects;
-    if (givenRevision === undefined && givenMs > this.clock.now())
+    if (givenRevision === undefined && givenMs > this.clock.now()) {
       throw new Refused(404, 'That time has not come yet.');
+    }
     const atMs = givenRevision === undefined ? this.#knownTime(givenMs) : times.timeOf(givenRevision);
     const revision = givenRevision ?? Math.min(this.objects.revision, Math.max(oldest, times.revisionAt(atMs ?? 0)));
     const objects = await this.objects.at(revision);
@@ -186,7 +190,9 @@ export class Monitor {
     const { times, journal } = this.objects;
     // The oldest time moves on while a page shows it.
     const atMs = Math.max(wantedMs, this.#oldestMs);
-    if (this.daemons.samples.at(atMs) !== undefined) return atMs;
+    if (this.daemons.samples.at(atMs) !== undefined) {
+      return atMs;
+    }
 
     const revision = times.revisionAt(atMs);
     const next = journal.changes.find((change) => change.revision > revision);
@@ -216,7 +222,9 @@ export class Monitor {
     const { outage, failures, revision } = this.objects;
     const cannotRead = ([what, reason]: readonly [string, string]) => `The console cannot read ${what}: ${reason}`;
     const own = [...this.daemons.failures].map(cannotRead);
-    if (outage === undefined) return [...[...failures].slice(0, 1).map(cannotRead), ...own];
+    if (outage === undefined) {
+      return [...[...failures].slice(0, 1).map(cannotRead), ...own];
+    }
     const shown = revision === 0 ? 'Objects appear when it does.' : 'Objects are shown as they were last seen.';
     return [`${outageText(outage, daemons)} ${shown}`, ...own];
   }
@@ -227,7 +235,9 @@ export class Monitor {
     const types = outage === undefined ? [...behind].filter((type) => !failures.has(type)) : [];
     const late = (what: string, atMs: number, msMax: number): readonly string[] => {
       const lateMs = this.clock.now() - atMs;
-      if (atMs === 0) return [`${what} still being read.`];
+      if (atMs === 0) {
+        return [`${what} still being read.`];
+      }
       return lateMs > msMax ? [`${what} ${formatDuration(lateMs - (lateMs % 1000))} behind.`] : [];
     };
     const mappedFirst = [...mapped.filter((type) => types.includes(type)), ...types];

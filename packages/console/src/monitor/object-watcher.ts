@@ -124,7 +124,9 @@ export class ObjectWatcher {
         this.times.note(revision, this.#clock.now());
         // The revision goes back when the cluster is made anew.
         if (head === 0 || revision < head) {
-          for (const type of watches.keys()) this.behind.add(type);
+          for (const type of watches.keys()) {
+            this.behind.add(type);
+          }
           stop.abort();
           await Promise.all(watches.values());
           watches.clear();
@@ -136,7 +138,9 @@ export class ObjectWatcher {
         this.#noteAnswer(revision);
         for (const resource of [...builtIn, ...this.#customResources()]) {
           const type = qualified(resource);
-          if (watches.has(type)) continue;
+          if (watches.has(type)) {
+            continue;
+          }
           const ended = this.#follow(resource, AbortSignal.any([signal, stop.signal]));
           // A definition may be created again.
           watches.set(type, builtIn.includes(resource) ? ended : ended.then(() => watches.delete(type)));
@@ -183,7 +187,9 @@ export class ObjectWatcher {
       this.#check.begin.abort();
       this.#check = { revision, begin: new AbortController() };
     }
-    if (outage === undefined) return;
+    if (outage === undefined) {
+      return;
+    }
     outage.toMs = this.#clock.now();
     this.#watching.tell({ text: 'The API serves reads again' });
   }
@@ -203,24 +209,33 @@ export class ObjectWatcher {
    * @throws Refused if neither has it
    */
   async at(revision: number): Promise<Objects> {
-    if (revision > this.revision)
+    if (revision > this.revision) {
       throw new Refused(404, `There is no revision ${revision} yet. The newest is ${this.revision}.`);
+    }
     const known = this.journal.at(revision);
-    if (known !== undefined) return known;
-    if (this.outage !== undefined && revision >= this.oldest)
+    if (known !== undefined) {
+      return known;
+    }
+    if (this.outage !== undefined && revision >= this.oldest) {
       throw new Refused(503, `Only the store has revision ${revision}, and the API does not answer.`);
+    }
     if (revision >= this.oldest) {
-      if (this.#past?.revision !== revision) this.#past = { revision, objects: this.#listAll(revision) };
+      if (this.#past?.revision !== revision) {
+        this.#past = { revision, objects: this.#listAll(revision) };
+      }
       try {
         return await this.#past.objects;
       } catch (error) {
         this.#past = undefined;
-        if (!isExpired(error)) throw error;
+        if (!isExpired(error)) {
+          throw error;
+        }
       }
     }
     const oldest = revision < this.oldest ? ` The oldest that is left is ${this.oldest}.` : '';
-    if (!this.#watching.limits.asksStore)
+    if (!this.#watching.limits.asksStore) {
       throw new Refused(410, `The console no longer has revision ${revision}.${oldest}`);
+    }
     throw new Refused(410, `Revision ${revision} has been compacted: the store has discarded its history.${oldest}`);
   }
 
@@ -245,7 +260,9 @@ export class ObjectWatcher {
         await this.#revision(signal, middle);
         to = middle;
       } catch (error) {
-        if (!isExpired(error)) throw error;
+        if (!isExpired(error)) {
+          throw error;
+        }
         from = middle + 1;
       }
     }
@@ -272,8 +289,12 @@ export class ObjectWatcher {
       const options = { ...page, limit: PAGE_OBJECTS, multiplexed: true };
       const list = (signal: AbortSignal) => this.#client.list(resource, { ...options, signal });
       const { items, metadata } = await this.#within(LIST_MS_MAX, signals, list);
-      for (const object of items) records.push(toRecord(resource, object));
-      if (!metadata.continue) return { records, revision: Number(metadata.resourceVersion) };
+      for (const object of items) {
+        records.push(toRecord(resource, object));
+      }
+      if (!metadata.continue) {
+        return { records, revision: Number(metadata.resourceVersion) };
+      }
       page = { continue: metadata.continue };
     }
   }
@@ -293,17 +314,25 @@ export class ObjectWatcher {
           const list = await this.#list(resource, listAt, [signal]);
           const { generation } = journal;
           journal.replace(type, list.revision, list.records);
-          if (journal.generation !== generation) this.#noteMissed(type);
+          if (journal.generation !== generation) {
+            this.#noteMissed(type);
+          }
           this.#served.set(type, resource);
           cursor.revision = list.revision;
-          if (resource.resource === 'leases') this.leasesHeardMs.clear();
+          if (resource.resource === 'leases') {
+            this.leasesHeardMs.clear();
+          }
         }
         const watchedMs = this.#clock.now();
         await this.#watch(cursor, signal);
-        if (!behind.has(type)) this.currentMs.set(type, watchedMs);
+        if (!behind.has(type)) {
+          this.currentMs.set(type, watchedMs);
+        }
         failures.delete(type);
         failuresInRow = 0;
-        if (this.#clock.monotonicMs() - startedMs >= PROBE_EVERY_MS / 2) continue;
+        if (this.#clock.monotonicMs() - startedMs >= PROBE_EVERY_MS / 2) {
+          continue;
+        }
       } catch (error) {
         if (isNotFound(error)) {
           journal.replace(type, journal.head, []);
@@ -324,12 +353,16 @@ export class ObjectWatcher {
         }
         failuresInRow++;
         // After one failure, `behind` says enough.
-        if (failuresInRow > 1 && !signal.aborted) failures.set(type, messageOf(error));
+        if (failuresInRow > 1 && !signal.aborted) {
+          failures.set(type, messageOf(error));
+        }
       }
       // During an outage of the API nothing is tried, and no single resource is blamed.
       for (;;) {
         const goesOn = await pause(this.#clock, PROBE_EVERY_MS, signal);
-        if (!goesOn || this.outage === undefined) break;
+        if (!goesOn || this.outage === undefined) {
+          break;
+        }
         failures.delete(type);
       }
     }
@@ -338,7 +371,9 @@ export class ObjectWatcher {
   /** A list has shown changes that no watch had. */
   #noteMissed(type: string): void {
     const fromMs = this.currentMs.get(type);
-    if (fromMs === undefined || !toldTypes.includes(type)) return;
+    if (fromMs === undefined || !toldTypes.includes(type)) {
+      return;
+    }
     this.gaps.add(`how and when ${type} changed while the console's watch was interrupted`, fromMs, this.#clock.now());
   }
 
@@ -360,21 +395,39 @@ export class ObjectWatcher {
         for await (const event of this.#client.watch(resource, { ...options, signal: limit })) {
           cursor.revision = Number(event.object.metadata?.resourceVersion);
           hasCaughtUp = cursor.revision >= newest;
-          if (event.type === 'BOOKMARK') continue;
+          if (event.type === 'BOOKMARK') {
+            continue;
+          }
           const record = toRecord(resource, event.object);
           journal.record(record.item.key, cursor.revision, event.type === 'DELETED' ? undefined : record);
-          if (event.type === 'DELETED') this.leasesHeardMs.delete(record.item.key);
-          else if (resource.resource === 'leases') this.leasesHeardMs.set(record.item.key, this.#clock.now());
-          if (cursor.revision > this.#overdue) continue;
+          if (event.type === 'DELETED') {
+            this.leasesHeardMs.delete(record.item.key);
+          } else if (resource.resource === 'leases') {
+            this.leasesHeardMs.set(record.item.key, this.#clock.now());
+          }
+          if (cursor.revision > this.#overdue) {
+            continue;
+          }
           behind.add(type);
-          if (!isCheck) return;
+          if (!isCheck) {
+            return;
+          }
         }
-        if (!isCheck) return;
-        if (hasCaughtUp) behind.delete(type);
-        else behind.add(type);
+        if (!isCheck) {
+          return;
+        }
+        if (hasCaughtUp) {
+          behind.delete(type);
+        } else {
+          behind.add(type);
+        }
       } catch (error) {
-        if (!limit.aborted) throw error;
-        if (!interrupt.aborted) behind.add(type);
+        if (!limit.aborted) {
+          throw error;
+        }
+        if (!interrupt.aborted) {
+          behind.add(type);
+        }
       }
     });
     cursor.isCheck = behind.has(type) || interrupt.aborted;

@@ -17,7 +17,9 @@ const CHANGES_MAX = 200;
 
 /** At most `max` items: the first half and the last half of them. */
 function bothEnds<T>(all: readonly T[], max: number): readonly T[] {
-  if (all.length <= max) return all;
+  if (all.length <= max) {
+    return all;
+  }
   return [...all.slice(0, max / 2), ...all.slice(-max / 2)];
 }
 
@@ -47,10 +49,14 @@ export class Stories {
       const nextMs = groups[index + 1]?.[0]?.fromMs ?? untilMs;
       const endedMs = Math.min(nextMs, Math.max(...group.map(({ toMs }) => toMs)) + RECOVERY_MS);
       const known = this.#ended.get(first);
-      if (known?.endedMs === endedMs) return known.story;
+      if (known?.endedMs === endedMs) {
+        return known.story;
+      }
       const story = this.#tell(group, first.fromMs, endedMs);
       const isFinal = endedMs < Math.min(untilMs, logsReadMs) && this.#unread(endedMs).length === 0;
-      if (isFinal) this.#ended.set(first, { endedMs, story });
+      if (isFinal) {
+        this.#ended.set(first, { endedMs, story });
+      }
       return story;
     });
     return stories.reverse();
@@ -105,9 +111,15 @@ export class Stories {
       Math.max(daemons.activity.droppedUntilMs, traffic.droppedUntilMs) >= fromMs ||
       objects.journal.forgotten > objects.times.revisionAt(fromMs);
     const texts = [...daemons.gaps.within(fromMs, endedMs), ...objects.gaps.within(fromMs, endedMs)];
-    if (host.apiEvents !== undefined) texts.unshift('what the daemons did, apart from their Events');
-    if (isForgotten) texts.unshift('the beginning of this story, because the console keeps only the latest events');
-    if (!this.#hasSeenStart(fromMs)) texts.unshift('a part of what happened before the console was started');
+    if (host.apiEvents !== undefined) {
+      texts.unshift('what the daemons did, apart from their Events');
+    }
+    if (isForgotten) {
+      texts.unshift('the beginning of this story, because the console keeps only the latest events');
+    }
+    if (!this.#hasSeenStart(fromMs)) {
+      texts.unshift('a part of what happened before the console was started');
+    }
     return texts;
   }
 
@@ -145,9 +157,13 @@ export class Stories {
       const type = after === undefined ? ('DELETED' as const) : ('MODIFIED' as const);
       const atMs = times.firstTimeOf(revision) ?? endedMs;
       const version = { type, key: item.key, revision: BigInt(revision), object: JSON.parse(json), atMs };
-      if (seen.has(item.key)) return [version];
+      if (seen.has(item.key)) {
+        return [version];
+      }
       seen.add(item.key);
-      if (before === undefined || after === undefined) return [version];
+      if (before === undefined || after === undefined) {
+        return [version];
+      }
       return [{ ...version, object: JSON.parse(before.json), atMs: startedMs }, version];
     });
   }

@@ -54,12 +54,17 @@ export class TrafficWatcher {
     const send: Visit = async (signal) => {
       const sentMs = this.#clock.now();
       const answer = await visit(signal);
-      if (answer === undefined) total.failed++;
-      else total.answered++;
+      if (answer === undefined) {
+        total.failed++;
+      } else {
+        total.answered++;
+      }
       const times = answer === undefined ? this.outcomes.failedMs : this.outcomes.acknowledgedMs;
       this.droppedUntilMs = Math.max(this.droppedUntilMs, makeRoom(times, OUTCOMES_MAX) ?? 0);
       times.push(sentMs);
-      if (traffic.visits.length >= this.settings.recent) traffic.visits.shift();
+      if (traffic.visits.length >= this.settings.recent) {
+        traffic.visits.shift();
+      }
       const isFailing = answer === undefined || traffic.visits.some((each) => each.answer === undefined);
       if (isFailing !== wasFailing) {
         this.#tell({ text: `Requests to ${name} ${isFailing ? 'fail' : 'are answered again'}` });
@@ -72,7 +77,9 @@ export class TrafficWatcher {
   }
 
   probe({ services }: ObjectMap): ProbeView | undefined {
-    if (this.#probe === undefined) return undefined;
+    if (this.#probe === undefined) {
+      return undefined;
+    }
     const { service, traffic, total } = this.#probe;
     const requests = traffic.visits.slice(-this.settings.recent);
     const answers = requests.flatMap(({ answer }) => answer ?? []);

@@ -47,7 +47,9 @@ test('claims no history before changes that it missed, and loses none to a list 
 
 test('forgets the oldest changes at its limit, and keeps no history of Leases', () => {
   const journal = new Journal(1, 1_000);
-  for (let revision = 2; revision <= 100; revision++) put(journal, 'a', revision);
+  for (let revision = 2; revision <= 100; revision++) {
+    put(journal, 'a', revision);
+  }
   put(journal, 'lease', 101, resources.leases);
   expect(journal.changes.length).toBeLessThan(10);
   expect(journal.at(journal.floor - 1)).toBeUndefined();

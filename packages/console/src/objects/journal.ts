@@ -53,49 +53,71 @@ export class Journal {
   record(key: string, revision: number, after: ObjectRecord | undefined): void {
     const change = { revision, before: this.latest.get(key), after };
     this.head = Math.max(this.head, revision);
-    if (after !== undefined) this.latest.set(key, after);
-    else if (!this.latest.delete(key)) return;
-    if (!hasHistory(subjectOf(change).resource)) return;
+    if (after !== undefined) {
+      this.latest.set(key, after);
+    } else if (!this.latest.delete(key)) {
+      return;
+    }
+    if (!hasHistory(subjectOf(change).resource)) {
+      return;
+    }
     this.generation++;
     this.#onChange?.(change);
-    if (revision <= this.floor) return;
+    if (revision <= this.floor) {
+      return;
+    }
     this.#changes.push(change);
     this.#isSorted = false;
     this.#characters += subjectOf(change).json.length;
-    if (this.#characters > this.#charactersMax) this.#trim();
+    if (this.#characters > this.#charactersMax) {
+      this.#trim();
+    }
   }
 
   /** Records a list. What differs was changed unseen, so the history is complete only after it. */
   replace(type: string, revision: number, records: readonly ObjectRecord[]): void {
     const listed = new Set(records.map(({ item }) => item.key));
     const learn = (record: ObjectRecord, at: number, after: ObjectRecord | undefined) => {
-      if (hasHistory(record.resource)) this.floor = Math.max(this.floor, at);
+      if (hasHistory(record.resource)) {
+        this.floor = Math.max(this.floor, at);
+      }
       this.record(record.item.key, at, after);
     };
     for (const [key, record] of this.latest) {
-      if (key.startsWith(`${type}/`) && !listed.has(key)) learn(record, revision, undefined);
+      if (key.startsWith(`${type}/`) && !listed.has(key)) {
+        learn(record, revision, undefined);
+      }
     }
     for (const record of records) {
-      if (this.latest.get(record.item.key)?.revision !== record.revision) learn(record, record.revision, record);
+      if (this.latest.get(record.item.key)?.revision !== record.revision) {
+        learn(record, record.revision, record);
+      }
     }
     this.head = Math.max(this.head, revision);
   }
 
   /** Oldest first. Those up to `floor` may have gaps. */
   get changes(): readonly Change[] {
-    if (!this.#isSorted) this.#changes.sort((a, b) => a.revision - b.revision);
+    if (!this.#isSorted) {
+      this.#changes.sort((a, b) => a.revision - b.revision);
+    }
     this.#isSorted = true;
     return this.#changes;
   }
 
   /** @returns undefined for a revision below `floor` */
   at(revision: number): Objects | undefined {
-    if (revision < this.floor) return undefined;
+    if (revision < this.floor) {
+      return undefined;
+    }
     const objects = new Map([...this.latest].filter(([, { resource }]) => hasHistory(resource)));
     for (const change of this.changes.filter((each) => each.revision > revision).reverse()) {
       const { key } = subjectOf(change).item;
-      if (change.before === undefined) objects.delete(key);
-      else objects.set(key, change.before);
+      if (change.before === undefined) {
+        objects.delete(key);
+      } else {
+        objects.set(key, change.before);
+      }
     }
     return objects;
   }
@@ -107,11 +129,14 @@ export class Journal {
     const found: Change[] = [];
     for (const [key, after] of this.latest) {
       const before = earlier.get(key);
-      if (hasHistory(after.resource) && before?.revision !== after.revision)
+      if (hasHistory(after.resource) && before?.revision !== after.revision) {
         found.push({ revision: after.revision, before, after });
+      }
     }
     for (const [key, before] of earlier) {
-      if (!this.latest.has(key)) found.push({ revision: deletedAt.get(key) ?? this.floor, before, after: undefined });
+      if (!this.latest.has(key)) {
+        found.push({ revision: deletedAt.get(key) ?? this.floor, before, after: undefined });
+      }
     }
     return found.sort((a, b) => b.revision - a.revision);
   }

@@ -61,10 +61,18 @@ export function mapChange(change: Change): string | undefined {
   const { before, after } = change;
   const { item, node, slice } = subjectOf(change);
   const look = (record?: ObjectRecord) => record && JSON.stringify([record.item.status, record.node, record.slice]);
-  if (!mapped.some((type) => item.key.startsWith(`${type}/`)) || look(before) === look(after)) return undefined;
-  if (item.key === LABS_POD) return undefined;
-  if (slice !== undefined) return `The endpoints of Service ${slice.service.split('/')[2]} have changed`;
-  if (after === undefined) return `${item.kind} ${item.name} is gone`;
+  if (!mapped.some((type) => item.key.startsWith(`${type}/`)) || look(before) === look(after)) {
+    return undefined;
+  }
+  if (item.key === LABS_POD) {
+    return undefined;
+  }
+  if (slice !== undefined) {
+    return `The endpoints of Service ${slice.service.split('/')[2]} have changed`;
+  }
+  if (after === undefined) {
+    return `${item.kind} ${item.name} is gone`;
+  }
   const place = node === undefined ? '' : ` on ${node}`;
   return `${item.kind} ${item.name} is ${item.status}${place}`;
 }
@@ -78,7 +86,9 @@ function endpointsOf(slices: readonly ObjectRecord[]): readonly Endpoint[] {
 /** What an object owns, directly or not; the pods of a node; the endpoints of a Service. */
 export function dependents({ item, uid }: ObjectRecord, objects: Objects): readonly ObjectRecord[] {
   const all = [...objects.values()].filter(({ resource }) => resource.resource !== 'events');
-  if (item.key.startsWith('nodes/')) return all.filter(({ node }) => node === item.name);
+  if (item.key.startsWith('nodes/')) {
+    return all.filter(({ node }) => node === item.name);
+  }
   const owned = all.filter(({ parent }) => parent === uid);
   const owners = new Set(owned.map((each) => each.uid));
   const selected = endpointsOf(owned).flatMap(({ pod = '' }) => objects.get(pod) ?? []);

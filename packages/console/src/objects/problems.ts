@@ -6,8 +6,9 @@ const names = (daemons: readonly DaemonView[]): string => daemons.map(({ name })
 /** Says what is down, the most fundamental first. */
 export function daemonProblems(daemons: readonly DaemonView[], upCommand = 'wherry up'): readonly string[] {
   const backingOff = daemons.filter((daemon) => daemon.backingOff);
-  if (backingOff.length === 0 && daemons.every(({ state }) => state === 'gone'))
+  if (backingOff.length === 0 && daemons.every(({ state }) => state === 'gone')) {
     return [`No daemon of this cluster runs. “${upCommand}” starts it.`];
+  }
   const inState = (state: DaemonView['state'], words: string) => {
     const found = daemons.filter((daemon) => daemon.state === state && !daemon.backingOff);
     return found.length === 0 ? [] : [`${words}: ${names(found)}.`];
@@ -41,7 +42,9 @@ export function failingServers(daemons: readonly DaemonView[]): readonly DaemonV
 }
 
 function storeProblems(members: readonly DaemonView[]): readonly string[] {
-  if (members.length === 0 || members.some(({ state }) => state === 'unknown')) return [];
+  if (members.length === 0 || members.some(({ state }) => state === 'unknown')) {
+    return [];
+  }
   const running = members.filter(({ state }) => state === 'running');
   const voters = members.filter(({ raft }) => raft?.role !== 'learner');
   const quorum = Math.floor(voters.length / 2) + 1;
@@ -52,7 +55,9 @@ function storeProblems(members: readonly DaemonView[]): readonly string[] {
     ];
   }
   const leaders = running.filter(({ raft }) => raft?.role === 'leader');
-  if (leaders.length > 1) return [`${names(leaders)} each believe that they lead. Only the newest term can commit.`];
+  if (leaders.length > 1) {
+    return [`${names(leaders)} each believe that they lead. Only the newest term can commit.`];
+  }
   // A member that did not answer may be the leader.
   const isLeaderless = leaders.length === 0 && running.every(({ raft }) => raft !== undefined);
   return isLeaderless ? ['The store has no leader. No write succeeds until a quorum elects one.'] : [];
@@ -70,6 +75,8 @@ export function reachesApi(
   const cutLinks = faults.flatMap(({ kind, links }) => (kind === 'partition' ? links : []));
   const isCutFrom = ({ name }: DaemonView) => cutLinks.some((link) => link.includes(daemon) && link.includes(name));
   const servers = daemons.filter(({ kind, state }) => kind === 'apiserver' && state === 'running');
-  if (hasOutage && !servers.some(({ healthy }) => healthy)) return false;
+  if (hasOutage && !servers.some(({ healthy }) => healthy)) {
+    return false;
+  }
   return !servers.every(isCutFrom) && !daemons.some((each) => each.kind === 'balancer' && isCutFrom(each));
 }

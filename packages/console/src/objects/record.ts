@@ -76,7 +76,9 @@ const sliceOf = ({ metadata, endpoints }: EndpointSlice, namespace: string) => (
 });
 
 function statusOf(type: string, object: ApiObject): Status {
-  if (object.metadata?.deletionTimestamp !== undefined) return { status: 'Terminating', tone: 'busy' };
+  if (object.metadata?.deletionTimestamp !== undefined) {
+    return { status: 'Terminating', tone: 'busy' };
+  }
   switch (type) {
     case 'pods':
       return podStatus(object);
@@ -109,12 +111,20 @@ function statusOf(type: string, object: ApiObject): Status {
 
 function podStatus(pod: Pod): Status {
   const { phase = 'Pending', reason, initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
-  if (phase === 'Succeeded') return { status: 'Completed', tone: 'idle' };
-  if (phase === 'Failed') return { status: reason ?? 'Failed', tone: 'bad' };
-  if (isPodReady(pod)) return { status: 'Running', tone: 'good' };
+  if (phase === 'Succeeded') {
+    return { status: 'Completed', tone: 'idle' };
+  }
+  if (phase === 'Failed') {
+    return { status: reason ?? 'Failed', tone: 'bad' };
+  }
+  if (isPodReady(pod)) {
+    return { status: 'Running', tone: 'good' };
+  }
   const states = [...initContainerStatuses, ...containerStatuses].flatMap(({ state }) => state ?? []);
   const failed = states.find(({ terminated }) => terminated !== undefined && terminated.exitCode !== 0)?.terminated;
-  if (failed !== undefined) return { status: failed.reason ?? 'Error', tone: 'bad' };
+  if (failed !== undefined) {
+    return { status: failed.reason ?? 'Error', tone: 'bad' };
+  }
   const waiting = states.find((state) => state.waiting !== undefined)?.waiting;
   const status = waiting?.reason ?? (phase === 'Running' ? 'NotReady' : phase);
   return { status, tone: /BackOff|Err|Invalid/.test(status) ? 'bad' : 'busy' };

@@ -12,6 +12,8 @@ export const yamlOf = (record: ObjectRecord | undefined): string =>
 export function yamlDiff(before: ObjectRecord | undefined, after: ObjectRecord | undefined): string {
   const options = { context: 2, maxEditLength: EDITS_MAX };
   const patch = structuredPatch('', '', yamlOf(before), yamlOf(after), '', '', options);
-  if (patch === undefined) return `@@ more than ${EDITS_MAX} lines differ @@`;
+  if (patch === undefined) {
+    return `@@ more than ${EDITS_MAX} lines differ @@`;
+  }
   return patch.hunks.flatMap(({ newStart, lines }) => [`@@ line ${newStart} @@`, ...lines]).join('\n');
 }

@@ -56,7 +56,9 @@ const commands: Readonly<Record<string, Route>> = {
     { delay: text, percent: text },
     async ({ cluster, daemons }, order) => {
       const same = existingPartition(order, cluster.faults(), daemons.samples.last?.daemons ?? []);
-      if (same !== undefined) throw new Refused(409, `That link is cut already, by “${same.text}”.`);
+      if (same !== undefined) {
+        throw new Refused(409, `That link is cut already, by “${same.text}”.`);
+      }
       await cluster.beginFault(order);
       daemons.noteFaults();
     },
@@ -85,8 +87,12 @@ export function consoleApi(monitor: Monitor): ConsoleApi {
   const ajv = new Ajv2020({ coerceTypes: 'array', removeAdditional: true, validateSchema: false, meta: false });
   const answer = async (routes: typeof reads, path: string, dataVar: string, input: unknown): Promise<unknown> => {
     const found = ownValue(routes, path);
-    if (found === undefined) throw new Refused(404, `The console has no route "${path}".`);
-    if (!ajv.validate(found.schema, input)) throw new Refused(400, ajv.errorsText(ajv.errors, { dataVar }));
+    if (found === undefined) {
+      throw new Refused(404, `The console has no route "${path}".`);
+    }
+    if (!ajv.validate(found.schema, input)) {
+      throw new Refused(400, ajv.errorsText(ajv.errors, { dataVar }));
+    }
     try {
       return (await found.answer(monitor, input as never)) ?? {};
     } catch (error) {

@@ -34,7 +34,9 @@ export function consoleServer(token: string, monitor: Monitor, page: PageFiles):
     app.get('/page.js', (_, reply) => reply.type('text/javascript; charset=utf-8').send(page.script));
     app.get('/page.css', (_, reply) => reply.type('text/css; charset=utf-8').send(page.style));
     app.get('/report', (_, reply) => {
-      if (experiments.report === undefined) throw new Refused(404, 'No experiment has ended yet.');
+      if (experiments.report === undefined) {
+        throw new Refused(404, 'No experiment has ended yet.');
+      }
       // The sandbox gives the report an origin of its own, which the guard refuses.
       return sendLabPage(
         reply,

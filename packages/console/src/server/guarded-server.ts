@@ -33,9 +33,12 @@ export function guardedServer(
   app.addHook('onRequest', async (request, reply) => {
     reply.headers(headers);
     const message = foreignSite(request);
-    if (message !== undefined) return reply.code(403).send({ message });
-    if (!timingSafeEqual(sha256(request.url.split(/[/?]/)[1] ?? ''), sha256(token)))
+    if (message !== undefined) {
+      return reply.code(403).send({ message });
+    }
+    if (!timingSafeEqual(sha256(request.url.split(/[/?]/)[1] ?? ''), sha256(token))) {
       return reply.code(withoutToken).send({ message: 'Open the whole link that wherry printed: it has a token.' });
+    }
     return request.url === `/${token}` ? reply.redirect(`/${token}/`) : undefined;
   });
   app.setErrorHandler((error: { readonly statusCode?: number }, _, reply) =>
@@ -47,7 +50,9 @@ export function guardedServer(
 
 /** Why a request must be refused, if it comes from another site's page. */
 export function foreignSite({ headers: { host = '', origin } }: FastifyRequest): string | undefined {
-  if (!LOOPBACK_HOST.test(host)) return 'This page is served only as 127.0.0.1 or localhost.';
+  if (!LOOPBACK_HOST.test(host)) {
+    return 'This page is served only as 127.0.0.1 or localhost.';
+  }
   return origin === undefined || origin === `http://${host}` ? undefined : 'Requests from other sites are refused.';
 }
 

@@ -20,8 +20,11 @@ export function wiresOf(view: View): readonly Wire[] {
   const place = ({ name, node }: DaemonView) => (node === undefined ? name : `nodes//${node}`);
   const isDown = ({ state }: DaemonView) => state === 'gone' || state === 'paused';
   const join = (a: DaemonView, b: DaemonView, rate = 0) => {
-    if (isDown(a) || isDown(b)) add(place(a), place(b), 'down');
-    else add(place(a), place(b), rate > 0 && !stale ? 'active' : 'idle');
+    if (isDown(a) || isDown(b)) {
+      add(place(a), place(b), 'down');
+    } else {
+      add(place(a), place(b), rate > 0 && !stale ? 'active' : 'idle');
+    }
   };
   const ofKind = (kind: string) => daemons.filter((daemon) => daemon.kind === kind);
   const stores = ofKind('store');
@@ -31,12 +34,16 @@ export function wiresOf(view: View): readonly Wire[] {
     .filter(({ raft }) => raft?.role === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   for (const store of stores) {
-    if (leader !== undefined && store !== leader) join(leader, store, store.rate);
+    if (leader !== undefined && store !== leader) {
+      join(leader, store, store.rate);
+    }
   }
   if (leader === undefined || stores.some(({ raft }) => raft?.votes !== undefined)) {
     const others = stores.filter((store) => store !== leader);
     for (const [index, store] of others.entries()) {
-      for (const peer of others.slice(0, index)) join(peer, store);
+      for (const peer of others.slice(0, index)) {
+        join(peer, store);
+      }
     }
   }
   for (const server of servers) {
@@ -44,8 +51,12 @@ export function wiresOf(view: View): readonly Wire[] {
     const asked = asksAll ? stores : [leader];
     // kubeadm gives each API server only the member on its own machine.
     const local = stores.filter(({ machine }) => machine !== undefined && machine === server.machine);
-    for (const store of local.length > 0 ? local : asked) join(server, store, store.rate);
-    if (balancer !== undefined) join(balancer, server, server.rate);
+    for (const store of local.length > 0 ? local : asked) {
+      join(server, store, store.rate);
+    }
+    if (balancer !== undefined) {
+      join(balancer, server, server.rate);
+    }
   }
   const front = balancer ?? servers[0];
   const clients = daemons.filter(
@@ -65,15 +76,18 @@ export function wiresOf(view: View): readonly Wire[] {
     const pods = endpoints.items.flatMap(({ pod, ready }) => (pod !== undefined && ready ? [pod] : []));
     const isBusy = (pod: string) =>
       (podTraffic[pod] ?? 0) >= (simulation ? 1 : ACTIVE_BYTES) || probe?.pods.includes(pod) === true;
-    for (const [node, own] of Map.groupBy(pods, (pod) => nodeOf.get(pod) ?? ''))
+    for (const [node, own] of Map.groupBy(pods, (pod) => nodeOf.get(pod) ?? '')) {
       add(key, node, own.some(isBusy) ? 'active' : 'idle');
+    }
   }
   for (const { kind, links, targets } of faults) {
     if (kind === 'disconnect-node') {
       const onMachines = daemons.filter(({ machine = '' }) => targets.includes(machine));
       const ends = [...targets.map((node) => `nodes//${node}`), ...onMachines.map(place)];
       for (const { from, to } of wires.values()) {
-        if (ends.includes(from) !== ends.includes(to)) add(from, to, 'cut');
+        if (ends.includes(from) !== ends.includes(to)) {
+          add(from, to, 'cut');
+        }
       }
     }
     for (const link of links) {
@@ -82,10 +96,14 @@ export function wiresOf(view: View): readonly Wire[] {
       const isBalanced =
         balancer !== undefined && pair.some((daemon) => clients.includes(daemon) && !usesLocalServer(daemon));
       const [from, to] = pair.map((daemon) => (isBalanced && daemon.kind === 'apiserver' ? balancer : daemon));
-      if (from === undefined || to === undefined) continue;
+      if (from === undefined || to === undefined) {
+        continue;
+      }
       // A fault between two of kubeadm's machines names all their daemons, of which only the store's members talk.
       const isUnused = from.machine && to.machine && [from, to].some((each) => each.kind !== 'store');
-      if (isUnused && from.node === undefined && to.node === undefined) continue;
+      if (isUnused && from.node === undefined && to.node === undefined) {
+        continue;
+      }
       add(place(from), place(to), kind === 'partition' ? 'cut' : 'slow');
     }
   }

@@ -48,9 +48,13 @@ export class CertificateAuthority {
    */
   sign(request: CertificateRequest, usages: readonly string[], nowMs: number, lifetimeMs: number): string {
     const problem = signatureProblem(request, request.publicKey, this.#cryptography.checkSignature, true);
-    if (problem !== undefined) throw new Error(`unable to verify certificate request signature: ${problem}`);
+    if (problem !== undefined) {
+      throw new Error(`unable to verify certificate request signature: ${problem}`);
+    }
     const { notAfterMs } = this.#certificate;
-    if (notAfterMs <= nowMs) throw new Error(`the signer has expired: NotAfter=${rfc3339(notAfterMs)}`);
+    if (notAfterMs <= nowMs) {
+      throw new Error(`the signer has expired: NotAfter=${rfc3339(notAfterMs)}`);
+    }
     const endMs = nowMs + (lifetimeMs < SHORT_LIFETIME_MS ? lifetimeMs : lifetimeMs - CLOCK_SKEW_MS);
     const template = {
       serialNumber: this.#random.bytes(SERIAL_BYTES),

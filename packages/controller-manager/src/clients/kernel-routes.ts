@@ -20,7 +20,9 @@ export async function presentRoutes(
  * @returns false if there are none
  */
 export async function changeRoutes(run: RunHostCommand, commands: string): Promise<boolean> {
-  if (commands === '') return false;
+  if (commands === '') {
+    return false;
+  }
   await run('ip', ['-force', '-batch', '-'], `${commands}\n`);
   return true;
 }

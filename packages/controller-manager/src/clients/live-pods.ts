@@ -19,9 +19,13 @@ export class LivePods {
   /** The pods, from a list that started after this call. */
   list(namespace: string): Promise<readonly Pod[]> {
     const running = this.#running.get(namespace);
-    if (running === undefined) return this.#fetch(namespace);
+    if (running === undefined) {
+      return this.#fetch(namespace);
+    }
     const known = this.#next.get(namespace);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const begin = (): Promise<readonly Pod[]> => {
       this.#next.delete(namespace);
       return this.#fetch(namespace);

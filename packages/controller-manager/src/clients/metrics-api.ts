@@ -55,7 +55,9 @@ export class MetricsApi {
   async podMetrics(namespace: string, selector: string, signal: AbortSignal): Promise<readonly ContainerUsages[]> {
     const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods?${new URLSearchParams({ labelSelector: selector })}`;
     const { items = [] } = await this.#read<PodMetricsList>('resource', 'pods.metrics.k8s.io', path, signal);
-    if (items.length === 0) throw new Error('no metrics returned from resource metrics API');
+    if (items.length === 0) {
+      throw new Error('no metrics returned from resource metrics API');
+    }
     return items.map(({ metadata, timestamp = '', window = '', containers = [] }) => ({
       pod: metadata?.name ?? '',
       atMs: Date.parse(timestamp),
@@ -73,8 +75,12 @@ export class MetricsApi {
     signal: AbortSignal,
   ): Promise<readonly ObjectValue[]> {
     const query = new URLSearchParams();
-    if (selectors.objects !== undefined) query.set('labelSelector', selectors.objects);
-    if (selectors.metric !== undefined) query.set('metricLabelSelector', formatSelector(selectors.metric));
+    if (selectors.objects !== undefined) {
+      query.set('labelSelector', selectors.objects);
+    }
+    if (selectors.metric !== undefined) {
+      query.set('metricLabelSelector', formatSelector(selectors.metric));
+    }
     const metricPath = objects === '' ? `metrics/${metric}` : `${objects}/${metric}`;
     const [resource, name] = metricPath.split('/');
     const described = `${resource}.custom.metrics.k8s.io ${name}`;
@@ -83,7 +89,9 @@ export class MetricsApi {
       const problem = `the custom metrics API server returned ${items.length} results when we asked for exactly one`;
       throw new Error(`unable to fetch metrics from custom metrics API: ${problem}`);
     }
-    if (items.length === 0) throw new Error('no metrics returned from custom metrics API');
+    if (items.length === 0) {
+      throw new Error('no metrics returned from custom metrics API');
+    }
     return items.map(({ describedObject, timestamp = '', windowSeconds, value }) => ({
       object: describedObject?.name ?? '',
       value: milliValue(value),
@@ -119,7 +127,9 @@ export class MetricsApi {
       path,
       signal,
     );
-    if (items.length === 0) throw new Error('no metrics returned from external metrics API');
+    if (items.length === 0) {
+      throw new Error('no metrics returned from external metrics API');
+    }
     return items.map(({ value }) => milliValue(value));
   }
 
@@ -142,8 +152,14 @@ function formatSelector(selector: LabelSelector): string {
  * client-go's messages for responses that are not a Status, which occur when the API is not registered or unavailable.
  */
 function clientGoMessage(error: unknown, resource: string): string {
-  if (!(error instanceof StatusError) || error.reason !== 'Unknown') return messageOf(error);
-  if (error.code === 404) return `the server could not find the requested resource (get ${resource})`;
-  if (error.code === 503) return `the server is currently unable to handle the request (get ${resource})`;
+  if (!(error instanceof StatusError) || error.reason !== 'Unknown') {
+    return messageOf(error);
+  }
+  if (error.code === 404) {
+    return `the server could not find the requested resource (get ${resource})`;
+  }
+  if (error.code === 503) {
+    return `the server is currently unable to handle the request (get ${resource})`;
+  }
   return error.message;
 }

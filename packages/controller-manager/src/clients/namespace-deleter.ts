@@ -39,7 +39,9 @@ export async function deleteContent(sync: Sync, namespace: Namespace): Promise<D
     graceSeconds: 0,
   };
   await deleteResource(pass, resources.pods, true);
-  if (pass.remaining.size + pass.deletionFailures.length > 0) return { ...pass, hidesRemaining: true };
+  if (pass.remaining.size + pass.deletionFailures.length > 0) {
+    return { ...pass, hidesRemaining: true };
+  }
   const others = discovered.resources.filter(
     (resource) =>
       resource.namespaced &&
@@ -61,7 +63,9 @@ async function deleteResource(pass: Pass, resource: Resource, asCollection: bool
     const before = isPods || !asCollection ? await listAll(sync, resource) : undefined;
     await deleteObjects(sync, resource, asCollection ? undefined : before);
     const after = await listAll(sync, resource);
-    if (after.length === 0) return;
+    if (after.length === 0) {
+      return;
+    }
     pass.remaining.set(groupResource(resource), after.length);
     const finalizers = after.flatMap(({ metadata }) => metadata.finalizers ?? []);
     for (const finalizer of finalizers) {
@@ -75,9 +79,13 @@ async function deleteResource(pass: Pass, resource: Resource, asCollection: bool
       pass.deletionFailures.push(`unexpected items still remain in namespace: ${sync.key} for gvr: ${gvr}`);
     }
   } catch (error) {
-    if (sync.signal.aborted) throw error;
+    if (sync.signal.aborted) {
+      throw error;
+    }
     // A resource that is no longer served, or does not support list or delete, does not block the namespace.
-    if (isNotFound(error) || statusErrorOf(error)?.code === 405) return;
+    if (isNotFound(error) || statusErrorOf(error)?.code === 405) {
+      return;
+    }
     pass.deletionFailures.push(`${groupResource(resource)}: ${messageOf(error)}`);
   }
 }

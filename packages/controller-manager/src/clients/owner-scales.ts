@@ -41,9 +41,13 @@ export class OwnerScales {
     const scales = new Map<string, OwnerScale>();
     for (const { metadata } of pods) {
       const owner = controllerOf(metadata);
-      if (owner === undefined || scales.has(owner.uid)) continue;
+      if (owner === undefined || scales.has(owner.uid)) {
+        continue;
+      }
       const scale = await this.#scaleOf(metadata.namespace ?? '', owner, signal);
-      if (scale === undefined) throw new UnknownScale(`found no controllers for pod "${metadata.name}"`);
+      if (scale === undefined) {
+        throw new UnknownScale(`found no controllers for pod "${metadata.name}"`);
+      }
       scales.set(owner.uid, scale);
     }
     return (pod) => scales.get(controllerOf(pod.metadata)?.uid ?? '');
@@ -77,7 +81,9 @@ export class OwnerScales {
     const scale = await client.get(resource, owner.name, options).catch((error: unknown) => {
       // Its CustomResourceDefinition may have changed, so the next attempt asks discovery again.
       this.#scalable.delete(`${owner.apiVersion} ${owner.kind}`);
-      if (isNotFound(error)) return undefined;
+      if (isNotFound(error)) {
+        return undefined;
+      }
       throw signal.aborted ? error : new UnknownScale(messageOf(error));
     });
     return scaleIfSameUid(scale, owner);
@@ -86,11 +92,16 @@ export class OwnerScales {
   async #resourceOf(owner: OwnerReference, signal: AbortSignal): Promise<Resource<Scale>> {
     const name = `${owner.apiVersion} ${owner.kind}`;
     const known = this.#scalable.get(name);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const found = await findScalable(this.#context.client, owner, signal);
-    if (found === undefined)
+    if (found === undefined) {
       throw new UnknownScale(`no matches for kind "${owner.kind}" in version "${owner.apiVersion}"`);
-    if (!found.scales) throw new UnknownScale(`${qualified(found)} does not implement the scale subresource`);
+    }
+    if (!found.scales) {
+      throw new UnknownScale(`${qualified(found)} does not implement the scale subresource`);
+    }
     const resource = found as Resource as Resource<Scale>;
     this.#scalable.set(name, resource);
     return resource;

@@ -18,12 +18,16 @@ export class PatchedReplicaSets {
   /** Called before a patch is sent. */
   note({ context }: Sync, replicaSet: ReplicaSet): void {
     const cached = context.caches.of(resources.replicasets).get(objectKey(replicaSet));
-    if (cached !== undefined) this.#versions.add(cached);
+    if (cached !== undefined) {
+      this.#versions.add(cached);
+    }
   }
 
   /** Asks the API server about each doubtful patch. If one has taken effect, the key waits until the cache shows it. */
   async isCacheBehind(sync: Sync, cached: readonly ReplicaSet[], [first]: readonly Action[]): Promise<boolean> {
-    if (first === undefined) return false;
+    if (first === undefined) {
+      return false;
+    }
     // Another patch of the same version conflicts by itself, and that ends the plan.
     const doubtful = cached.filter((replicaSet) => this.#versions.has(replicaSet) && !patches(first, replicaSet));
     for (const replicaSet of doubtful) {

@@ -79,7 +79,9 @@ export class PodControl {
       workload.event('Normal', 'SuccessfulDelete', this.#messages.deleted(name, owner.name));
     } catch (error) {
       // A conflict means that another pod has the name now.
-      if (isNotFound(error) || isConflict(error)) return;
+      if (isNotFound(error) || isConflict(error)) {
+        return;
+      }
       workload.event('Warning', 'FailedDelete', this.#messages.notDeleted(name, owner.name, messageOf(error)));
       throw error;
     }
@@ -92,7 +94,9 @@ export class PodControl {
     finalizers: readonly string[] = [],
   ): Promise<void> {
     const { sync, owner } = workload;
-    if (adopt.length > 0) await workload.confirmCanAdopt();
+    if (adopt.length > 0) {
+      await workload.confirmCanAdopt();
+    }
     await forEachConcurrently(adopt, (pod) =>
       this.patch(sync, pod, 'adopt', adoptionPatch(owner, pod.metadata.uid, finalizers)),
     );
@@ -112,8 +116,9 @@ export class PodControl {
       .patch(resources.pods, pod, verb, patch, options)
       .catch(ignoreErrors(isNotFound, isInvalid, isConflict));
     // Otherwise a Job could see the pod once more with its finalizer, and count it as failed.
-    if (written?.metadata.deletionGracePeriodSeconds === 0 && (written.metadata.finalizers ?? []).length === 0)
+    if (written?.metadata.deletionGracePeriodSeconds === 0 && (written.metadata.finalizers ?? []).length === 0) {
       sync.controller.ownWrites.removed(sync.key, sync.context.caches.pods, objectKey(pod), written.metadata.uid);
+    }
     return written !== undefined;
   }
 }

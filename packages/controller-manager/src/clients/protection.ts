@@ -12,9 +12,14 @@ export async function writeProtection(
   const { context, signal } = sync;
   const next = { ...object, metadata: { ...object.metadata, finalizers: plan.finalizers } };
   const written = await context.client.update(resource, next, { signal }).catch(ignoreErrors(isNotFound, isConflict));
-  if (written === undefined) return;
+  if (written === undefined) {
+    return;
+  }
   const verb = `${plan.kind}-finalizer`;
-  if (plan.kind === 'add') sync.wrote(resource, verb, written);
-  else sync.deleted(resource, object, { verb, resourceVersion: written.metadata.resourceVersion });
+  if (plan.kind === 'add') {
+    sync.wrote(resource, verb, written);
+  } else {
+    sync.deleted(resource, object, { verb, resourceVersion: written.metadata.resourceVersion });
+  }
   sync.logPlan([object], plan.why);
 }

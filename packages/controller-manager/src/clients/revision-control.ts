@@ -38,7 +38,9 @@ export async function claimPodsAndRevisions(
   if (changes === 0) {
     return { pods: pods.owned, revisions: revisions.owned };
   }
-  if (revisions.adopt.length > 0) await workload.confirmCanAdopt();
+  if (revisions.adopt.length > 0) {
+    await workload.confirmCanAdopt();
+  }
   await new PodControl().adoptAndRelease(workload, pods);
   const patch = (revision: ControllerRevision, verb: string, body: object) =>
     sync.patch(controllerrevisions, revision, verb, body, { type: 'strategic' });
@@ -59,7 +61,9 @@ export async function ensureRevision(
       await sync.patch(controllerrevisions, step.of, 'renumber', { revision: step.number });
       return true;
     case 'create': {
-      if (await sync.create(controllerrevisions, step.of).catch(ignoreErrors(isAlreadyExists))) return true;
+      if (await sync.create(controllerrevisions, step.of).catch(ignoreErrors(isAlreadyExists))) {
+        return true;
+      }
       const found = await sync.get(controllerrevisions, objectKey(step.of));
       return canonicalJson(found.data) === canonicalJson(step.of.data);
     }

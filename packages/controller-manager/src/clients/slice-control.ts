@@ -46,7 +46,9 @@ export class SliceControl {
 
   async write(sync: Sync, plan: SliceChanges): Promise<void> {
     const { key } = sync;
-    if (this.#delay.ms === 0) return writeSlices(sync, plan);
+    if (this.#delay.ms === 0) {
+      return writeSlices(sync, plan);
+    }
     const seen: SliceChange[] = [];
     this.#seen.set(key, seen);
     try {
@@ -55,17 +57,23 @@ export class SliceControl {
       this.#seen.delete(key);
       this.#expect(key, [...sync.done]);
       for (const change of seen) {
-        if (this.#queues(key, change)) this.#context.controller.enqueue(key, change.object, this.#delay);
+        if (this.#queues(key, change)) {
+          this.#context.controller.enqueue(key, change.object, this.#delay);
+        }
       }
     }
   }
 
   /** Whether the change is known not to be one of this controller's writes. */
   #queues(key: string | undefined, change: SliceChange): boolean {
-    if (key === undefined) return false;
+    if (key === undefined) {
+      return false;
+    }
     const seen = this.#seen.get(key);
     if (seen !== undefined) {
-      if (seen.length === SEEN_MAX) return true;
+      if (seen.length === SEEN_MAX) {
+        return true;
+      }
       seen.push(change);
       return false;
     }
@@ -79,8 +87,11 @@ export class SliceControl {
   }
 
   #expect(key: string, writes: readonly Action[]): void {
-    if (writes.length === 0) this.#unseen.delete(key);
-    else this.#unseen.set(key, writes);
+    if (writes.length === 0) {
+      this.#unseen.delete(key);
+    } else {
+      this.#unseen.set(key, writes);
+    }
   }
 }
 

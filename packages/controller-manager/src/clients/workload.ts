@@ -27,7 +27,9 @@ export function workloadReconciler<T extends WorkloadObject>(
 ): Reconciler {
   return async (key, sync) => {
     const object = sync.context.caches.of(resource).get(key);
-    if (hasSpec<T>(object)) return reconcile(new Workload<T>(sync, recorder, resource, object));
+    if (hasSpec<T>(object)) {
+      return reconcile(new Workload<T>(sync, recorder, resource, object));
+    }
     sync.controller.ownWrites.forget(key);
     return undefined;
   };

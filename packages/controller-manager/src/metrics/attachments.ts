@@ -41,8 +41,12 @@ export class AttachmentMetrics {
         const labels = [];
         for (const [name, { state, need }] of read().flatMap((volumes) => [...volumes])) {
           const plugin_name = pluginOf(name);
-          if (need !== undefined) labels.push({ plugin_name, state: 'desired_state_of_world' });
-          if (state !== 'waiting' && state !== 'refused') labels.push({ plugin_name, state: 'actual_state_of_world' });
+          if (need !== undefined) {
+            labels.push({ plugin_name, state: 'desired_state_of_world' });
+          }
+          if (state !== 'waiting' && state !== 'refused') {
+            labels.push({ plugin_name, state: 'actual_state_of_world' });
+          }
         }
         return seriesOfCounts(labels);
       },
@@ -54,15 +58,21 @@ export class AttachmentMetrics {
     const nowMs = this.#clock.monotonicMs();
     for (const name of new Set([...before.keys(), ...after.keys()])) {
       const [from = '', to = ''] = [before.get(name)?.state, after.get(name)?.state];
-      if (from === to) continue;
+      if (from === to) {
+        continue;
+      }
       const key = `${node} ${name}`;
       const sinceMs = this.#sinceMs.get(key);
       const operation = operations[from];
       const hasFailed = from === 'attaching' ? to !== 'attached' : to === 'uncertain';
-      if (operation !== undefined && sinceMs !== undefined)
+      if (operation !== undefined && sinceMs !== undefined) {
         this.#observe(pluginOf(name), operation, hasFailed, nowMs - sinceMs);
-      if (to in operations) this.#sinceMs.set(key, nowMs);
-      else this.#sinceMs.delete(key);
+      }
+      if (to in operations) {
+        this.#sinceMs.set(key, nowMs);
+      } else {
+        this.#sinceMs.delete(key);
+      }
     }
   }
 

@@ -25,6 +25,8 @@ export const autoscalerMonitor = (context: ControllerContext): AutoscalerMonitor
 
 /** The value of the label `action`. */
 export function actionOf(current: number, wanted = current): string {
-  if (wanted === current) return 'none';
+  if (wanted === current) {
+    return 'none';
+  }
   return wanted > current ? 'scale_up' : 'scale_down';
 }

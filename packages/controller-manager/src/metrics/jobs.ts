@@ -46,7 +46,9 @@ export function jobMetrics(context: ControllerContext): JobMetrics {
   return {
     indexesFinished(job, status, count) {
       const backoffLimit = job.spec?.backoffLimitPerIndex === undefined ? 'global' : 'perIndex';
-      if (count > 0) indexes.inc({ status, backoffLimit }, count);
+      if (count > 0) {
+        indexes.inc({ status, backoffLimit }, count);
+      }
     },
     failureHandled: (action) => handled.inc({ action }),
     trackingChanged: (event) => tracking.inc({ event }),
@@ -58,7 +60,9 @@ export function jobMetrics(context: ControllerContext): JobMetrics {
       firstBucketSeconds: 0.004,
     }),
     podsCreated(job, status, count) {
-      if (count > 0) creations.inc({ reason: creationReason(job), status }, count);
+      if (count > 0) {
+        creations.inc({ reason: creationReason(job), status }, count);
+      }
     },
     statusWritten(job, status) {
       const mode = { completion_mode: completionModeOf(job) };
@@ -67,7 +71,9 @@ export function jobMetrics(context: ControllerContext): JobMetrics {
         pods.inc({ ...mode, result }, Math.max(0, (status[result] ?? 0) - (job.status?.[result] ?? 0)));
       }
       const finished = finishedCondition({ status });
-      if (finished === undefined) return;
+      if (finished === undefined) {
+        return;
+      }
       jobs.inc({
         ...mode,
         result: finished.type === 'Complete' ? 'succeeded' : 'failed',
@@ -79,6 +85,8 @@ export function jobMetrics(context: ControllerContext): JobMetrics {
 
 function creationReason({ spec, status }: Job): string {
   const failed = (status?.failed ?? 0) + (status?.uncountedTerminatedPods?.failed?.length ?? 0);
-  if (failed > 0 && spec?.podReplacementPolicy === 'Failed') return 'recreate_failed';
+  if (failed > 0 && spec?.podReplacementPolicy === 'Failed') {
+    return 'recreate_failed';
+  }
   return failed > 0 || (status?.terminating ?? 0) > 0 ? 'recreate_terminating_or_failed' : 'new';
 }

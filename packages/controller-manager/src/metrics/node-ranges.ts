@@ -27,6 +27,8 @@ export function nodeRangeMetrics(metrics: Metrics, read: () => readonly RangeUsa
     ]);
   const counters = { allocations: counter('allocations'), releases: counter('releases') };
   return (what, usage) => {
-    for (const { clusterCIDR, used } of usage) counters[what].inc({ clusterCIDR }, used);
+    for (const { clusterCIDR, used } of usage) {
+      counters[what].inc({ clusterCIDR }, used);
+    }
   };
 }

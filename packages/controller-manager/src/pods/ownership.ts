@@ -40,13 +40,20 @@ export function claim<T extends ApiObject>(owner: Owner, selector: LabelSelector
   const filter = compileLabelSelector(selector);
   for (const object of candidates) {
     const meta = object.metadata;
-    if (meta === undefined || (meta.namespace ?? '') !== owner.namespace) continue;
+    if (meta === undefined || (meta.namespace ?? '') !== owner.namespace) {
+      continue;
+    }
     const controller = controllerOf(meta);
     const matches = labelsMatch(filter, meta.labels);
     if (controller !== undefined) {
-      if (controller.uid !== owner.uid) continue;
-      if (matches) result.owned.push(object);
-      else if (!owner.deleting) result.release.push(object);
+      if (controller.uid !== owner.uid) {
+        continue;
+      }
+      if (matches) {
+        result.owned.push(object);
+      } else if (!owner.deleting) {
+        result.release.push(object);
+      }
     } else if (matches && !owner.deleting && meta.deletionTimestamp === undefined) {
       result.adopt.push(object);
     }

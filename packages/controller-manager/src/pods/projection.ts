@@ -56,7 +56,9 @@ function projectSpec(spec: PodSpec): PodSpec {
 }
 
 function projectVolume({ name, persistentVolumeClaim, ephemeral }: Volume): readonly Volume[] {
-  if (persistentVolumeClaim !== undefined) return [{ name, persistentVolumeClaim }];
+  if (persistentVolumeClaim !== undefined) {
+    return [{ name, persistentVolumeClaim }];
+  }
   return ephemeral === undefined ? [] : [{ name, ephemeral: {} }];
 }
 
@@ -111,6 +113,8 @@ function projectContainerStatus(status: ContainerStatus): ContainerStatus {
     imageID: '',
     ...pick(status, 'resources', 'allocatedResources'),
   };
-  if (state?.waiting !== undefined) return { ...kept, state: { waiting: {} } };
+  if (state?.waiting !== undefined) {
+    return { ...kept, state: { waiting: {} } };
+  }
   return state?.terminated === undefined ? kept : { ...kept, state: { terminated: state.terminated } };
 }

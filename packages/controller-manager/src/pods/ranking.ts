@@ -25,11 +25,15 @@ export function podsToDelete(
   count: number,
   nowMs: number,
 ): Stored<Pod>[] {
-  if (count >= active.length) return [...active];
+  if (count >= active.length) {
+    return [...active];
+  }
   const onNode = new Map<string, number>();
   for (const pod of related) {
     const node = pod.spec?.nodeName;
-    if (node !== undefined && node !== '') onNode.set(node, (onNode.get(node) ?? 0) + 1);
+    if (node !== undefined && node !== '') {
+      onNode.set(node, (onNode.get(node) ?? 0) + 1);
+    }
   }
   const ranked = active.map((pod) => ({ pod, rank: onNode.get(pod.spec?.nodeName ?? '') ?? 0 }));
   ranked.sort((left, right) => compareForDeletion(left, right, nowMs));
@@ -51,7 +55,9 @@ function compareForDeletion(left: RankedPod, right: RankedPod, nowMs: number): n
   ];
   for (const step of steps) {
     const order = step();
-    if (order !== 0) return order;
+    if (order !== 0) {
+      return order;
+    }
   }
   return 0;
 }
@@ -72,7 +78,9 @@ export function compareActivePods(left: Stored<Pod>, right: Stored<Pod>): number
 }
 
 function compareReadyTime(left: Stored<Pod>, right: Stored<Pod>, nowMs: number): number {
-  if (!isPodReady(left) || !isPodReady(right)) return 0;
+  if (!isPodReady(left) || !isPodReady(right)) {
+    return 0;
+  }
   return compareAge(readySinceMs(left), readySinceMs(right), left, right, nowMs);
 }
 
@@ -84,15 +92,21 @@ function compareAge(
   rightPod: Stored<Pod>,
   nowMs: number,
 ): number {
-  if (left === right) return 0;
+  if (left === right) {
+    return 0;
+  }
   const order = agePower(left, nowMs) - agePower(right, nowMs);
-  if (order !== 0) return order;
+  if (order !== 0) {
+    return order;
+  }
   return leftPod.metadata.uid < rightPod.metadata.uid ? -1 : 1;
 }
 
 function agePower(sinceMs: number | undefined, nowMs: number): number {
   // Upstream measures in nanoseconds. A missing or future time sorts as the youngest.
-  if (sinceMs === undefined || sinceMs >= nowMs) return -1;
+  if (sinceMs === undefined || sinceMs >= nowMs) {
+    return -1;
+  }
   return Math.floor(Math.log2((nowMs - sinceMs) * 1e6));
 }
 
@@ -107,7 +121,9 @@ function phaseOrder(pod: Stored<Pod>): number {
 /** An invalid cost counts as 0. */
 function deletionCost(pod: Stored<Pod>): number {
   const text = pod.metadata.annotations?.[DELETION_COST];
-  if (text === undefined || !/^-?(0|[1-9]\d*)$/.test(text)) return 0;
+  if (text === undefined || !/^-?(0|[1-9]\d*)$/.test(text)) {
+    return 0;
+  }
   return Number(text);
 }
 

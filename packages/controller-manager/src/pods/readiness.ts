@@ -8,13 +8,19 @@ export function readySinceMs(pod: Pod): number | undefined {
 
 /** Milliseconds until the next ready pod has passed minReadySeconds and becomes available. */
 export function nextAvailabilityMs(pods: readonly Pod[], minReadySeconds: number, nowMs: number): number | undefined {
-  if (minReadySeconds === 0) return undefined;
+  if (minReadySeconds === 0) {
+    return undefined;
+  }
   let next: number | undefined;
   for (const pod of pods) {
     const since = isPodReady(pod) ? readySinceMs(pod) : undefined;
-    if (since === undefined) continue;
+    if (since === undefined) {
+      continue;
+    }
     const left = since + minReadySeconds * 1000 - nowMs;
-    if (left > 0 && (next === undefined || left < next)) next = left;
+    if (left > 0 && (next === undefined || left < next)) {
+      next = left;
+    }
   }
   return next;
 }

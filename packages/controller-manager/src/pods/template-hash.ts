@@ -27,7 +27,9 @@ export function safeHash(text: string): string {
 
 function safeEncode(text: string): string {
   let encoded = '';
-  for (const char of text) encoded += SAFE_ALPHABET[char.charCodeAt(0) % SAFE_ALPHABET.length] ?? '';
+  for (const char of text) {
+    encoded += SAFE_ALPHABET[char.charCodeAt(0) % SAFE_ALPHABET.length] ?? '';
+  }
   return encoded;
 }
 
@@ -44,8 +46,12 @@ const selectorFields = new Set(['labelSelector', 'namespaceSelector']);
 
 /** A copy in the form that `canonicalJson` writes. */
 export function canonicalValue(value: unknown): unknown {
-  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map((entry) => canonicalValue(entry) ?? null);
-  if (typeof value !== 'object' || value === null) return value ?? undefined;
+  if (Array.isArray(value)) {
+    return value.length === 0 ? undefined : value.map((entry) => canonicalValue(entry) ?? null);
+  }
+  if (typeof value !== 'object' || value === null) {
+    return value ?? undefined;
+  }
   const entries = Object.entries(value)
     .map(([key, entry]) => [key, canonicalValue(entry) ?? (entry && selectorFields.has(key) ? {} : undefined)] as const)
     .filter(([, entry]) => entry !== undefined)

@@ -47,7 +47,9 @@ export interface CurrentRevision {
 }
 
 export function byRevisionNumber(left: ControllerRevision, right: ControllerRevision): number {
-  if (left.revision !== right.revision) return byNumericValue(left.revision, right.revision);
+  if (left.revision !== right.revision) {
+    return byNumericValue(left.revision, right.revision);
+  }
   const created = (revision: ControllerRevision) => parseApiTime(revision.metadata?.creationTimestamp) ?? 0;
   return created(left) - created(right) || byBytes(left.metadata?.name ?? '', right.metadata?.name ?? '');
 }
@@ -66,9 +68,15 @@ export function findCurrentRevision(input: RevisionInput): CurrentRevision {
     input.ignoresDefaults === true && revision !== undefined && comparable(withDefaults(revision)) === wanted;
   const same = equal.at(-1) ?? (lacksOnlyDefaults(last) ? last : undefined);
   // An owner that is being deleted writes no revisions: its own may just have been orphaned.
-  if (input.owner.deleting) return { revision: same ?? buildRevision(input, number), step: { kind: 'none' } };
-  if (same === undefined) return { revision: buildRevision(input, number), step: { kind: 'create' } };
-  if (same === last) return { revision: same, step: { kind: 'none' } };
+  if (input.owner.deleting) {
+    return { revision: same ?? buildRevision(input, number), step: { kind: 'none' } };
+  }
+  if (same === undefined) {
+    return { revision: buildRevision(input, number), step: { kind: 'create' } };
+  }
+  if (same === last) {
+    return { revision: same, step: { kind: 'none' } };
+  }
   return { revision: { ...same, revision: number }, step: { kind: 'renumber', number } };
 }
 
@@ -77,7 +85,9 @@ function withDefaults(revision: ControllerRevision): PodTemplateSpec | undefined
   const node = facts.ofKind('apps', 'v1', 'StatefulSet');
   const set = { spec: { template: structuredClone(templateOf(revision)) } };
   const decoded = node && decodeObject(node, set, { fieldValidation: 'Ignore' });
-  if (decoded === undefined || decoded.error !== undefined) return undefined;
+  if (decoded === undefined || decoded.error !== undefined) {
+    return undefined;
+  }
   return applyDefaults('apps', 'v1', 'StatefulSet', decoded.object as Partial<StatefulSet>).spec?.template;
 }
 
@@ -118,7 +128,9 @@ export function surplusRevisions<R extends ControllerRevision>(
   isLive: (revision: R) => boolean,
   limit = HISTORY_LIMIT_DEFAULT,
 ): readonly R[] {
-  if (limit < 0) return [];
+  if (limit < 0) {
+    return [];
+  }
   const unused = existing.filter((revision) => !isLive(revision)).sort(byRevisionNumber);
   return unused.slice(0, Math.max(0, unused.length - limit));
 }

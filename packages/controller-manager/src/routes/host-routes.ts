@@ -27,9 +27,13 @@ export function routeCommands(present: readonly HostRoute[], wanted: readonly Ho
 /** Parses the output of `ip -json route show proto 88`. */
 export function parseRoutes(json: string): readonly HostRoute[] {
   const parsed: unknown = json.trim() === '' ? [] : JSON.parse(json);
-  if (!Array.isArray(parsed)) return [];
+  if (!Array.isArray(parsed)) {
+    return [];
+  }
   return parsed.flatMap((entry: unknown) => {
-    if (typeof entry !== 'object' || entry === null || !('dst' in entry) || !('gateway' in entry)) return [];
+    if (typeof entry !== 'object' || entry === null || !('dst' in entry) || !('gateway' in entry)) {
+      return [];
+    }
     return [{ destination: String(entry.dst), via: String(entry.gateway) }];
   });
 }

@@ -35,7 +35,9 @@ export class AccountToken {
   /** @throws Error if there is no token yet and none can be had */
   async get(): Promise<string> {
     const current = this.#current;
-    if (current !== undefined && this.#options.clock.monotonicMs() < current.renewalMs) return current.token;
+    if (current !== undefined && this.#options.clock.monotonicMs() < current.renewalMs) {
+      return current.token;
+    }
     this.#renewal ??= this.#renew().finally(() => {
       this.#renewal = undefined;
     });
@@ -44,25 +46,33 @@ export class AccountToken {
 
   /** Call it when the API server has refused a token: its account may have been deleted, or the signing key replaced. */
   discard(token: string): void {
-    if (this.#current?.token === token) this.#current = undefined;
+    if (this.#current?.token === token) {
+      this.#current = undefined;
+    }
   }
 
   async #renew(): Promise<string> {
     const { clock, logger } = this.#options;
     try {
       const { spec, status } = await this.#request().catch(async (error: unknown) => {
-        if (!isNotFound(error)) throw error;
+        if (!isNotFound(error)) {
+          throw error;
+        }
         await this.createAccount();
         return this.#request();
       });
-      if (status === undefined) throw new Error('the answer has no token');
+      if (status === undefined) {
+        throw new Error('the answer has no token');
+      }
       const lifetimeMs = (spec.expirationSeconds ?? EXPIRATION_SECONDS) * 1000;
       this.#current = { token: status.token, renewalMs: clock.monotonicMs() + lifetimeMs * RENEWAL_SHARE };
     } catch (error) {
       // The new error has no `cause`. With one, a controller would take a NotFound or Forbidden for the answer to its
       // own request.
       const message = `failed to get token for ${ACCOUNTS_NAMESPACE}/${this.#account}: ${messageOf(error)}`;
-      if (this.#current === undefined) throw new Error(message);
+      if (this.#current === undefined) {
+        throw new Error(message);
+      }
       logger.warn({ account: this.#account, err: error }, 'cannot renew a token, keeping the one in use');
     }
     return this.#current.token;

@@ -19,7 +19,9 @@ describe('slowStart', () => {
     const failure = new Error('quota');
     const result = await slowStart(100, async (index) => {
       tried.push(index);
-      if (index === 2) throw failure;
+      if (index === 2) {
+        throw failure;
+      }
     });
     expect([tried, result]).toEqual([[0, 1, 2], { attempted: 3, succeeded: 2, failure, failed: true }]);
   });
@@ -29,7 +31,9 @@ describe('actOnEach', () => {
   it('runs all calls although one fails, then throws', async () => {
     const done: number[] = [];
     const acting = forEachConcurrently([1, 2, 3], async (item) => {
-      if (item === 2) throw new Error('two');
+      if (item === 2) {
+        throw new Error('two');
+      }
       done.push(item);
     });
     await expect(acting).rejects.toThrow('two');

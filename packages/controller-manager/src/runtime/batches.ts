@@ -42,14 +42,18 @@ export async function slowStart(
     done += indexes.length;
     succeeded += results.filter((result) => result.status === 'fulfilled').length;
     const failure = results.find((result) => result.status === 'rejected');
-    if (failure !== undefined) return { attempted: done, succeeded, failure: failure.reason, failed: true };
+    if (failure !== undefined) {
+      return { attempted: done, succeeded, failure: failure.reason, failed: true };
+    }
   }
   return { attempted: done, succeeded, failure: undefined, failed: false };
 }
 
 /** Throws the failure of a slow start, unless the namespace is terminating and so rejects all creations. */
 export function throwIfFailed({ failed, failure }: Pick<BatchResult, 'failed' | 'failure'>): void {
-  if (failed && !isNamespaceTerminating(failure)) throw failure;
+  if (failed && !isNamespaceTerminating(failure)) {
+    throw failure;
+  }
 }
 
 /** Calls `act` for every item with bounded concurrency. Waits for all calls, then throws the first failure. */
@@ -59,7 +63,9 @@ export async function forEachConcurrently<T>(
   parallelMax = PARALLEL_MAX,
 ): Promise<void> {
   const failure = (await settleEach(items, act, parallelMax)).find((result) => result.status === 'rejected');
-  if (failure !== undefined) throw failure.reason;
+  if (failure !== undefined) {
+    throw failure.reason;
+  }
 }
 
 async function settleEach<T>(

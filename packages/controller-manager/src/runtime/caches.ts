@@ -69,7 +69,9 @@ export class Caches {
   of<T extends ApiObject>(resource: Resource<T>): Informer<Stored<T>> {
     const key = `${resource.group}/${resource.resource}`;
     const known = this.#informers.get(key);
-    if (known !== undefined) return known as Informer<Stored<T>>;
+    if (known !== undefined) {
+      return known as Informer<Stored<T>>;
+    }
     const options = CACHED[key] as unknown as InformerOptions<T> | undefined;
     const informer = this.#factory.informer(resource, options ?? { project: metadataOnly });
     this.#informers.set(key, informer);
@@ -166,7 +168,9 @@ export function metadataOnly<T extends ApiObject>({ metadata }: T): T {
 }
 
 function projectNode(node: Node): Node {
-  if (node.status?.images === undefined) return node;
+  if (node.status?.images === undefined) {
+    return node;
+  }
   return { ...node, status: omit(node.status, 'images') };
 }
 
@@ -197,7 +201,9 @@ export function claimRefKeys({ spec }: PersistentVolume): readonly string[] {
 
 function trackingJob(pod: Stored<Pod>): readonly string[] {
   const { finalizers, namespace = '' } = pod.metadata;
-  if (finalizers?.includes(JOB_TRACKING_FINALIZER) !== true) return [];
+  if (finalizers?.includes(JOB_TRACKING_FINALIZER) !== true) {
+    return [];
+  }
   const controller = controllerOf(pod.metadata);
   return [controller?.kind === 'Job' ? `${namespace}/${controller.name}` : namespace];
 }

@@ -34,5 +34,7 @@ export function referenceTo(resource: Resource, object: ApiObject): Regarding {
 }
 
 export function recordEvents(recorder: EventRecorder, regarding: Regarding, events: readonly PlannedEvent[]): void {
-  for (const { type, reason, message } of events) recorder.event(regarding, type, reason, message);
+  for (const { type, reason, message } of events) {
+    recorder.event(regarding, type, reason, message);
+  }
 }

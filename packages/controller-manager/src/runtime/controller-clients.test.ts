@@ -17,13 +17,21 @@ function setUp(limit = undefined) {
     }
     const account = /serviceaccounts\/(.*)\/token/.exec(path)?.[1];
     if (account !== undefined) {
-      if (server.refusesTokens || !server.accounts.has(account)) return refusal(404, 'NotFound');
+      if (server.refusesTokens || !server.accounts.has(account)) {
+        return refusal(404, 'NotFound');
+      }
       return answer(201, { ...JSON.parse(body), status: { token: `${account}-${++server.issued}` } });
     }
-    if (server.hidesAccounts && path.includes('/serviceaccounts/')) return refusal(404, 'NotFound');
-    if (path.endsWith('/serviceaccounts')) server.accounts.add(JSON.parse(body).metadata.name);
-    else if (path.includes('/serviceaccounts/')) server.reads.push(path.split('/').at(-1));
-    else server.log.push(headers.authorization ?? headers['user-agent']);
+    if (server.hidesAccounts && path.includes('/serviceaccounts/')) {
+      return refusal(404, 'NotFound');
+    }
+    if (path.endsWith('/serviceaccounts')) {
+      server.accounts.add(JSON.parse(body).metadata.name);
+    } else if (path.includes('/serviceaccounts/')) {
+      server.reads.push(path.split('/').at(-1));
+    } else {
+      server.log.push(headers.authorization ?? headers['user-agent']);
+    }
     return server.revoked && headers.authorization === server.revoked ? refusal(401, 'Unauthorized') : answer(200);
   };
   const host = { clock, logger: silentLogger, scope: new Scope('test', silentLogger) };
@@ -126,7 +134,9 @@ describe('ControllerClients', () => {
     const { clock, server, of } = setUp({ qps: 0.001, burst: 10 });
     server.accounts = new Set(['job-controller', 'cronjob-controller', 'namespace-controller']);
     for (const get of ['job-controller', 'cronjob-controller', 'namespace-controller'].map(of)) {
-      for (let count = 0; count < 1_100; count++) void get();
+      for (let count = 0; count < 1_100; count++) {
+        void get();
+      }
     }
     await clock.advance(1);
     const sent = Object.groupBy(server.log, (header) => header.split(/[ -]/)[1]);

@@ -58,7 +58,9 @@ export class ControllerClients {
    * request limit that delays a new leader, and the first of a cluster most.
    */
   async prepareAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
-    if (this.#options.anonymous === undefined) return;
+    if (this.#options.anonymous === undefined) {
+      return;
+    }
     for (const { account, clientCount = 1, needsTokenToStart } of descriptors) {
       for (let made = 0; account !== AS_MANAGER && made < clientCount; made++) {
         const existing = await this.manager
@@ -77,7 +79,9 @@ export class ControllerClients {
 
   /** Creates the missing accounts side by side, and without the limit. */
   async createAccounts(descriptors: Iterable<ControllerDescriptor>, signal: AbortSignal): Promise<void> {
-    if (this.#options.anonymous === undefined) return;
+    if (this.#options.anonymous === undefined) {
+      return;
+    }
     const { items } = await this.#options.client.list(resources.serviceaccounts, {
       namespace: ACCOUNTS_NAMESPACE,
       signal,
@@ -98,14 +102,18 @@ export class ControllerClients {
 
   #asAccount(account: string): ApiClient {
     const { anonymous } = this.#options;
-    if (anonymous === undefined) return this.#asManager(account);
+    if (anonymous === undefined) {
+      return this.#asManager(account);
+    }
     const userAgent = `${USER_AGENT}/system:serviceaccount:${ACCOUNTS_NAMESPACE}:${account}`;
     const tokens = this.#tokenOf(account);
     return anonymous.intercepted(async (request, send) => {
       const token = await tokens.get();
       const headers = { ...request.headers, 'user-agent': userAgent, authorization: `Bearer ${token}` };
       const response = await send({ ...request, headers });
-      if (response.status === 401) tokens.discard(token);
+      if (response.status === 401) {
+        tokens.discard(token);
+      }
       return response;
     });
   }

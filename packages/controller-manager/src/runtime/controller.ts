@@ -153,7 +153,9 @@ export class Controller {
   ): void {
     const stop = informer.onChange((change) => {
       for (const key of keysOf(change)) {
-        if (key !== undefined) this.enqueue(key, change.object, delayOf?.(key, change));
+        if (key !== undefined) {
+          this.enqueue(key, change.object, delayOf?.(key, change));
+        }
       }
     });
     this.#context.scope.onClose(stop);
@@ -178,7 +180,9 @@ export class Controller {
   enqueue(key: string, changed: ApiObject | undefined, delay: Delay = 0): void {
     const version = changed?.metadata?.resourceVersion;
     const causes = this.#queuedCauses.get(key) ?? [];
-    if (version !== undefined && causes.length < LOGGED_CAUSES_MAX) this.#queuedCauses.set(key, [...causes, version]);
+    if (version !== undefined && causes.length < LOGGED_CAUSES_MAX) {
+      this.#queuedCauses.set(key, [...causes, version]);
+    }
     if (typeof delay === 'number') {
       this.queue.addAfter(key, delay);
       return;
@@ -227,7 +231,9 @@ export class Controller {
     const { name, workers = 1, words } = this.settings;
     scope.run(`start ${name}`, async (signal) => {
       await this.started(informers, signal);
-      if (informers.length > 0) this.logger.info({}, 'Caches are synced');
+      if (informers.length > 0) {
+        this.logger.info({}, 'Caches are synced');
+      }
 
       runWorkers({
         name,
@@ -275,12 +281,18 @@ export class Controller {
    * @param queueKey the key in the queue, if it differs from the one shown to users
    */
   logPlan(key: string, inputs: readonly ApiObject[], why: string, actions: readonly Action[], queueKey = key): void {
-    if (actions.length === 0) return;
+    if (actions.length === 0) {
+      return;
+    }
     const wait = this.#waits.takeExpired(queueKey);
-    if (wait !== undefined) logWait(this.logger, { ...wait, controller: this.name, key });
+    if (wait !== undefined) {
+      logWait(this.logger, { ...wait, controller: this.name, key });
+    }
     const active = this.#active.get(queueKey);
     const tookMs = this.#context.clock.monotonicMs() - (active?.startedMs ?? Number.POSITIVE_INFINITY);
-    if (tookMs > SLOW_MS) logWait(this.logger, { ...SLOW_REQUESTS, ms: tookMs, controller: this.name, key });
+    if (tookMs > SLOW_MS) {
+      logWait(this.logger, { ...SLOW_REQUESTS, ms: tookMs, controller: this.name, key });
+    }
     const versions = inputs.slice(0, LOGGED_INPUTS_MAX).map((input) => ({
       key: objectKey(input),
       resourceVersion: input.metadata?.resourceVersion,

@@ -50,7 +50,9 @@ export async function discover(client: ApiClient, signal: AbortSignal): Promise<
         failed.push(group === '' ? version : `${group}/${version}`);
       }
       for (const { resource, scope, verbs = [], responseKind, subresources } of served ?? []) {
-        if (seen.has(resource)) continue;
+        if (seen.has(resource)) {
+          continue;
+        }
         seen.add(resource);
         const kind = responseKind?.kind ?? '';
         const scales = subresources?.some(({ subresource }) => subresource === 'scale') ?? false;
@@ -98,7 +100,9 @@ export async function findScalable(
   const builtIn = resourceTable.find(
     (entry) => entry.group === group && entry.version === version && entry.kind === kind,
   );
-  if (builtIn !== undefined) return { ...builtIn, scales: builtIn.subresources.some(({ name }) => name === 'scale') };
+  if (builtIn !== undefined) {
+    return { ...builtIn, scales: builtIn.subresources.some(({ name }) => name === 'scale') };
+  }
   return (await discover(client, signal)).resources.find((entry) => entry.group === group && entry.kind === kind);
 }
 

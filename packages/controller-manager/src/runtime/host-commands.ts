@@ -16,15 +16,20 @@ export const runHostCommand: RunHostCommand = (program, args, input = '') =>
     for (const name of ['stdout', 'stderr'] as const) {
       child[name].setEncoding('utf8');
       child[name].on('data', (text: string) => {
-        if (output[name].length < OUTPUT_BYTES_MAX) output[name] += text;
+        if (output[name].length < OUTPUT_BYTES_MAX) {
+          output[name] += text;
+        }
       });
     }
     const failed = (reason: string, cause?: Error) =>
       reject(new Error(`Cannot run ${program} ${args.join(' ')}: ${reason}`, { cause }));
     child.once('error', (cause) => failed(cause.message, cause));
     child.once('close', (code) => {
-      if (code === 0) resolve(output.stdout);
-      else failed(output.stderr.trim() || `exit code ${code}`);
+      if (code === 0) {
+        resolve(output.stdout);
+      } else {
+        failed(output.stderr.trim() || `exit code ${code}`);
+      }
     });
     // A program that exits early closes stdin; its exit code reports the failure.
     child.stdin.on('error', () => child.stdin.destroy());

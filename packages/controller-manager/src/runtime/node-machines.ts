@@ -32,8 +32,12 @@ export const listMachines: ListMachines = async (source, cluster, signal) => {
 function fixedAddresses({ NetworkSettings }: Container): readonly string[] {
   const addresses: string[] = [];
   for (const { IPAMConfig: config } of Object.values(NetworkSettings.Networks)) {
-    if (config?.['IPv4Address']) addresses.push(config['IPv4Address']);
-    if (config?.['IPv6Address']) addresses.push(config['IPv6Address']);
+    if (config?.['IPv4Address']) {
+      addresses.push(config['IPv4Address']);
+    }
+    if (config?.['IPv6Address']) {
+      addresses.push(config['IPv6Address']);
+    }
   }
   return addresses;
 }
@@ -46,6 +50,8 @@ async function listAnchors(engine: string, cluster: string, signal: AbortSignal)
     : get(new URL(path, engine.replace(/^tcp:/, 'http:')), { signal });
   const [response] = (await once(request, 'response')) as [IncomingMessage];
   const body = await text(response);
-  if (response.statusCode !== 200) throw new Error(`Cannot list the containers of ${engine}: ${body.trim()}`);
+  if (response.statusCode !== 200) {
+    throw new Error(`Cannot list the containers of ${engine}: ${body.trim()}`);
+  }
   return JSON.parse(body);
 }

@@ -28,13 +28,21 @@ function orphanOwners<T extends ApiObject>(
   selectorOf: (object: T) => LabelSelector | undefined,
 ): readonly string[] {
   const labels = object.metadata?.labels;
-  if (labels === undefined || cache.size === 0) return [];
+  if (labels === undefined || cache.size === 0) {
+    return [];
+  }
   const keys: string[] = [];
   for (const candidate of cache.list()) {
-    if (candidate.metadata?.namespace !== object.metadata?.namespace) continue;
+    if (candidate.metadata?.namespace !== object.metadata?.namespace) {
+      continue;
+    }
     const selector = selectorOf(candidate);
-    if (selector === undefined || isEmpty(selector)) continue;
-    if (labelSelectorMatches(selector, labels)) keys.push(objectKey(candidate));
+    if (selector === undefined || isEmpty(selector)) {
+      continue;
+    }
+    if (labelSelectorMatches(selector, labels)) {
+      keys.push(objectKey(candidate));
+    }
   }
   return keys;
 }

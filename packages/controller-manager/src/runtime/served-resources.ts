@@ -63,7 +63,9 @@ export class ServedResources {
 
   /** Registers a handler for every object of every watched resource. Call it when the controller starts. */
   onChange(handler: Handler): void {
-    if (this.#handlers.push(handler) > 1) return;
+    if (this.#handlers.push(handler) > 1) {
+      return;
+    }
     this.#context.scope.signal.addEventListener('abort', () => this.#discovered.resolve(), { once: true });
     this.#controller.queue.add(KEY);
     this.#controller.run([], async (_, { signal }) => {
@@ -108,15 +110,22 @@ export class ServedResources {
     const served = new Map(discovered.filter(isCollectable).map((resource) => [keyOf(resource), resource]));
     for (const [key, watched] of this.#watched) {
       const next = served.get(key);
-      if (watched.customCache === undefined || isSame(next, watched.resource)) continue;
+      if (watched.customCache === undefined || isSame(next, watched.resource)) {
+        continue;
+      }
       watched.reflector?.abort();
       watched.reflector = undefined;
-      if (next !== undefined) watched.resource = next;
-      else if (watched.cache.size === 0) this.#watched.delete(key);
+      if (next !== undefined) {
+        watched.resource = next;
+      } else if (watched.cache.size === 0) {
+        this.#watched.delete(key);
+      }
     }
     for (const [key, resource] of served) {
       const watched = this.#watched.get(key) ?? this.#add(resource);
-      if (watched.customCache === undefined || watched.reflector !== undefined) continue;
+      if (watched.customCache === undefined || watched.reflector !== undefined) {
+        continue;
+      }
       watched.reflector = new AbortController();
       this.#factory.feed(watched.customCache, resource as Resource<Stored>, watched.reflector.signal);
     }
@@ -133,7 +142,9 @@ export class ServedResources {
     };
     this.#watched.set(key, watched);
     watched.cache.onChange((change) => {
-      for (const handler of this.#handlers) handler(watched.resource, change);
+      for (const handler of this.#handlers) {
+        handler(watched.resource, change);
+      }
     });
     return watched;
   }

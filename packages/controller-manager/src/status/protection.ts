@@ -16,9 +16,13 @@ export function planProtection(
   const { finalizers = [], deletionTimestamp } = metadata ?? {};
   const has = finalizers.includes(finalizer);
   if (deletionTimestamp === undefined) {
-    if (has) return undefined;
+    if (has) {
+      return undefined;
+    }
     return { kind: 'add', finalizers: [...finalizers, finalizer], why: 'the protection finalizer is missing' };
   }
-  if (!has || isInUse()) return undefined;
+  if (!has || isInUse()) {
+    return undefined;
+  }
   return { kind: 'remove', finalizers: finalizers.filter((other) => other !== finalizer), why: whyRemoved };
 }

@@ -16,7 +16,9 @@ const NULLABLE_COUNTS = new Set(['terminatingReplicas', 'ready', 'terminating'])
 
 /** Whether two statuses are equal. A missing count is zero, unless it is nullable. */
 export function sameStatus(next: object, old: object | undefined): boolean {
-  if (old === undefined) return false;
+  if (old === undefined) {
+    return false;
+  }
   const isMeaningful = ([field, value]: [string, unknown]): boolean =>
     NULLABLE_COUNTS.has(field) || (value !== 0 && value !== '');
   const meaningful = (status: object) => Object.fromEntries(Object.entries(status).filter(isMeaningful));

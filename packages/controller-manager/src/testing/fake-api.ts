@@ -29,7 +29,9 @@ interface RecordedEvent {
 }
 
 function matches(event: RecordedEvent, watcher: Watcher): boolean {
-  if (event.collection !== watcher.collection) return false;
+  if (event.collection !== watcher.collection) {
+    return false;
+  }
   return watcher.namespace === '' || watcher.namespace === event.namespace;
 }
 
@@ -82,11 +84,16 @@ export class FakeApi implements Transport {
   async request(request: ApiRequest): Promise<ApiResponse> {
     try {
       const url = new URL(request.path, 'http://fake');
-      if (url.pathname === '/api' || url.pathname === '/apis')
+      if (url.pathname === '/api' || url.pathname === '/apis') {
         return json(200, discoveryOf(url.pathname === '/api', this.custom));
+      }
       const extension = this.extensions.get(url.pathname);
-      if (extension !== undefined) return json(200, extension(url.searchParams));
-      if (request.method === 'GET') this.reads.push(url.pathname);
+      if (extension !== undefined) {
+        return json(200, extension(url.searchParams));
+      }
+      if (request.method === 'GET') {
+        this.reads.push(url.pathname);
+      }
       const target = parse(decodeURIComponent(url.pathname), this.custom);
       const body: unknown = request.body === undefined ? undefined : JSON.parse(String(request.body));
       if (request.method === 'GET') {
@@ -95,18 +102,24 @@ export class FakeApi implements Transport {
         }
         if (target.subresource === 'scale') {
           const failure = this.fail?.(`GET ${target.resource.resource}/scale ${target.name}`);
-          if (failure !== undefined) throw failure;
+          if (failure !== undefined) {
+            throw failure;
+          }
           return json(200, scaleOf(this.#get(target)));
         }
         return json(200, target.name === '' ? this.#listOf(target) : this.#get(target));
       }
       const summary = `${request.method} ${target.resource.resource}${target.subresource && `/${target.subresource}`} ${target.name}`;
       const failure = this.fail?.(summary);
-      if (failure !== undefined) throw failure;
+      if (failure !== undefined) {
+        throw failure;
+      }
       this.writes.push(summary.trim());
       return json(200, this.#write(request.method, target, body, request.headers?.['content-type'] ?? ''));
     } catch (error) {
-      if (error instanceof StatusError) return json(error.code, error.status);
+      if (error instanceof StatusError) {
+        return json(error.code, error.status);
+      }
       throw error;
     }
   }
@@ -137,7 +150,9 @@ export class FakeApi implements Transport {
     const given = object.metadata ?? {};
     const name = given.name ?? `${given.generateName ?? ''}${randomSuffix(this.#random)}`;
     const full = { ...target, name };
-    if (this.#objects.has(keyOf(full))) throw alreadyExists(target.resource, name);
+    if (this.#objects.has(keyOf(full))) {
+      throw alreadyExists(target.resource, name);
+    }
     const metadata: ObjectMeta = {
       ...given,
       name,
@@ -156,7 +171,9 @@ export class FakeApi implements Transport {
     if (resourceVersion !== undefined && resourceVersion !== old.metadata?.resourceVersion) {
       throw conflict(target.resource, target.name, 'the object has been modified');
     }
-    if (uid !== undefined && uid !== old.metadata?.uid) throw conflict(target.resource, target.name, 'uid mismatch');
+    if (uid !== undefined && uid !== old.metadata?.uid) {
+      throw conflict(target.resource, target.name, 'uid mismatch');
+    }
     const merged: FakeObject =
       target.subresource === 'status'
         ? {
@@ -178,7 +195,9 @@ export class FakeApi implements Transport {
     ) {
       return old;
     }
-    if (this.#canRemove(stored)) return this.#remove(target, stored);
+    if (this.#canRemove(stored)) {
+      return this.#remove(target, stored);
+    }
     return this.#store(target, stored, 'MODIFIED');
   }
 
@@ -201,7 +220,9 @@ export class FakeApi implements Transport {
     }
     const old = this.#get(target);
     const { uid, resourceVersion } = options.preconditions ?? {};
-    if (uid !== undefined && uid !== old.metadata?.uid) throw conflict(target.resource, target.name, 'uid mismatch');
+    if (uid !== undefined && uid !== old.metadata?.uid) {
+      throw conflict(target.resource, target.name, 'uid mismatch');
+    }
     if (resourceVersion !== undefined && resourceVersion !== old.metadata?.resourceVersion) {
       throw conflict(target.resource, target.name, 'version mismatch');
     }
@@ -221,7 +242,9 @@ export class FakeApi implements Transport {
         finalizers: [...others, ...added],
       },
     };
-    if (this.#canRemove(stored)) return this.#remove(target, stored);
+    if (this.#canRemove(stored)) {
+      return this.#remove(target, stored);
+    }
     return this.#store(target, stored, 'MODIFIED');
   }
 
@@ -245,12 +268,18 @@ export class FakeApi implements Transport {
     const { namespace } = target;
     const event = { revision: this.#revision, collection: collectionOf(target.resource), namespace, line };
     this.#history.push(event);
-    for (const watcher of this.#watchers) if (matches(event, watcher)) watcher.push(line);
+    for (const watcher of this.#watchers) {
+      if (matches(event, watcher)) {
+        watcher.push(line);
+      }
+    }
   }
 
   #get(target: Target): FakeObject {
     const found = this.#objects.get(keyOf(target));
-    if (found === undefined) throw notFound(target.resource, target.name);
+    if (found === undefined) {
+      throw notFound(target.resource, target.name);
+    }
     return found;
   }
 
@@ -278,8 +307,9 @@ export class FakeApi implements Transport {
       try {
         while (signal?.aborted !== true) {
           const line = lines.shift();
-          if (line !== undefined) yield Buffer.from(line);
-          else {
+          if (line !== undefined) {
+            yield Buffer.from(line);
+          } else {
             await new Promise<void>((resolve) => {
               wake = resolve;
               signal?.addEventListener('abort', () => resolve(), { once: true });
@@ -319,7 +349,9 @@ function parse(path: string, custom: readonly Resource[]): Target {
   const [plural = '', name = '', subresource = ''] = scoped ? rest.slice(2) : rest;
   const served = [...resourceTable, ...custom.filter(({ version }) => version === parts[2])];
   const resource = served.find((entry) => entry.group === group && entry.resource === plural);
-  if (resource === undefined) throw notFound({ group, resource: plural }, '');
+  if (resource === undefined) {
+    throw notFound({ group, resource: plural }, '');
+  }
   return { resource, namespace, name, subresource };
 }
 

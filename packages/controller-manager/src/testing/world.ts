@@ -101,11 +101,17 @@ export class World {
   #crashingTransport(): Transport {
     return {
       request: async (request) => {
-        if (this.writesLeft <= 0) throw new Error('the controllers are dead');
+        if (this.writesLeft <= 0) {
+          throw new Error('the controllers are dead');
+        }
         const response = await this.send(request);
         const counts = request.method !== 'GET' && !request.path.endsWith('/events');
-        if (counts && --this.writesLeft <= 0) throw new Error('the controllers die');
-        if (counts && this.responseDelayMs > 0) await this.clock.sleep(this.responseDelayMs);
+        if (counts && --this.writesLeft <= 0) {
+          throw new Error('the controllers die');
+        }
+        if (counts && this.responseDelayMs > 0) {
+          await this.clock.sleep(this.responseDelayMs);
+        }
         return response;
       },
       close: async () => undefined,
@@ -120,9 +126,15 @@ export class World {
       ...silentLogger,
       warn: (fields, msg) => this.lines.push({ ...fields, msg }),
       info: ({ plan, wait, ...fields }, msg) => {
-        if (plan === undefined && wait === undefined) this.lines.push({ ...fields, msg });
-        if (plan !== undefined) this.plans.push(plan as PlanRecord);
-        if (wait !== undefined) this.waits.push(wait as Wait);
+        if (plan === undefined && wait === undefined) {
+          this.lines.push({ ...fields, msg });
+        }
+        if (plan !== undefined) {
+          this.plans.push(plan as PlanRecord);
+        }
+        if (wait !== undefined) {
+          this.waits.push(wait as Wait);
+        }
       },
       child: () => logger,
     };
@@ -175,7 +187,11 @@ export class World {
   async run(ms: number, stepMs = 100): Promise<void> {
     for (let passed = 0; passed < ms; passed += stepMs) {
       await this.clock.advance(stepMs);
-      if (this.kubeletsRun) for (const pod of this.api.list(resources.pods)) await this.#runKubelet(pod);
+      if (this.kubeletsRun) {
+        for (const pod of this.api.list(resources.pods)) {
+          await this.#runKubelet(pod);
+        }
+      }
     }
     await this.clock.advance(0);
   }
@@ -186,7 +202,9 @@ export class World {
       await this.client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0 });
       return;
     }
-    if (pod.status?.phase !== undefined || deletionTimestamp !== undefined) return;
+    if (pod.status?.phase !== undefined || deletionTimestamp !== undefined) {
+      return;
+    }
     const nodes = this.api.list(resources.nodes);
     const nodeName = pod.spec?.nodeName ?? nodes[this.#pods % Math.max(1, nodes.length)]?.metadata?.name ?? 'node';
     const ip = `10.244.${this.#pods >> 8}.${this.#pods++ & 255}`;

@@ -53,12 +53,16 @@ export function sleepOn(clock: Pick<Clock, 'setTimer'>, ms: number, signal?: Abo
 
 /** Like `clock.sleep`, but an abort resolves to false instead of rejecting. */
 export async function pause(clock: Clock, ms: number, signal: AbortSignal): Promise<boolean> {
-  if (signal.aborted) return false;
+  if (signal.aborted) {
+    return false;
+  }
   try {
     await clock.sleep(ms, signal);
     return true;
   } catch (error) {
-    if (signal.aborted) return false;
+    if (signal.aborted) {
+      return false;
+    }
     throw error;
   }
 }

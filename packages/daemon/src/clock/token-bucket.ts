@@ -30,7 +30,9 @@ export class TokenBucket {
     this.#tokens = Math.min(burst, this.#tokens + (monotonicMs - this.#atMs) / refillMs);
     this.#atMs = monotonicMs;
     const waitMs = this.#tokens >= 1 ? 0 : (1 - this.#tokens) * refillMs;
-    if (waitMs > waitMsMax) return undefined;
+    if (waitMs > waitMsMax) {
+      return undefined;
+    }
     this.#tokens--;
     return waitMs;
   }

@@ -53,7 +53,9 @@ export class VirtualClock implements Clock {
     await settle();
     for (;;) {
       const next = this.#next();
-      if (next === undefined || next.atMs > endMs) break;
+      if (next === undefined || next.atMs > endMs) {
+        break;
+      }
       this.#timers.delete(next);
       this.#nowMs = next.atMs;
       next.fn();
@@ -65,11 +67,17 @@ export class VirtualClock implements Clock {
 
   #next(): Pending | undefined {
     let best: Pending | undefined;
-    for (const timer of this.#timers) if (best === undefined || timer.atMs < best.atMs) best = timer;
+    for (const timer of this.#timers) {
+      if (best === undefined || timer.atMs < best.atMs) {
+        best = timer;
+      }
+    }
     return best;
   }
 }
 
 async function settle(): Promise<void> {
-  for (let turn = 0; turn < SETTLE_TURNS; turn++) await Promise.resolve();
+  for (let turn = 0; turn < SETTLE_TURNS; turn++) {
+    await Promise.resolve();
+  }
 }

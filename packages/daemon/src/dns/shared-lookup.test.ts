@@ -21,7 +21,9 @@ async function answer(address, code) {
 }
 
 it('makes one query for a name, however many connections wait for it', async () => {
-  for (let attempt = 0; attempt < 3; attempt++) ask('absent');
+  for (let attempt = 0; attempt < 3; attempt++) {
+    ask('absent');
+  }
   await clock.advance(5_000);
   expect([queries.length, heard]).toEqual([1, []]);
   await answer(undefined, 'EAI_AGAIN');

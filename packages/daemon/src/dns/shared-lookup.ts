@@ -37,16 +37,23 @@ export function sharedLookup(lookup: LookupFunction, clock: Clock): LookupFuncti
     void answer.promise.then((fresh) => {
       timer.cancel();
       running.delete(key);
-      if (fresh[0]?.code === 'EAI_AGAIN') return;
-      if (fresh[0] === null) setNewest(cache, key, fresh, ANSWERS_MAX);
-      else cache.delete(key);
+      if (fresh[0]?.code === 'EAI_AGAIN') {
+        return;
+      }
+      if (fresh[0] === null) {
+        setNewest(cache, key, fresh, ANSWERS_MAX);
+      } else {
+        cache.delete(key);
+      }
     });
     return query;
   };
 
   return (hostname, options, callback) => {
     // Pass through IP addresses and the short signatures of `dns.lookup`, which sockets do not use.
-    if (typeof options !== 'object' || isIP(hostname) !== 0) return lookup(hostname, options, callback);
+    if (typeof options !== 'object' || isIP(hostname) !== 0) {
+      return lookup(hostname, options, callback);
+    }
     const key = JSON.stringify([hostname, options]);
     const { answer, overdue } = running.get(key) ?? start(key, hostname, options);
     const last = cache.get(key);

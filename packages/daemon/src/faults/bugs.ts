@@ -13,8 +13,11 @@ export function bugParts<Parts extends object>(
   faults: FaultInjector | undefined,
 ): Partial<Parts> {
   const unknown = names.find((name) => !Object.hasOwn(known, name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new Error(`There is no bug "${unknown}": there are ${Object.keys(known).join(', ')}`);
-  if (names.length > 0 && faults === undefined) throw new Error('--bug needs --enable-fault-injection');
+  }
+  if (names.length > 0 && faults === undefined) {
+    throw new Error('--bug needs --enable-fault-injection');
+  }
   return Object.assign({}, ...names.map((name) => known[name]));
 }

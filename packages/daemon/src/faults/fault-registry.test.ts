@@ -68,7 +68,9 @@ test('a delay applies to each chunk, and preserves their order', async () => {
   const lane = new DelayQueue(registry, 'a:1', 'out', clock, seededRandom(2));
   const seen: number[] = [];
   registry.add({ ...cut, effect: 'delay', delayMs: 100, jitterMs: 50 }, 'a test', 10_000);
-  for (let i = 0; i < 5; i++) lane.pass(1, () => seen.push(i));
+  for (let i = 0; i < 5; i++) {
+    lane.pass(1, () => seen.push(i));
+  }
   await clock.advance(99);
   expect(seen).toEqual([]);
   await clock.advance(51);

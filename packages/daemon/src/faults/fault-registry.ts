@@ -60,10 +60,14 @@ export class FaultRegistry {
     const before = this.#recorded;
     this.#recorded = new Set(faults.map(({ id }) => id));
     for (const id of before) {
-      if (!this.#recorded.has(id)) this.clear(id);
+      if (!this.#recorded.has(id)) {
+        this.clear(id);
+      }
     }
     for (const fault of faults) {
-      if (!before.has(fault.id)) this.#take(fault);
+      if (!before.has(fault.id)) {
+        this.#take(fault);
+      }
     }
   }
 
@@ -71,7 +75,9 @@ export class FaultRegistry {
     const { hits = 0, counted = 0 } = this.#source?.records.readTally(id) ?? {};
     const expiry = this.#expiry(id, Math.max(0, endsAt - this.#clock.now()));
     this.#faults.set(id, { fault, owner, startedAt, hits, counted, ...expiry });
-    if (fault.kind === 'clock') this.countHit(fault);
+    if (fault.kind === 'clock') {
+      this.countHit(fault);
+    }
     this.#notify();
     this.#source?.logger.warn({ event: { kind: 'fault', id, fault } }, 'fault begins');
   }
@@ -82,7 +88,9 @@ export class FaultRegistry {
    * @throws Error if there are too many faults
    */
   add(fault: Fault, owner: string, forMs: number): string {
-    if (this.#faults.size >= FAULTS_MAX) throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);
+    if (this.#faults.size >= FAULTS_MAX) {
+      throw new Error(`There are ${FAULTS_MAX} faults already: clear some first`);
+    }
     const id = this.#random.uuid();
     const startedAt = this.#clock.now();
     this.#faults.set(id, { fault, owner, startedAt, hits: 0, counted: 0, ...this.#expiry(id, forMs) });
@@ -93,7 +101,9 @@ export class FaultRegistry {
   /** @returns false if the fault has already ended */
   renew(id: string, forMs: number): boolean {
     const entry = this.#faults.get(id);
-    if (entry === undefined) return false;
+    if (entry === undefined) {
+      return false;
+    }
     entry.timer.cancel();
     Object.assign(entry, this.#expiry(id, forMs));
     return true;
@@ -102,7 +112,9 @@ export class FaultRegistry {
   /** @returns false if no fault has this id */
   clear(id: string): boolean {
     const entry = this.#faults.get(id);
-    if (entry === undefined) return false;
+    if (entry === undefined) {
+      return false;
+    }
     entry.timer.cancel();
     this.#faults.delete(id);
     this.#notify();
@@ -110,7 +122,9 @@ export class FaultRegistry {
   }
 
   clearAll(): void {
-    for (const id of [...this.#faults.keys()]) this.clear(id);
+    for (const id of [...this.#faults.keys()]) {
+      this.clear(id);
+    }
   }
 
   list(): readonly ActiveFault[] {
@@ -127,7 +141,9 @@ export class FaultRegistry {
   /** Counts one hit for each of these faults that is still active. */
   countHit(...faults: readonly Fault[]): void {
     for (const [id, entry] of this.#faults) {
-      if (!faults.includes(entry.fault)) continue;
+      if (!faults.includes(entry.fault)) {
+        continue;
+      }
       entry.hits++;
       this.#save(id, entry);
     }
@@ -136,7 +152,9 @@ export class FaultRegistry {
   /** Changes how many requests count towards the `times` or `writes` of an active fault. */
   countRequests(fault: Fault, change: number): void {
     for (const [id, entry] of this.#faults) {
-      if (entry.fault !== fault) continue;
+      if (entry.fault !== fault) {
+        continue;
+      }
       entry.counted += change;
       this.#save(id, entry);
     }
@@ -148,7 +166,9 @@ export class FaultRegistry {
   }
 
   #save(id: string, { hits, counted }: Entry): void {
-    if (this.#recorded.has(id)) this.#source?.records.writeTally(id, { hits, counted });
+    if (this.#recorded.has(id)) {
+      this.#source?.records.writeTally(id, { hits, counted });
+    }
   }
 
   /** Logs that a fault has delayed something until now. Without that record, the lab cannot explain the time. */
@@ -212,6 +232,8 @@ export class FaultRegistry {
   }
 
   #notify(): void {
-    for (const listener of [...this.#listeners]) listener();
+    for (const listener of [...this.#listeners]) {
+      listener();
+    }
   }
 }

@@ -15,7 +15,9 @@ import { startFaultServer } from './fault-server.ts';
 
 const ends: (() => unknown)[] = [];
 afterEach(async () => {
-  for (const end of ends.splice(0).reverse()) await end();
+  for (const end of ends.splice(0).reverse()) {
+    await end();
+  }
 });
 
 async function startServer() {
@@ -40,7 +42,9 @@ async function startServer() {
     sent.end(body === undefined ? undefined : JSON.stringify(body));
     const [response] = await once(sent, 'response');
     let text = '';
-    for await (const chunk of response) text += String(chunk);
+    for await (const chunk of response) {
+      text += String(chunk);
+    }
     return { status: response.statusCode, body: JSON.parse(text) };
   };
   return { registry, socket, ask };

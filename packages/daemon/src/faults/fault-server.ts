@@ -45,7 +45,9 @@ async function handle(options: FaultServerOptions, request: IncomingMessage): Pr
     registry.refresh();
     return { status: 200 };
   }
-  if (collection !== 'faults') return { status: 404, body: { message: 'There is only /faults here' } };
+  if (collection !== 'faults') {
+    return { status: 404, body: { message: 'There is only /faults here' } };
+  }
   switch (`${request.method} ${id === undefined ? 'all' : 'one'}`) {
     case 'GET all':
       return { status: 200, body: registry.list() };
@@ -72,14 +74,18 @@ async function handle(options: FaultServerOptions, request: IncomingMessage): Pr
 }
 
 function parseForMs(value: unknown): number {
-  if (typeof value === 'number' && value > 0 && value <= FAULT_MS_MAX) return value;
+  if (typeof value === 'number' && value > 0 && value <= FAULT_MS_MAX) {
+    return value;
+  }
   throw new Error(`"forMs" must be a number up to ${FAULT_MS_MAX}: every fault has an end`);
 }
 
 async function readBody(request: IncomingMessage): Promise<Readonly<Record<string, unknown>>> {
   const body = await readAtMost(request, BODY_BYTES_MAX, `A request may have ${BODY_BYTES_MAX} bytes`);
   const value: unknown = JSON.parse(body.toString('utf8'));
-  if (typeof value !== 'object' || value === null) throw new Error('The body must be an object');
+  if (typeof value !== 'object' || value === null) {
+    throw new Error('The body must be an object');
+  }
   return value as Readonly<Record<string, unknown>>;
 }
 

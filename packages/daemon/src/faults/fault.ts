@@ -77,7 +77,9 @@ const REQUESTS_MAX = 1_000_000;
 
 /** @throws Error that describes the invalid field */
 export function parseFault(input: unknown): Fault {
-  if (!isObject(input)) throw new Error('A fault is an object');
+  if (!isObject(input)) {
+    throw new Error('A fault is an object');
+  }
   switch (input['kind']) {
     case 'link':
       return {
@@ -94,7 +96,9 @@ export function parseFault(input: unknown): Fault {
       };
     case 'disk': {
       const effect = readChoice(input, 'effect', ['slow', 'full', 'fsync', 'torn', 'corrupt']);
-      if (effect !== 'slow') return { kind: 'disk', effect };
+      if (effect !== 'slow') {
+        return { kind: 'disk', effect };
+      }
       return { kind: 'disk', effect, delayMs: readNumber(input, 'delayMs', 0, 600_000) };
     }
     case 'cache':
@@ -127,7 +131,9 @@ export function parseFault(input: unknown): Fault {
 function parseClientFault(input: Input): ClientFault {
   const user = readOptionalText(input, 'user');
   const agent = readOptionalText(input, 'agent');
-  if ((user === undefined) === (agent === undefined)) throw new Error('A fault of a client needs "user" or "agent"');
+  if ((user === undefined) === (agent === undefined)) {
+    throw new Error('A fault of a client needs "user" or "agent"');
+  }
   const resource = readOptionalText(input, 'resource');
   const verb = readOptionalText(input, 'verb');
   return { kind: 'client', user, agent, resource, verb, ...parseClientEffect(input) };
@@ -160,8 +166,12 @@ function parseClientEffect(input: Input): ClientEffect {
 
 function parseLinkEffect(input: Input): LinkEffect {
   const effect = readChoice(input, 'effect', ['cut', 'delay', 'drop']);
-  if (effect === 'cut') return { effect };
-  if (effect === 'drop') return { effect, percent: readNumber(input, 'percent', 0, 100) };
+  if (effect === 'cut') {
+    return { effect };
+  }
+  if (effect === 'drop') {
+    return { effect, percent: readNumber(input, 'percent', 0, 100) };
+  }
   return {
     effect,
     delayMs: readNumber(input, 'delayMs', 0, 600_000),
@@ -189,19 +199,25 @@ type Input = Readonly<Record<string, unknown>>;
 
 function readNumber(input: Input, name: string, min: number, max: number, fallback?: number): number {
   const value = input[name] ?? fallback;
-  if (typeof value === 'number' && value >= min && value <= max) return value;
+  if (typeof value === 'number' && value >= min && value <= max) {
+    return value;
+  }
   throw new Error(`"${name}" must be a number from ${min} to ${max}, not ${text(value)}`);
 }
 
 function readOptionalText(input: Input, name: string): string | undefined {
   const value = input[name];
-  if (value === undefined || isText(value)) return value;
+  if (value === undefined || isText(value)) {
+    return value;
+  }
   throw new Error(`"${name}" must be a text, not ${text(value)}`);
 }
 
 function readChoice<const T extends string>(input: Input, name: string, values: readonly T[]): T {
   const found = values.find((each) => each === input[name]);
-  if (found === undefined) throw new Error(`"${name}" must be one of ${values.join(', ')}, not ${text(input[name])}`);
+  if (found === undefined) {
+    throw new Error(`"${name}" must be one of ${values.join(', ')}, not ${text(input[name])}`);
+  }
   return found;
 }
 

@@ -75,7 +75,9 @@ export function mitigationsOf(flags: FlagValues<typeof failureFlags>): ReadonlyS
   const chosen = new Set<Mitigation>();
   for (const given of flags.mitigation) {
     const name = mitigationNames.find((known) => known === given);
-    if (name === undefined) throw new Error(`There is no mitigation "${given}": see "wherry lab mitigations"`);
+    if (name === undefined) {
+      throw new Error(`There is no mitigation "${given}": see "wherry lab mitigations"`);
+    }
     chosen.add(name);
   }
   return flags.failures === 'mitigated' ? new Set(mitigationNames) : chosen;

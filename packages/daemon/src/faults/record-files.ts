@@ -30,7 +30,9 @@ export function faultRecordsIn(folder: string, daemon: string, logger: Logger): 
         writeTally(folder, id, tally);
       } catch (error) {
         // The request or the packet that was hit must not fail in another way because of this.
-        if (!hasWarned) logger.error({ err: error }, 'cannot record the hits of a fault');
+        if (!hasWarned) {
+          logger.error({ err: error }, 'cannot record the hits of a fault');
+        }
         hasWarned = true;
       }
     },
@@ -41,10 +43,14 @@ export function faultRecordsIn(folder: string, daemon: string, logger: Logger): 
 function readFault(path: string, logger: Logger): ClusterFault | undefined {
   try {
     const value: unknown = JSON.parse(String(readBytes(path)));
-    if (!hasShape(value, faultShape)) throw new Error('it is no record of a fault');
+    if (!hasShape(value, faultShape)) {
+      throw new Error('it is no record of a fault');
+    }
     return value as ClusterFault;
   } catch (error) {
-    if (!hasCode(error, 'ENOENT')) logger.warn({ err: error, path }, 'cannot read the record of a fault');
+    if (!hasCode(error, 'ENOENT')) {
+      logger.warn({ err: error, path }, 'cannot read the record of a fault');
+    }
     return undefined;
   }
 }
@@ -67,7 +73,9 @@ function unlessMissing<T>(read: () => T): T | undefined {
   try {
     return read();
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
+    if (hasCode(error, 'ENOENT')) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -95,7 +95,9 @@ function join(caller: Socket, client: Socket, target: Target, createLink: Create
 function forward(from: Socket, to: Socket, pass: (run: () => void) => void, close: () => void): void {
   let waitingBytes = 0;
   const resumeIfDrained = () => {
-    if (waitingBytes < WAITING_BYTES_MAX && !to.writableNeedDrain) from.resume();
+    if (waitingBytes < WAITING_BYTES_MAX && !to.writableNeedDrain) {
+      from.resume();
+    }
   };
   from.on('data', (chunk: Buffer) => {
     waitingBytes += chunk.length;
@@ -104,7 +106,9 @@ function forward(from: Socket, to: Socket, pass: (run: () => void) => void, clos
       to.write(chunk);
       resumeIfDrained();
     });
-    if (waitingBytes >= WAITING_BYTES_MAX || to.writableNeedDrain) from.pause();
+    if (waitingBytes >= WAITING_BYTES_MAX || to.writableNeedDrain) {
+      from.pause();
+    }
   });
   to.on('drain', resumeIfDrained);
   from.on('end', () => pass(() => to.end()));

@@ -18,9 +18,13 @@ export function readBytes(path: string, bytesMax: number = FILE_BYTES_MAX): Buff
     for (;;) {
       const chunk = Buffer.allocUnsafe(CHUNK_BYTES);
       const count = systemCall('read', path, () => readSync(descriptor, chunk));
-      if (count === 0) return Buffer.concat(chunks);
+      if (count === 0) {
+        return Buffer.concat(chunks);
+      }
       sizeBytes += count;
-      if (sizeBytes > bytesMax) throw new Error(`read ${path}: the file has more than ${bytesMax} bytes`);
+      if (sizeBytes > bytesMax) {
+        throw new Error(`read ${path}: the file has more than ${bytesMax} bytes`);
+      }
       chunks.push(chunk.subarray(0, count));
     }
   } finally {
@@ -37,7 +41,9 @@ export function readTextIfExists(path: string): string | undefined {
   try {
     return readText(path);
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
+    if (hasCode(error, 'ENOENT')) {
+      return undefined;
+    }
     throw error;
   }
 }
@@ -53,7 +59,9 @@ function systemCall<T>(operation: string, path: string, call: () => T): T {
     return call();
   } catch (error) {
     const { code, errno } = error as NodeJS.ErrnoException;
-    if (errno === undefined) throw error;
+    if (errno === undefined) {
+      throw error;
+    }
     const problem = code === 'EISDIR' ? 'is a directory' : getSystemErrorMessage(errno);
     throw Object.assign(new Error(`${operation} ${path}: ${problem}`), { code });
   }

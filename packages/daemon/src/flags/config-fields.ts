@@ -41,20 +41,29 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
   const visit = (path: string, value: Json): void => {
     const field = ownValue(format.fields, path);
     if (field === undefined) {
-      for (const [key, inner] of Object.entries(value as JsonObject)) visit(`${path}.${key}`, inner);
+      for (const [key, inner] of Object.entries(value as JsonObject)) {
+        visit(`${path}.${key}`, inner);
+      }
       return;
     }
     paths.push(path);
     const shape = shapeOf(field, spec);
     const isDuration = shape === 'validDuration' || shape === 'nullableDuration';
     const isZero = value === '' || value === 0 || (isDuration && parseDuration(String(value)) === 0);
-    if (isZero && !field.keepsZero) return;
+    if (isZero && !field.keepsZero) {
+      return;
+    }
     if ('always' in field) {
-      if (isAsAlways(field, isDuration, value)) return;
+      if (isAsAlways(field, isDuration, value)) {
+        return;
+      }
       const problem = fixedProblem(field, value);
       const reason = field.always === null ? 'it is not supported' : `it is always ${JSON.stringify(field.always)}`;
-      if (problem === undefined) warnings.push(`field "${path}" has no effect: ${reason}`);
-      else problems.push(`invalid configuration: ${path} ${JSON.stringify(value)} ${problem}`);
+      if (problem === undefined) {
+        warnings.push(`field "${path}" has no effect: ${reason}`);
+      } else {
+        problems.push(`invalid configuration: ${path} ${JSON.stringify(value)} ${problem}`);
+      }
       return;
     }
     const texts = textsOf(field, value);
@@ -67,7 +76,9 @@ export function readFields(format: ConfigFormat, spec: FlagSpec, file: JsonObjec
       set.push({ path, field, texts });
     }
   };
-  for (const [key, value] of Object.entries(decode(format, spec, file, warnings))) visit(key, value);
+  for (const [key, value] of Object.entries(decode(format, spec, file, warnings))) {
+    visit(key, value);
+  }
   return { set, paths, warnings, problems };
 }
 
@@ -87,22 +98,38 @@ function decode({ fields, kind }: ConfigFormat, spec: FlagSpec, file: JsonObject
 }
 
 function shapeOf(field: FlagField | FixedField, spec: FlagSpec): Shape {
-  if (field.shape !== undefined) return field.shape;
+  if (field.shape !== undefined) {
+    return field.shape;
+  }
   if ('always' in field) {
-    if (typeof field.always === 'boolean') return 'boolean';
+    if (typeof field.always === 'boolean') {
+      return 'boolean';
+    }
     return typeof field.always === 'number' ? 'int32' : 'string';
   }
-  if (field.isFloat) return 'float';
+  if (field.isFloat) {
+    return 'float';
+  }
   const kind = field.isJoined ? 'string' : (spec[field.flag]?.kind ?? 'string');
-  if (kind === 'integer') return 'int32';
-  if (kind === 'duration') return 'validDuration';
-  if (kind !== 'list') return kind;
+  if (kind === 'integer') {
+    return 'int32';
+  }
+  if (kind === 'duration') {
+    return 'validDuration';
+  }
+  if (kind !== 'list') {
+    return kind;
+  }
   return field.separator === undefined ? ['string'] : { '*': field.values === 'bool' ? 'boolean' : 'string' };
 }
 
 function isAsAlways({ always }: FixedField, isDuration: boolean, value: Json): boolean {
-  if (isDuration) return parseDuration(String(value)) === parseDuration(String(always));
-  if (always === null) return typeof value === 'object' && Object.keys(value ?? {}).length === 0;
+  if (isDuration) {
+    return parseDuration(String(value)) === parseDuration(String(always));
+  }
+  if (always === null) {
+    return typeof value === 'object' && Object.keys(value ?? {}).length === 0;
+  }
   return jsonEqual(value, always);
 }
 
@@ -113,14 +140,22 @@ function fixedProblem({ choices, range, isStricter, lacks }: FixedField, value: 
   if (range !== undefined) {
     const [min, max = Number.POSITIVE_INFINITY] = range;
     const amount = typeof value === 'string' ? (parseDuration(value) ?? 0) : Number(value);
-    if (amount < min) return `must be ${min} or greater`;
-    if (amount > max) return `must be ${max} or less`;
+    if (amount < min) {
+      return `must be ${min} or greater`;
+    }
+    if (amount > max) {
+      return `must be ${max} or less`;
+    }
   }
   return isStricter?.(String(value)) ? whyRefused(lacks) : undefined;
 }
 
 function textsOf({ separator, item }: FlagField, value: Json): readonly string[] {
-  if (isList(value)) return value.map((each) => item?.toFlag(each as JsonObject) ?? String(each));
-  if (!isObject(value)) return [String(value)];
+  if (isList(value)) {
+    return value.map((each) => item?.toFlag(each as JsonObject) ?? String(each));
+  }
+  if (!isObject(value)) {
+    return [String(value)];
+  }
   return Object.entries(value).map(([key, each]) => `${key}${separator}${each}`);
 }

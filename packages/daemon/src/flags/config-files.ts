@@ -50,11 +50,15 @@ export function readConfigFiles(
   const load = (path: string, what: 'config' | 'dropin'): JsonObject => {
     try {
       const { fields, repeatedKeys } = decode(format, path, what === 'config', readBytes);
-      if (repeatedKeys !== undefined) warnings.push(`${path}: ${repeatedKeys.replace(/\s+/g, ' ')}`);
+      if (repeatedKeys !== undefined) {
+        warnings.push(`${path}: ${repeatedKeys.replace(/\s+/g, ' ')}`);
+      }
       // Types are checked for each file, so that the error names it.
       // In a drop-in, null removes a field.
       const values = what === 'dropin' ? (applyMergePatch({}, fields) as JsonObject) : fields;
-      for (const field of readFields(format, spec, values).paths) origins.set(field, path);
+      for (const field of readFields(format, spec, values).paths) {
+        origins.set(field, path);
+      }
       return fields;
     } catch (cause) {
       const failure = `failed to load ${format.owner} ${what} file, path: ${path}, error: ${messageOf(cause)}`;
@@ -87,12 +91,18 @@ export function readConfigFiles(
 function decode(format: ConfigFormat, path: string, isLenient: boolean, readBytes: ReadBytes) {
   const failure = `failed to read ${format.owner} config file "${path}", error`;
   const source = explaining(failure, () => readBytes(path, CONFIG_BYTES_MAX));
-  if (source.length === 0) throw new Error(`${format.owner} config file "${path}" was empty`);
+  if (source.length === 0) {
+    throw new Error(`${format.owner} config file "${path}" was empty`);
+  }
   // Upstream takes what begins like JSON for JSON, which has no comma at the end of an object.
-  if (/^\s*\{/.test(String(source))) JSON.parse(String(source));
+  if (/^\s*\{/.test(String(source))) {
+    JSON.parse(String(source));
+  }
   const { value, repeatedKeys } = format.parse(source);
   const fields = isObject(value as Json) ? (value as JsonObject) : {};
-  if (!isLenient) checkStrictly(repeatedKeys);
+  if (!isLenient) {
+    checkStrictly(repeatedKeys);
+  }
   checkKind(isLenient ? fields : pick(fields, 'apiVersion', 'kind'), { forms: [format] });
   return { fields, repeatedKeys };
 }
@@ -109,7 +119,9 @@ function withEmptiedMaps(format: ConfigFormat, merged: JsonObject, dropIn: JsonO
 function withAbsolutePaths(format: ConfigFormat, spec: FlagSpec, fields: JsonObject, folder: string): JsonObject {
   let result: Json = fields;
   for (const { path, field, texts } of readFields(format, spec, fields).set) {
-    if (!field.isPath || !texts[0]) continue;
+    if (!field.isPath || !texts[0]) {
+      continue;
+    }
     result = applyMergePatch(result, nested(path.split('.'), resolve(folder, texts[0])));
   }
   return result as JsonObject;

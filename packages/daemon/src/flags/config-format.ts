@@ -87,7 +87,9 @@ export function configurationOf(
   let configuration: Json = {};
   for (const [path, field] of Object.entries(fields)) {
     const value = 'always' in field ? field.always : fieldValue(field, spec, values[field.flag]);
-    if (value !== null) configuration = applyMergePatch(configuration, nested(path.split('.'), value));
+    if (value !== null) {
+      configuration = applyMergePatch(configuration, nested(path.split('.'), value));
+    }
   }
   return configuration as JsonObject;
 }
@@ -98,13 +100,25 @@ export function nested(keys: readonly string[], value: Json): Json {
 }
 
 function fieldValue(field: FlagField, spec: FlagSpec, value: FlagValue | undefined): Json {
-  if (typeof value === 'number' && spec[field.flag]?.kind === 'duration') return formatDuration(value);
-  if (field.isFloat && value !== undefined) return Number(value);
-  if (typeof value !== 'object') return value ?? null;
+  if (typeof value === 'number' && spec[field.flag]?.kind === 'duration') {
+    return formatDuration(value);
+  }
+  if (field.isFloat && value !== undefined) {
+    return Number(value);
+  }
+  if (typeof value !== 'object') {
+    return value ?? null;
+  }
   const { separator, item } = field;
-  if (field.isJoined) return value.join();
-  if (value.length === 0) return null;
-  if (separator === undefined) return item === undefined ? value : (value.map(item.toField) as Json);
+  if (field.isJoined) {
+    return value.join();
+  }
+  if (value.length === 0) {
+    return null;
+  }
+  if (separator === undefined) {
+    return item === undefined ? value : (value.map(item.toField) as Json);
+  }
   const pairs = value.map((pair) => pair.split(separator).map((text) => text.trim()));
   return Object.fromEntries(pairs.map(([key, text = '']) => [key, field.values === 'bool' ? text === 'true' : text]));
 }

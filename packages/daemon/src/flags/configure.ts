@@ -90,26 +90,37 @@ function applyFiles(
     const read = readConfigFiles(format, spec, paths, configurationOf(format, spec, current), readBytes);
     warnings.push(...read.warnings);
     problems.push(...read.problems);
-    for (const [path, file] of read.origins) origins.set(path, { file, path, names: [path] });
+    for (const [path, file] of read.origins) {
+      origins.set(path, { file, path, names: [path] });
+    }
     for (const { path, field, texts: ofFile } of read.set) {
       const { flag: name } = field;
       const flag = spec[name];
-      if (flag === undefined) throw new Error(`Field ${path} names the unknown flag --${name}`);
+      if (flag === undefined) {
+        throw new Error(`Field ${path} names the unknown flag --${name}`);
+      }
       const ofLine = texts.get(name);
       const fileWins = ofLine === undefined || format.overrides(name, current);
       const origin = origins.get(path);
       const aliases = name === GATES ? ofFile.map((text) => text.replace(/=.*/, '')) : [`--${name}`];
-      if (origin !== undefined && (fileWins || name === GATES))
+      if (origin !== undefined && (fileWins || name === GATES)) {
         origins.set(path, { ...origin, names: [path, ...aliases] });
-      else origins.delete(path);
+      } else {
+        origins.delete(path);
+      }
       const invalid: string[] = [];
       const value = parseValue(name, flag, ofFile, invalid);
-      if (name === GATES) texts.set(name, fileWins ? [...(ofLine ?? []), ...ofFile] : [...ofFile, ...ofLine]);
-      else if (!fileWins) {
-        if (!isDeepStrictEqual(value, current[name]))
+      if (name === GATES) {
+        texts.set(name, fileWins ? [...(ofLine ?? []), ...ofFile] : [...ofFile, ...ofLine]);
+      } else if (!fileWins) {
+        if (!isDeepStrictEqual(value, current[name])) {
           warnings.push(`field "${path}" has no effect: --${name}=${ofLine.join()} overrides it`);
-      } else if (invalid.length === 0) texts.set(name, ofFile);
-      else problems.push(...invalid.map((text) => text.replace(`--${name}`, `invalid configuration: ${path} ($&)`)));
+        }
+      } else if (invalid.length === 0) {
+        texts.set(name, ofFile);
+      } else {
+        problems.push(...invalid.map((text) => text.replace(`--${name}`, `invalid configuration: ${path} ($&)`)));
+      }
     }
     const validate = (gated: Gated) => format.validate?.(read.merged, current, gated) ?? [];
     return { warnings, origins: [...origins.values()], validate };

@@ -78,7 +78,9 @@ export function fixedValues({ ignored, refused, oneWay }: FixedFlags): FixedValu
 export function specOfFixed(flags: FixedFlags): FlagSpec {
   const flagOf = (value: FixedValues[string]): Flag => {
     const common = { optional: true, help: '' } as const;
-    if (typeof value === 'boolean') return { kind: 'boolean', ...common };
+    if (typeof value === 'boolean') {
+      return { kind: 'boolean', ...common };
+    }
     return { kind: typeof value === 'number' ? 'integer' : 'string', ...common };
   };
   return Object.fromEntries(Object.entries(fixedValues(flags)).map(([name, value]) => [name, flagOf(value)]));
@@ -99,7 +101,9 @@ export function checkFixed(flags: FixedFlags, values: Readonly<Record<string, un
   const problems = [...changed(refused), ...stricter].map(
     (name) => `--${name}=${values[name]} ${whyRefused(oneWay?.[name]?.lacks)}`,
   );
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
   return others.map((name) => `--${name}=${values[name]} has no effect`);
 }
 

@@ -88,7 +88,9 @@ export function givenFlags(
   const texts = collect(spec, argv, problems);
   for (const name of Object.keys(spec)) {
     const text = environment[`${environmentPrefix}_${name.replaceAll('-', '_').toUpperCase()}`];
-    if (text !== undefined && !texts.has(name)) texts.set(name, [text]);
+    if (text !== undefined && !texts.has(name)) {
+      texts.set(name, [text]);
+    }
   }
   return { texts, problems };
 }
@@ -100,13 +102,17 @@ export function flagValues<S extends FlagSpec>(spec: S, given: GivenFlags): Flag
   for (const [name, flag] of Object.entries(spec)) {
     const texts = given.texts.get(name);
     if (texts === undefined) {
-      if (flag.default === undefined && flag.optional !== true) problems.push(`--${name} is required: ${flag.help}`);
+      if (flag.default === undefined && flag.optional !== true) {
+        problems.push(`--${name} is required: ${flag.help}`);
+      }
       values[name] = flag.default;
     } else {
       values[name] = parseValue(name, flag, texts, problems);
     }
   }
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
   return values as FlagValues<S>;
 }
 
@@ -124,11 +130,15 @@ function collect(spec: FlagSpec, argv: readonly string[], problems: string[]): M
     if (flag === undefined) {
       problems.push(`Unknown flag --${name}`);
       // Skip its value, which would otherwise be reported as an unexpected argument.
-      if (equals === -1 && argv[index + 1]?.startsWith('--') === false) index++;
+      if (equals === -1 && argv[index + 1]?.startsWith('--') === false) {
+        index++;
+      }
       continue;
     }
     let text: string | undefined = equals === -1 ? undefined : argument.slice(equals + 1);
-    if (text === undefined && flag.kind === 'boolean') text = 'true';
+    if (text === undefined && flag.kind === 'boolean') {
+      text = 'true';
+    }
     if (text === undefined) {
       index++;
       text = argv[index];
@@ -156,18 +166,25 @@ export function parseValue(
       }
       return text;
     case 'boolean':
-      if (text !== 'true' && text !== 'false') problems.push(`--${name} is "${text}", must be true or false`);
+      if (text !== 'true' && text !== 'false') {
+        problems.push(`--${name} is "${text}", must be true or false`);
+      }
       return text === 'true';
     case 'integer': {
       const value = Number(text);
       const { min = Number.MIN_SAFE_INTEGER, max = Number.MAX_SAFE_INTEGER } = flag;
-      if (!/^-?\d+$/.test(text)) problems.push(`--${name} is "${text}", must be a whole number`);
-      else if (value < min || value > max) problems.push(`--${name} is ${text}, must be from ${min} to ${max}`);
+      if (!/^-?\d+$/.test(text)) {
+        problems.push(`--${name} is "${text}", must be a whole number`);
+      } else if (value < min || value > max) {
+        problems.push(`--${name} is ${text}, must be from ${min} to ${max}`);
+      }
       return value;
     }
     case 'duration': {
       const value = parseDuration(text);
-      if (value === undefined) problems.push(`--${name} is "${text}", must be a duration such as 10s or 1m30s`);
+      if (value === undefined) {
+        problems.push(`--${name} is "${text}", must be a duration such as 10s or 1m30s`);
+      }
       return value;
     }
     case 'list': {

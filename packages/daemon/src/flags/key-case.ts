@@ -24,11 +24,15 @@ export function foldKeyCase(
       names.every((name, index) => name.toLowerCase() === keys[index]?.toLowerCase()),
     );
     const index = field?.findIndex((name, each) => name !== keys[each]) ?? -1;
-    if (field === undefined || index === -1) continue;
+    if (field === undefined || index === -1) {
+      continue;
+    }
     const target = [...field, ...keys.slice(field.length)];
     const comesFirst = String(keys[index]) < String(field[index]);
     const inForce = valueAt(merged, field) === null ? current : merged;
-    if (comesFirst && valueAt(inForce, target)) continue;
+    if (comesFirst && valueAt(inForce, target)) {
+      continue;
+    }
     folded = applyMergePatch(folded, nested(keys.slice(0, index + 1), null));
     folded = applyMergePatch(folded, nested(target, value));
     warnings.push(`field "${keys.join('.')}" is read as "${target.join('.')}"`);
@@ -37,7 +41,9 @@ export function foldKeyCase(
 }
 
 function leavesOf(value: Json, keys: Keys): readonly (readonly [Keys, Json])[] {
-  if (!isObject(value)) return [[keys, value]];
+  if (!isObject(value)) {
+    return [[keys, value]];
+  }
   return Object.entries(value).flatMap(([key, inner = null]) => leavesOf(inner, [...keys, key]));
 }
 

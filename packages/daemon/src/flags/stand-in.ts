@@ -47,7 +47,9 @@ export function withUpstreamDefaults<S extends FlagSpec>(spec: S, standIn: Stand
   const defaults = { ...logging, ...standInOptionsOf(spec), ...standIn.defaults?.(given) };
   for (const [name, value] of Object.entries(defaults)) {
     const flag = spec[name];
-    if (flag === undefined) throw new Error(`${standIn.program} has a default for the unknown flag --${name}`);
+    if (flag === undefined) {
+      throw new Error(`${standIn.program} has a default for the unknown flag --${name}`);
+    }
     changed[name] = { ...flag, default: value } as Flag;
   }
   return { ...spec, ...changed };

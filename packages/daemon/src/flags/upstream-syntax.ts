@@ -35,7 +35,9 @@ export function translateArguments(
   environment: Environment,
 ): readonly string[] {
   const given = readArguments(program === 'etcd' ? etcdSyntax : pflagSyntax(program), spec, argv);
-  if (program === 'etcd') addEtcdVariables(spec, environment, given);
+  if (program === 'etcd') {
+    addEtcdVariables(spec, environment, given);
+  }
   return [...given].flatMap(([name, texts]) => {
     const flag = spec[name];
     // Go has no absent string: the empty one means that a flag is not set.
@@ -55,22 +57,32 @@ function readArguments(syntax: Syntax, spec: FlagSpec, argv: readonly string[]):
     }
     const { name, text: attached } = syntax.split(argument);
     const flag = Object.hasOwn(spec, name) ? spec[name] : undefined;
-    if (flag === undefined) throw syntax.unknown(name);
+    if (flag === undefined) {
+      throw syntax.unknown(name);
+    }
     const text = attached ?? (flag.kind === 'boolean' ? 'true' : rest.shift());
-    if (text === undefined) throw syntax.withoutValue(name);
+    if (text === undefined) {
+      throw syntax.withoutValue(name);
+    }
     const value = name === 'version' && text === 'raw' ? text : normalValue(flag, text);
-    if (value === undefined) throw syntax.invalid(name, flag, text);
+    if (value === undefined) {
+      throw syntax.invalid(name, flag, text);
+    }
     given.set(name, [...(given.get(name) ?? []), value]);
   }
   words.push(...rest);
   // Templates leave empty arguments.
-  if (words.some((word) => word !== '')) throw syntax.stray(words);
+  if (words.some((word) => word !== '')) {
+    throw syntax.stray(words);
+  }
   return given;
 }
 
 /** Go's strconv.ParseBool. */
 export function parseBoolean(text: string): boolean | undefined {
-  if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) return true;
+  if (['1', 't', 'T', 'true', 'TRUE', 'True'].includes(text)) {
+    return true;
+  }
   return ['0', 'f', 'F', 'false', 'FALSE', 'False'].includes(text) ? false : undefined;
 }
 
@@ -103,10 +115,18 @@ function pflagSyntax(program: string): Syntax {
     isKubelet ? new Error(`failed to parse kubelet flag: ${text}`) : new UsageError(`Error: ${text}`, 1);
   return {
     split(argument) {
-      if (/^--[-=]/.test(argument)) throw refuse(`bad flag syntax: ${argument}`);
-      if (argument.startsWith('-v')) return { name: 'v', text: argument.replace(/^-v=?/, '') || undefined };
-      if (argument === '-h') return { name: 'help', text: undefined };
-      if (!argument.startsWith('--')) throw refuse(`unknown shorthand flag: '${argument[1]}' in ${argument}`);
+      if (/^--[-=]/.test(argument)) {
+        throw refuse(`bad flag syntax: ${argument}`);
+      }
+      if (argument.startsWith('-v')) {
+        return { name: 'v', text: argument.replace(/^-v=?/, '') || undefined };
+      }
+      if (argument === '-h') {
+        return { name: 'help', text: undefined };
+      }
+      if (!argument.startsWith('--')) {
+        throw refuse(`unknown shorthand flag: '${argument[1]}' in ${argument}`);
+      }
       const { name, text } = splitAtEquals(argument);
       return { name: name.replaceAll('_', '-'), text };
     },
@@ -124,8 +144,9 @@ function pflagSyntax(program: string): Syntax {
 }
 
 function parseFailure(name: string, { kind }: Flag, text: string): string {
-  if (kind === 'duration')
+  if (kind === 'duration') {
     return `time: ${/^[\d.]+$/.test(text) ? 'missing unit in' : 'invalid'} duration ${quote(text)}`;
+  }
   const number = name === 'v' ? 'ParseUint' : 'ParseInt';
   return `strconv.${kind === 'boolean' ? 'ParseBool' : number}: parsing ${quote(text)}: invalid syntax`;
 }
@@ -154,12 +175,16 @@ function addEtcdVariables(spec: FlagSpec, environment: Environment, given: Map<s
     const variable = etcdVariable(name);
     const text = environment[variable];
     // Build scripts use ETCD_VERSION for the release that they download.
-    if (!text || name === 'version') continue;
+    if (!text || name === 'version') {
+      continue;
+    }
     if (given.has(name)) {
       throw new Error(`conflicting environment variable is shadowed by corresponding command-line flag: ${variable}`);
     }
     const value = normalValue(flag, text);
-    if (value === undefined) throw new Error(`invalid value ${quote(text)} for ${variable}: parse error`);
+    if (value === undefined) {
+      throw new Error(`invalid value ${quote(text)} for ${variable}: parse error`);
+    }
     given.set(name, [value]);
   }
 }

@@ -74,14 +74,20 @@ export interface Settings<S extends FlagSpec> extends Configured<S & typeof comm
 export async function readCommandLine<S extends FlagSpec>(daemon: CommandLine<S>): Promise<Settings<S> | undefined> {
   const argv = process.argv.slice(2);
   const standIn = asksForStandIn(givenFlags(standInFlags, argv, process.env)) ? daemon.standIn : undefined;
-  if (standIn !== undefined) nameProcess(standIn.program, argv);
+  if (standIn !== undefined) {
+    nameProcess(standIn.program, argv);
+  }
   try {
     const outcome = await readSettings(daemon, standIn, argv);
-    if (typeof outcome !== 'string') return outcome;
+    if (typeof outcome !== 'string') {
+      return outcome;
+    }
     process.stdout.write(outcome);
     // kubeadm and scripts parse the version on standard output, so it must be upstream's text and nothing else.
     const asksForVersion = daemon.standIn && argv.some((word) => VERSION_FLAG.test(word));
-    if (asksForVersion) process.stderr.write(`This is Wherry's ${daemon.standIn?.program}.\n`);
+    if (asksForVersion) {
+      process.stderr.write(`This is Wherry's ${daemon.standIn?.program}.\n`);
+    }
   } catch (error) {
     process.exitCode = report(daemon.name, standIn, error);
   }
@@ -131,7 +137,9 @@ export async function readSettings<S extends FlagSpec>(
     ...checkFixed(fixedFlags, flags),
     ...checkSettings(daemon, configured),
   ];
-  if (flags['check-flags'] === true) return warnings.map((warning) => `${name}: ${warning}\n`).join('');
+  if (flags['check-flags'] === true) {
+    return warnings.map((warning) => `${name}: ${warning}\n`).join('');
+  }
   return { ...configured, mitigations, warnings, flagTexts: flagTexts(spec, flags, fixedValues(fixedFlags)) };
 }
 
@@ -181,7 +189,10 @@ function report(name: string, standIn: StandIn | undefined, error: unknown): num
   }
   const err = inGoWording(problems.length === 1 ? problems.join() : `[${problems.join(', ')}]`);
   const logger = createLogger(name, 'info', systemClock, { isText: true });
-  if (standIn.program === 'etcd') logger.warn({ err }, 'failed to verify flags');
-  else logger.error({ err }, 'command failed');
+  if (standIn.program === 'etcd') {
+    logger.warn({ err }, 'failed to verify flags');
+  } else {
+    logger.error({ err }, 'command failed');
+  }
   return 1;
 }

@@ -7,7 +7,9 @@ import { findProgram, requireProgram } from './find-program.ts';
 
 function withFolders() {
   const root = mkdtempSync(join(tmpdir(), 'wherry-path-'));
-  for (const folder of ['bin', 'plain', 'nested/tool']) mkdirSync(join(root, folder), { recursive: true });
+  for (const folder of ['bin', 'plain', 'nested/tool']) {
+    mkdirSync(join(root, folder), { recursive: true });
+  }
   mkdirSync(join(root, 'closed'), { mode: 0 });
   onTestFinished(() => {
     rmdirSync(join(root, 'closed'));

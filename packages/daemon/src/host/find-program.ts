@@ -30,7 +30,9 @@ export function findSystemProgram(name: string, environment: Environment = proce
  */
 export function requireProgram(name: string, environment: Environment = process.env): string {
   const file = name.includes('/') ? name : findProgram(name, environment);
-  if (file === undefined) throw Object.assign(new Error(`${name} is not on the PATH`), { code: 'ENOENT' });
+  if (file === undefined) {
+    throw Object.assign(new Error(`${name} is not on the PATH`), { code: 'ENOENT' });
+  }
   return file;
 }
 
@@ -40,7 +42,9 @@ export function isExecutable(path: string): boolean {
     accessSync(path, constants.X_OK);
     return statSync(path).isFile();
   } catch (error) {
-    if (error instanceof Error && 'syscall' in error) return false;
+    if (error instanceof Error && 'syscall' in error) {
+      return false;
+    }
     throw error;
   }
 }

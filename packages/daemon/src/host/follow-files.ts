@@ -29,7 +29,9 @@ export function followFiles(files: FollowedFiles, host: Follower): void {
   let applied = files.texts;
   const reload = (): void => {
     const texts = files.paths.map(readText);
-    if (texts.every((text, index) => text === applied[index])) return;
+    if (texts.every((text, index) => text === applied[index])) {
+      return;
+    }
     files.apply(texts);
     applied = texts;
     logger.info({ name }, 'loaded changed certificate files');
@@ -59,7 +61,9 @@ export interface PemPair {
  */
 export function openKeyPair(purpose: string, certPath: string, keyPath: string): Followable<PemPair> {
   return open(purpose, [certPath, keyPath], ([cert = '', key = ''], name) => {
-    if (cert === '' || key === '') throw new Error(`missing content for serving cert "${name}"`);
+    if (cert === '' || key === '') {
+      throw new Error(`missing content for serving cert "${name}"`);
+    }
     explaining(name, () => loadKeyPair(cert, key));
     return { cert, key };
   });
@@ -72,7 +76,9 @@ export function openKeyPair(purpose: string, certPath: string, keyPath: string):
  */
 export function openBundle(purpose: string, path: string): Followable<string> {
   return open(purpose, [path], ([text = ''], name) => {
-    if (text === '') throw new Error(`missing content for CA bundle "${name}"`);
+    if (text === '') {
+      throw new Error(`missing content for CA bundle "${name}"`);
+    }
     explaining(`error loading CA bundle for "${name}"`, () => parseCertificates(text));
     return text;
   });

@@ -14,10 +14,14 @@ interface WithHandle {
  */
 export function closeOnReset(session: Http2Session): void {
   session.once('connect', (_, socket: Socket & WithHandle) => {
-    if (socket.destroyed) return;
+    if (socket.destroyed) {
+      return;
+    }
     const timer = setInterval(() => {
       const errno = socket._handle?.getpeername?.({}) ?? 0;
-      if (errno !== 0) socket.destroy(Object.assign(new Error('The connection was reset'), { code: 'ECONNRESET' }));
+      if (errno !== 0) {
+        socket.destroy(Object.assign(new Error('The connection was reset'), { code: 'ECONNRESET' }));
+      }
     }, CHECK_EVERY_MS);
     socket.once('close', () => clearInterval(timer));
   });

@@ -33,10 +33,14 @@ export function collectWhenIdle(collect: () => void, isPatient = false): void {
     const busy = performance.eventLoopUtilization(before).utilization;
     before = performance.eventLoopUtilization();
     const heapUsed = heapStatistics().used_heap_size;
-    if (heapUsed > (isPatient ? PATIENT_HEAP_BYTES_MAX : HEAP_BYTES_MAX)) return;
+    if (heapUsed > (isPatient ? PATIENT_HEAP_BYTES_MAX : HEAP_BYTES_MAX)) {
+      return;
+    }
     isLarge = heapUsed > HEAP_BYTES_MAX;
     const garbageBytesMin = isLarge ? heapUsed * LARGE_GARBAGE_RATIO_MIN : GARBAGE_BYTES_MIN;
-    if (busy > BUSY_RATIO_MAX || heapUsed < keptBytes + garbageBytesMin) return;
+    if (busy > BUSY_RATIO_MAX || heapUsed < keptBytes + garbageBytesMin) {
+      return;
+    }
     collect();
     keptBytes = heapStatistics().used_heap_size;
   };

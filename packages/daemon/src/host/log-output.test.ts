@@ -36,17 +36,22 @@ afterEach(() => {
 function nextWrites(...outcomes) {
   const { writeSync } = fs;
   const spy = vi.spyOn(fs, 'writeSync');
-  for (const outcome of outcomes)
+  for (const outcome of outcomes) {
     spy.mockImplementationOnce((file, bytes, offset) => {
-      if (typeof outcome === 'number') return writeSync(file, bytes, offset, outcome);
+      if (typeof outcome === 'number') {
+        return writeSync(file, bytes, offset, outcome);
+      }
       throw Object.assign(new Error(outcome), { code: outcome });
     });
+  }
   syncBuiltinESMExports();
 }
 
 test('lines that a full disk refuses are counted, and the next one begins a line', () => {
   nextWrites(2, 'ENOSPC', 'EIO');
-  for (const line of ['first', 'second', 'third', 'fourth']) output.write(`${line}\n`);
+  for (const line of ['first', 'second', 'third', 'fourth']) {
+    output.write(`${line}\n`);
+  }
   expect(readFileSync(path, 'utf8')).toBe('fi\nthird\nlog lines could not be written 2\nfourth\n');
 });
 

@@ -56,22 +56,30 @@ export class LogOutput {
     const lost = this.#lost;
     this.#lost = undefined;
     try {
-      if (this.#path !== undefined) this.#maintain(this.#path);
+      if (this.#path !== undefined) {
+        this.#maintain(this.#path);
+      }
       this.#writeAll(Buffer.from(this.#isMidLine ? `\n${line}` : line));
     } catch (error) {
       this.#lost = { lostLines: (lost?.lostLines ?? 0) + 1, reason: messageOf(error) };
       return;
     }
-    if (lost !== undefined) this.#report(lost, 'log lines could not be written');
+    if (lost !== undefined) {
+      this.#report(lost, 'log lines could not be written');
+    }
   }
 
   #maintain(path: string): void {
     const nowMs = this.#clock.monotonicMs();
     const { size, ino } = fstatSync(this.#descriptor);
     const isFull = size >= LOG_BYTES_MAX;
-    if (!isFull && nowMs - this.#lookedAtMs < LOOK_EVERY_MS) return;
+    if (!isFull && nowMs - this.#lookedAtMs < LOOK_EVERY_MS) {
+      return;
+    }
     this.#lookedAtMs = nowMs;
-    if (!this.#reopenIfGone(path, ino) && isFull) this.#rotate(path);
+    if (!this.#reopenIfGone(path, ino) && isFull) {
+      this.#rotate(path);
+    }
   }
 
   /**
@@ -81,13 +89,19 @@ export class LogOutput {
   #reopenIfGone(path: string, inode: number): boolean {
     let reopened: number;
     try {
-      if (statSync(path, { throwIfNoEntry: false })?.ino === inode) return false;
+      if (statSync(path, { throwIfNoEntry: false })?.ino === inode) {
+        return false;
+      }
       reopened = openSync(path, 'a', 0o600);
     } catch (error) {
-      if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'ENOSPC', 'EMFILE')) return false;
+      if (hasCode(error, 'ENOENT', 'ENOTDIR', 'EISDIR', 'EACCES', 'ENOSPC', 'EMFILE')) {
+        return false;
+      }
       throw error;
     }
-    if (this.#descriptor !== this.#inherited) closeSync(this.#descriptor);
+    if (this.#descriptor !== this.#inherited) {
+      closeSync(this.#descriptor);
+    }
     this.#descriptor = reopened;
     this.#isMidLine = false;
     this.#report({ path }, 'the log was removed or renamed, and continues in this file');
@@ -101,7 +115,9 @@ export class LogOutput {
         this.#isMidLine = bytes[written - 1] !== NEWLINE;
       } catch (error) {
         // EAGAIN means that the pipe is full, because its reader is slow.
-        if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
+        if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') {
+          throw error;
+        }
         blockThread(PIPE_WAIT_MS);
       }
     }
@@ -119,7 +135,9 @@ export class LogOutput {
     // The file is truncated even if the copy failed, so that the limit holds.
     ftruncateSync(this.#descriptor);
     this.#isMidLine = false;
-    if (problem !== undefined) this.#report({ reason: problem }, 'the older lines of this log could not be kept');
+    if (problem !== undefined) {
+      this.#report({ reason: problem }, 'the older lines of this log could not be kept');
+    }
   }
 }
 

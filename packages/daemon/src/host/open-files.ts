@@ -43,7 +43,9 @@ export function guardOpenFiles({ clock, logger, scope }: { clock: Clock; logger:
       closeSync(lowestFree);
       return lowestFree >= limit - Math.min(RESERVED_MAX, limit * RESERVED_SHARE_MAX);
     } catch (error) {
-      if (!isOutOfFiles(error)) throw error;
+      if (!isOutOfFiles(error)) {
+        throw error;
+      }
       return true;
     }
   };

@@ -50,13 +50,17 @@ export function createLogger(
 
 /** For the log, in the place of an error that is no bug: its stack trace would only hide its message. */
 export function withoutStack(error: unknown): unknown {
-  if (!(error instanceof Error) || levelOfFailure(error) === 'error') return error;
+  if (!(error instanceof Error) || levelOfFailure(error) === 'error') {
+    return error;
+  }
   return omit(serializeError(error) as Record<string, unknown>, 'stack');
 }
 
 /** pino appends the message of every cause, also of one that the error quotes already. */
 export function serializeError(error: unknown): unknown {
-  if (typeof error === 'string') return inGoWording(error);
+  if (typeof error === 'string') {
+    return inGoWording(error);
+  }
   return error instanceof Error ? { ...stdSerializers.err(error), message: inGoWording(describeError(error)) } : error;
 }
 
@@ -65,9 +69,13 @@ function filters(clock: Clock, omitsPlans: boolean): NonNullable<LoggerOptions['
   return {
     logMethod(args, write, level) {
       const [fields, message] = args as [LogFields, string];
-      if (omitsPlans && (message === 'plan' || message === WAIT_MESSAGE)) return;
+      if (omitsPlans && (message === 'plan' || message === WAIT_MESSAGE)) {
+        return;
+      }
       const admitted = limit.admitLine(level >= WARNING, fields, message, clock.monotonicMs());
-      if (admitted !== undefined) write.call(this, admitted, message);
+      if (admitted !== undefined) {
+        write.call(this, admitted, message);
+      }
     },
   };
 }

@@ -18,10 +18,14 @@ export function addProcessMetrics(registry: Registry): void {
       collect() {
         try {
           const value = read();
-          if (value !== undefined) this.set(value);
+          if (value !== undefined) {
+            this.set(value);
+          }
         } catch (error) {
           // The gauge keeps its last value: the other metrics are needed most at such a time.
-          if (!isOutOfFiles(error)) throw error;
+          if (!isOutOfFiles(error)) {
+            throw error;
+          }
         }
       },
     });
@@ -61,7 +65,9 @@ function statusBytes(field: string): number | undefined {
 }
 
 function openFiles(): number | undefined {
-  if (process.platform !== 'linux') return undefined;
+  if (process.platform !== 'linux') {
+    return undefined;
+  }
   // Reading the directory uses one descriptor itself.
   return readdirSync('/proc/self/fd').length - 1;
 }

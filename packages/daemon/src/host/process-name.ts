@@ -6,5 +6,7 @@ const NAME_FILE = '/proc/self/comm';
 export function nameProcess(program: string, args: readonly string[]): void {
   process.title = [program, ...args].join(' ');
   // On Linux the title's first 15 characters have also become the name, with the start of the arguments.
-  if (existsSync(NAME_FILE)) writeFileSync(NAME_FILE, program);
+  if (existsSync(NAME_FILE)) {
+    writeFileSync(NAME_FILE, program);
+  }
 }

@@ -29,14 +29,18 @@ export function readProcStat(folder: string): readonly string[] | undefined {
     return text.slice(text.lastIndexOf(')') + 2).split(' ');
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
-    if (code === 'ENOENT' || code === 'ESRCH') return undefined;
+    if (code === 'ENOENT' || code === 'ESRCH') {
+      return undefined;
+    }
     throw error;
   }
 }
 
 function readProc(pid: number): ProcessInfo | undefined {
   const fields = readProcStat(`/proc/${pid}`);
-  if (fields === undefined) return undefined;
+  if (fields === undefined) {
+    return undefined;
+  }
   const state = fields[STAT_FIELD.state] ?? '';
   const startTime = fields[STAT_FIELD.startTime] ?? '';
   const threads = Number(fields[STAT_FIELD.threads]);
@@ -55,7 +59,9 @@ function readPs(pid: number): ProcessInfo | undefined {
     const [, state = 'Z', cpuTime = '', startTime = ''] = /^(\S)\S*\s+(\S+)\s+(.*)$/.exec(text) ?? [];
     return state === 'Z' ? undefined : { startTime, state, cpuTime };
   } catch (error) {
-    if (error instanceof Error && 'status' in error && error.status === 1) return undefined;
+    if (error instanceof Error && 'status' in error && error.status === 1) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -68,7 +68,9 @@ export interface Daemon<S extends FlagSpec> extends CommandLine<S> {
  */
 export function runDaemon<const S extends FlagSpec>(daemon: Daemon<S>): void {
   void readCommandLine(daemon).then((settings) => {
-    if (settings !== undefined) run(daemon, settings);
+    if (settings !== undefined) {
+      run(daemon, settings);
+    }
   });
 }
 
@@ -78,7 +80,9 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   const isText = flags['logging-format'] === 'text';
   const level = verbosity >= 4 ? 'debug' : (daemon.logLevel?.(flags) ?? 'info');
   const logger = createLogger(daemon.name, level, systemClock, { isText, omitsPlans: isText && verbosity < 2 });
-  for (const warning of warnings) logger.warn({}, warning);
+  for (const warning of warnings) {
+    logger.warn({}, warning);
+  }
   const crash = (error: unknown, message: string): never => {
     logger.error({ err: error }, message);
     process.exit(1);
@@ -86,7 +90,9 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   const scope = new Scope(daemon.name, logger, (work, error) => crash(error, `${work} failed`));
   let ending = false;
   const exit = (code: number, reason: string): void => {
-    if (ending) return;
+    if (ending) {
+      return;
+    }
     ending = true;
     logger.info({ reason, code }, 'stopping');
     setTimeout(
@@ -96,14 +102,20 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
     const startedMs = systemClock.monotonicMs();
     void scope.close().then(() => {
       // The last lines and the errors are all that many readers see, so the cause of a failure is both.
-      if (code === FATAL_EXIT_CODE) logger.fatal?.({}, reason);
-      else if (code !== 0) logger.error({}, reason);
-      else logger.info({ code, tookMs: Math.round(systemClock.monotonicMs() - startedMs) }, 'stopped');
+      if (code === FATAL_EXIT_CODE) {
+        logger.fatal?.({}, reason);
+      } else if (code !== 0) {
+        logger.error({}, reason);
+      } else {
+        logger.info({ code, tookMs: Math.round(systemClock.monotonicMs() - startedMs) }, 'stopped');
+      }
       process.exit(code);
     });
   };
   const restart = (reason: string): void => {
-    if (ending) return;
+    if (ending) {
+      return;
+    }
     logger.info({ reason }, 'starting anew');
     process.execve?.(process.execPath, [process.execPath, ...process.execArgv, ...process.argv.slice(1)], process.env);
     exit(1, reason);
@@ -116,9 +128,13 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   const metrics = createMetrics();
   addProcessMetrics(metrics.registry);
   const version = versionInfo(platformName(), process.version);
-  if (daemon.hasBuildInfo) registerBuildInfo(metrics, version);
+  if (daemon.hasBuildInfo) {
+    registerBuildInfo(metrics, version);
+  }
   const isComponent = daemon.standIn !== undefined && !daemon.readsFeatureGates;
-  if (isComponent) registerFeatureGates(metrics, daemon.name, flags['feature-gates'] as string[]);
+  if (isComponent) {
+    registerFeatureGates(metrics, daemon.name, flags['feature-gates'] as string[]);
+  }
   const faultSocket = flags['enable-fault-injection'] as string | undefined;
   const faultFolder = flags['fault-records'] as string | undefined;
   const faults =
@@ -142,19 +158,27 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   };
   leaveWebAssemblyUnoptimized();
   collectWhenIdle(collectGarbage, daemon.cachesPods === true);
-  if (daemon.cachesPods !== undefined) limitHeapGrowth();
+  if (daemon.cachesPods !== undefined) {
+    limitHeapGrowth();
+  }
   guardOpenFiles({ clock: systemClock, logger, scope });
   // Process-wide, like the thread pool it protects: every socket without its own `lookup` uses this.
   Object.assign(dns, { lookup: sharedLookup(dns.lookup, systemClock) });
-  if (daemon.hasBuildInfo) logger.info({ version: KUBERNETES_VERSION }, 'Starting');
+  if (daemon.hasBuildInfo) {
+    logger.info({ version: KUBERNETES_VERSION }, 'Starting');
+  }
   const onStarted = (): void => {
     if (daemon.notifiesSystemd && process.env['NOTIFY_SOCKET'] && !ending) {
       notifySystemd('READY=1').catch((error: unknown) => logger.error({ err: error }, 'cannot notify systemd'));
     }
   };
   daemon.start(flags, host).then(onStarted, (error: unknown) => {
-    if (ending) return;
-    if (daemon.standIn?.program !== 'etcd') crash(withoutStack(error), 'command failed');
+    if (ending) {
+      return;
+    }
+    if (daemon.standIn?.program !== 'etcd') {
+      crash(withoutStack(error), 'command failed');
+    }
     logger.fatal?.({ err: withoutStack(error) }, 'discovery failed');
     process.exit(1);
   });
@@ -165,7 +189,9 @@ function registerFeatureGates(metrics: Metrics, daemon: string, items: readonly 
     'name',
     'stage',
   ]);
-  for (const { isOn, ...labels } of gateStates(daemon, items)) gauge.set(labels, isOn ? 1 : 0);
+  for (const { isOn, ...labels } of gateStates(daemon, items)) {
+    gauge.set(labels, isOn ? 1 : 0);
+  }
 }
 
 function enableFaultInjection(
@@ -178,7 +204,9 @@ function enableFaultInjection(
   const registry = new FaultRegistry(systemClock, systemRandom);
   // For a sender that has only a shell. A process that has not got this far ignores the signal.
   process.on('SIGWINCH', () => registry.refresh());
-  if (folder !== undefined) registry.follow(faultRecordsIn(folder, basename(socket, '.sock'), logger), logger);
+  if (folder !== undefined) {
+    registry.follow(faultRecordsIn(folder, basename(socket, '.sock'), logger), logger);
+  }
   const kinds = new Set<FaultKind>(['link', 'clock', ...(daemon.faultKinds ?? [])]);
   scope.run('fault server', async () => {
     const close = await startFaultServer({ socket, registry, kinds, daemon: daemon.name, logger });

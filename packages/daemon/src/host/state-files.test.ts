@@ -47,7 +47,9 @@ test('a failed write leaves the old file and nothing else, and names the file', 
 
 test("a killed process's draft is removed, and a running one's is not", async () => {
   const dead = execFileSync('sh', ['-c', 'echo $$'], { encoding: 'utf8' }).trim();
-  for (const pid of [dead, process.ppid]) writeFileSync(join(folder, `.other.wherry-${pid}-1.tmp`), 'half');
+  for (const pid of [dead, process.ppid]) {
+    writeFileSync(join(folder, `.other.wherry-${pid}-1.tmp`), 'half');
+  }
   await writeAtomically(join(folder, 'file'), 'new');
   expect(readdirSync(folder).sort()).toEqual([`.other.wherry-${process.ppid}-1.tmp`, 'file']);
 });

@@ -26,10 +26,14 @@ export async function writeAtomically(path: string, contents: Contents, mode = 0
     const created = await makeFolders(folder, 0o700);
     // A rename would replace a device or a pipe.
     const existing = await stat(path).catch(unlessMissing);
-    if (existing !== undefined && !existing.isFile()) throw new Error('it is not a regular file');
+    if (existing !== undefined && !existing.isFile()) {
+      throw new Error('it is not a regular file');
+    }
     await removeAbandonedDrafts(folder);
     await writeDraft(draft, contents, mode, () => renameDurably(draft, path));
-    if (created !== undefined) await syncCreatedFolders(folder, created);
+    if (created !== undefined) {
+      await syncCreatedFolders(folder, created);
+    }
   } catch (cause) {
     const { code, message } = cause as NodeJS.ErrnoException;
     const error = new Error(`Cannot write ${path}: ${message}`, { cause });
@@ -62,8 +66,11 @@ async function writeDraft(draft: string, contents: Contents, mode: number, commi
   await rm(draft, { force: true });
   await using file = await open(draft, 'wx', mode);
   try {
-    if (typeof contents === 'function') await contents(file);
-    else await file.writeFile(contents);
+    if (typeof contents === 'function') {
+      await contents(file);
+    } else {
+      await file.writeFile(contents);
+    }
     await file.sync();
     // Linux refuses to execute a file that is open for writing.
     await file.close();
@@ -78,7 +85,9 @@ async function writeDraft(draft: string, contents: Contents, mode: number, commi
 async function removeAbandonedDrafts(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {
     const pid = /^\..*\.wherry-(\d+)-\d+\.tmp$/.exec(name)?.[1];
-    if (pid !== undefined && !isAlive(Number(pid))) await rm(join(folder, name), { force: true });
+    if (pid !== undefined && !isAlive(Number(pid))) {
+      await rm(join(folder, name), { force: true });
+    }
   }
 }
 
@@ -101,11 +110,15 @@ async function syncFolder(path: string): Promise<void> {
   await using folder = await open(path);
   await folder.sync().catch((error: NodeJS.ErrnoException) => {
     // Some shared file systems cannot sync a folder.
-    if (error.code !== 'EINVAL' && error.code !== 'ENOTSUP') throw error;
+    if (error.code !== 'EINVAL' && error.code !== 'ENOTSUP') {
+      throw error;
+    }
   });
 }
 
 function unlessMissing(error: NodeJS.ErrnoException): undefined {
-  if (error.code !== 'ENOENT') throw error;
+  if (error.code !== 'ENOENT') {
+    throw error;
+  }
   return undefined;
 }

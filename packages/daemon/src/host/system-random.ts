@@ -8,8 +8,12 @@ const RANDOM_INT_MAX = 2 ** 48 - 1;
 export const systemRandom: Random = {
   next: () => randomInt(0x1_0000_0000) / 0x1_0000_0000,
   integer: (maxExclusive) => {
-    if (maxExclusive <= 1) return 0;
-    if (maxExclusive <= RANDOM_INT_MAX) return randomInt(maxExclusive);
+    if (maxExclusive <= 1) {
+      return 0;
+    }
+    if (maxExclusive <= RANDOM_INT_MAX) {
+      return randomInt(maxExclusive);
+    }
     return Number(randomBytes(8).readBigUInt64BE() % BigInt(maxExclusive));
   },
   uuid: () => randomUUID(),

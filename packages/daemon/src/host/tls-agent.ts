@@ -34,7 +34,9 @@ export class TlsAgent extends Agent {
     const socket = super.createConnection(resuming) as TLSSocket;
     socket.once('close', (hadError) => {
       // The session may be the cause.
-      if (hadError) this.#sessions.delete(name);
+      if (hadError) {
+        this.#sessions.delete(name);
+      }
     });
     const keep = (session: TrustedSession): void => setNewest(this.#sessions, name, session, this.#sessionsMax);
     return this.#tls.verify(socket, options.host ?? '', { offered, keep });

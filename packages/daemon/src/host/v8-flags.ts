@@ -14,11 +14,15 @@ function changeFlags(flags: string, defaults: string): void {
   setFlags(flags);
   changed.set(flags, defaults);
   Reflect.set(globalThis, Symbol.for('wherry.withDefaultV8Flags'), <T>(work: () => T): T => {
-    for (const each of changed.values()) setFlags(each);
+    for (const each of changed.values()) {
+      setFlags(each);
+    }
     try {
       return work();
     } finally {
-      for (const each of changed.keys()) setFlags(each);
+      for (const each of changed.keys()) {
+        setFlags(each);
+      }
     }
   });
 }
@@ -50,8 +54,12 @@ export function limitHeapGrowth(): void {
   const steps = [...HEAP_GROWTH];
   const timer = setInterval(() => {
     const [next] = steps;
-    if (next === undefined) return clearInterval(timer);
-    if (heapStatistics().used_heap_size < next.fromBytes) return;
+    if (next === undefined) {
+      return clearInterval(timer);
+    }
+    if (heapStatistics().used_heap_size < next.fromBytes) {
+      return;
+    }
     steps.shift();
     changeFlags(next.flags, next.defaults);
   }, HEAP_CHECK_MS).unref();

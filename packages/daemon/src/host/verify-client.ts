@@ -31,11 +31,15 @@ const UNTRUSTED_MS = 1_000;
 
 /** The client's certificate, verified against a CA bundle (PEM). Ask for each request: a connection can outlive it. */
 export function clientCertificate(socket: Socket, authority: string | undefined): ClientCertificate {
-  if (!authority || !(socket instanceof TLSSocket)) return { kind: 'none' };
+  if (!authority || !(socket instanceof TLSSocket)) {
+    return { kind: 'none' };
+  }
   const ofSocket = getOrInsert(results, socket, () => new Map());
   const known = ofSocket.get(authority);
   const nowMs = systemClock.now();
-  if (known !== undefined && nowMs <= known.untilMs) return known.certificate;
+  if (known !== undefined && nowMs <= known.untilMs) {
+    return known.certificate;
+  }
   const certificate = verified(socket, authority, nowMs);
   ofSocket.set(authority, {
     certificate,
@@ -48,7 +52,9 @@ function verified(socket: TLSSocket, authority: string, nowMs: number): ClientCe
   try {
     const chain = verifyPeer(socket, authority, undefined, nowMs) ?? [];
     const [leaf] = chain;
-    if (leaf === undefined) return { kind: 'none' };
+    if (leaf === undefined) {
+      return { kind: 'none' };
+    }
     const fingerprint = createHash('sha256').update(leaf.raw).digest('hex');
     return {
       kind: 'trusted',

@@ -71,7 +71,9 @@ export class TlsClient {
   constructor(settings: TlsSettings, context: Pick<ConnectionOptions, 'minVersion' | 'ecdhCurve'> = {}) {
     const { ca, tlsServerName = '' } = settings;
     // The bundle is parsed now, so that a bad one is reported before the first connection.
-    if (ca) poolOf(ca);
+    if (ca) {
+      poolOf(ca);
+    }
     this.#settings = settings;
     this.#context = context;
     this.options = {
@@ -101,7 +103,9 @@ export class TlsClient {
    */
   open(host: string, create: (options: SocketOptions) => TLSSocket): TLSSocket {
     const source = this.#settings.certificateSource;
-    if (source === undefined) return this.verify(create(this.options), host);
+    if (source === undefined) {
+      return this.verify(create(this.options), host);
+    }
     let options: SocketOptions;
     try {
       options = this.#optionsWith(source.pairFor(host));
@@ -132,7 +136,9 @@ export class TlsClient {
       }
       this.open(target.hostname, (options) => {
         const socket = build(options)(target, done);
-        if (socket instanceof TLSSocket) return socket;
+        if (socket instanceof TLSSocket) {
+          return socket;
+        }
         throw new Error(`Cannot verify ${target.hostname}: the connector gave no socket`);
       });
     };
@@ -144,13 +150,17 @@ export class TlsClient {
    * @param resumption without it no session is kept, as in client-go
    */
   verify(socket: TLSSocket, host: string, resumption?: Resumption): TLSSocket {
-    if (this.#settings.insecureSkipTlsVerify) return socket;
+    if (this.#settings.insecureSkipTlsVerify) {
+      return socket;
+    }
     // Node and undici would resume a session also after its certificate has expired.
     socket.removeAllListeners('session');
     const emit = socket.emit.bind(socket) as (...event: unknown[]) => boolean;
     // A listener could not keep the event from the other listeners.
     socket.emit = (event: string | symbol, ...values: unknown[]): boolean => {
-      if (event !== 'secureConnect') return emit(event, ...values);
+      if (event !== 'secureConnect') {
+        return emit(event, ...values);
+      }
       // A resumed session has no certificates to verify.
       const resumed = socket.isSessionReused() ? resumption?.offered : undefined;
       const verdict = resumed ?? this.#verdict(socket, host);
@@ -161,7 +171,9 @@ export class TlsClient {
       }
       Reflect.deleteProperty(socket, 'emit');
       const { expiresAtMs } = verdict;
-      if (resumption !== undefined) socket.on('session', (bytes) => resumption.keep({ bytes, expiresAtMs }));
+      if (resumption !== undefined) {
+        socket.on('session', (bytes) => resumption.keep({ bytes, expiresAtMs }));
+      }
       return emit(event, ...values);
     };
     return socket;
@@ -179,10 +191,14 @@ export class TlsClient {
     const { ca = '', caSource, tlsServerName } = this.#settings;
     try {
       const chain = verifyPeer(socket, caSource?.() ?? ca, tlsServerName || host, systemClock.now());
-      if (chain === undefined) return { problem: 'tls: received empty certificates message' };
+      if (chain === undefined) {
+        return { problem: 'tls: received empty certificates message' };
+      }
       return { expiresAtMs: expiryOf(chain) };
     } catch (error) {
-      if (error instanceof PeerKeyError) return { problem: error.message };
+      if (error instanceof PeerKeyError) {
+        return { problem: error.message };
+      }
       return { problem: `tls: failed to verify certificate: ${messageOf(error)}` };
     }
   }
@@ -193,7 +209,9 @@ function failIfAsked(socket: TLSSocket, error: unknown): TLSSocket {
   const emit = socket.emit.bind(socket) as (...event: unknown[]) => boolean;
   socket.emit = (event: string | symbol, ...values: unknown[]): boolean => {
     // A server names signature algorithms only in its request for a certificate.
-    if (event !== 'secureConnect' || socket.getSharedSigalgs().length === 0) return emit(event, ...values);
+    if (event !== 'secureConnect' || socket.getSharedSigalgs().length === 0) {
+      return emit(event, ...values);
+    }
     socket.destroy(new Error(messageOf(error)));
     return false;
   };

@@ -57,7 +57,9 @@ function belowKeyOf(bits) {
 /** A leaf and `count` intermediates below `top`. */
 function lineBelow(top, count) {
   const line = [top];
-  for (let index = 0; index < count; index++) line.unshift(authority(`ca-${index}`, line[0]));
+  for (let index = 0; index < count; index++) {
+    line.unshift(authority(`ca-${index}`, line[0]));
+  }
   return sending(issue('ann', line[0]), ...line.slice(0, -1));
 }
 
@@ -187,7 +189,9 @@ describe('a client', () => {
       const { ask, seen, server } = await listen(pair);
       server.setSecureContext({ ...serverOptions(pair), maxVersion });
       const agent = agentOf({ ca: root.cert });
-      for (let count = 0; count < 3; count++) await ask(agent);
+      for (let count = 0; count < 3; count++) {
+        await ask(agent);
+      }
       expect(seen.clients.map(({ isResumed }) => isResumed)).toEqual([false, true, true]);
       advanceClock(DAY_MS / 2);
       await expect(ask(agent)).rejects.toThrow('certificate has expired or is not yet valid');

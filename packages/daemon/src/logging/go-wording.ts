@@ -35,7 +35,9 @@ interface ConnectionError extends NodeJS.ErrnoException {
 /** Why a connection failed, for a caller that puts the address before it. */
 export function connectionMessage(error: unknown): string {
   const { code = '' }: Partial<ConnectionError> = error instanceof Error ? error : {};
-  if (code === 'ETIMEDOUT') return 'i/o timeout';
+  if (code === 'ETIMEDOUT') {
+    return 'i/o timeout';
+  }
   const isOfNetwork = ['ECONNREFUSED', 'EHOSTUNREACH', 'ENETUNREACH'].includes(code);
   return isOfNetwork ? `connect: ${connectFailures[code]}` : (otherFailures[code] ?? messageOf(error));
 }
@@ -43,7 +45,9 @@ export function connectionMessage(error: unknown): string {
 /** Why a connection failed, with its address. */
 export function goErrorText(error: unknown): string {
   const { code = '', address, port, hostname }: Partial<ConnectionError> = error instanceof Error ? error : {};
-  if (code === 'ENOTFOUND' && hostname !== undefined) return `dial tcp: lookup ${hostname}: no such host`;
+  if (code === 'ENOTFOUND' && hostname !== undefined) {
+    return `dial tcp: lookup ${hostname}: no such host`;
+  }
   if (code in connectFailures && address !== undefined && port !== undefined) {
     return `dial tcp ${formatHostPort(address, port)}: connect: ${connectFailures[code]}`;
   }
@@ -55,7 +59,9 @@ export function inGoWording(text: string): string {
   return text
     .replace(/\bconnect (E[A-Z]+) (\S*[^\s:,;)"])/g, (whole, code: string, address: string) => {
       const failure = connectFailures[code];
-      if (failure === undefined) return whole;
+      if (failure === undefined) {
+        return whole;
+      }
       return `dial ${address.startsWith('/') ? 'unix' : 'tcp'} ${address}: connect: ${failure}`;
     })
     .replace(/\blisten EADDRINUSE: address already in use (\S*:\d+)/g, 'listen tcp $1: bind: address already in use')

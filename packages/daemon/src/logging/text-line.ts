@@ -24,17 +24,23 @@ const bugs: readonly unknown[] = ['TypeError', 'RangeError', 'ReferenceError'];
  */
 export function textLine(line: string, pid: number): string {
   const record = parseRecord(line);
-  if (record === undefined) return line;
+  if (record === undefined) {
+    return line;
+  }
   return record.component === 'store' ? etcdLine(record) : klogLine(record, pid);
 }
 
 function parseRecord(line: string): LogRecord | undefined {
-  if (!/^\{"level":\d+,"time":"/.test(line)) return undefined;
+  if (!/^\{"level":\d+,"time":"/.test(line)) {
+    return undefined;
+  }
   try {
     return JSON.parse(line);
   } catch (error) {
     // A full disk leaves parts of lines.
-    if (error instanceof SyntaxError) return undefined;
+    if (error instanceof SyntaxError) {
+      return undefined;
+    }
     throw error;
   }
 }
@@ -62,7 +68,9 @@ function etcdLine(record: LogRecord): string {
 /** The error comes first, as its message alone. */
 function fieldsOf({ err, ...record }: LogRecord, errorName: string): Record<string, unknown> {
   const fields = Object.fromEntries(Object.entries(record).filter(([name]) => !headerFields.has(name)));
-  if (err === undefined || err === null) return fields;
+  if (err === undefined || err === null) {
+    return fields;
+  }
   const { type, message = err, stack } = err as Readonly<Record<string, unknown>>;
   const trace = stack !== undefined && bugs.includes(type) ? { stacktrace: stack } : {};
   return { [errorName]: message, ...fields, ...trace };

@@ -11,7 +11,9 @@ const name = { kind: 'silence', reason: 'r' };
 
 test('logWait leaves out a short wait and an endless one', () => {
   const { waits, logger } = recorder();
-  for (const ms of [5, 1_000.4, Number.POSITIVE_INFINITY]) logWait(logger, { ...name, ms });
+  for (const ms of [5, 1_000.4, Number.POSITIVE_INFINITY]) {
+    logWait(logger, { ...name, ms });
+  }
   expect(waits).toEqual([{ ...name, ms: 1_000, leftMs: 0 }]);
 });
 
@@ -25,7 +27,9 @@ test('a countdown is logged once, and again only if it is stopped before its end
   const { waits, logger } = recorder();
   let nowMs = 0;
   const countdowns = new Countdowns(logger, { monotonicMs: () => nowMs });
-  for (const key of ['a', 'a', 'b']) countdowns.start({ ...name, key, ms: 9_000, leftMs: 5_000 });
+  for (const key of ['a', 'a', 'b']) {
+    countdowns.start({ ...name, key, ms: 9_000, leftMs: 5_000 });
+  }
   nowMs = 2_000;
   countdowns.stop('a');
   nowMs = 6_000;

@@ -27,12 +27,14 @@ export function parseSaved(text: string, prefix: ChainPrefix): IptablesRules {
     if (line.startsWith('*')) {
       table = { chains: new Map(), jumps: [] };
       tables.set(line.slice(1), table);
-    } else if (line.startsWith(':') && isOwnAt(line, 1)) table.chains.set(line.slice(1, line.indexOf(' ')), []);
-    else if (line.startsWith('-A ') && isOwnAt(line, 3)) {
+    } else if (line.startsWith(':') && isOwnAt(line, 1)) {
+      table.chains.set(line.slice(1, line.indexOf(' ')), []);
+    } else if (line.startsWith('-A ') && isOwnAt(line, 3)) {
       const end = line.indexOf(' ', 3);
       table.chains.get(line.slice(3, end))?.push(line.slice(end + 1));
-    } else if (line.startsWith('-A ') && prefixes.some((own) => line.includes(` -j ${own}`)))
+    } else if (line.startsWith('-A ') && prefixes.some((own) => line.includes(` -j ${own}`))) {
       table.jumps.push(line.slice(3));
+    }
   }
   return tables;
 }

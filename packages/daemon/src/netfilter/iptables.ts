@@ -46,7 +46,9 @@ export class IptablesChains {
     const known = this.#applied;
     this.#applied = undefined;
     const script = restoreScript(known ?? (await this.#read()), wanted);
-    if (script !== '') await this.#call('restore', ['-w', `${LOCK_WAIT_SECONDS}`, '--noflush'], script);
+    if (script !== '') {
+      await this.#call('restore', ['-w', `${LOCK_WAIT_SECONDS}`, '--noflush'], script);
+    }
     this.#applied = wanted;
   }
 
@@ -54,7 +56,9 @@ export class IptablesChains {
   async isIntact(): Promise<boolean> {
     const known = this.#applied;
     this.#applied = undefined;
-    if (known === undefined || !isComplete(await this.#read(), known)) return false;
+    if (known === undefined || !isComplete(await this.#read(), known)) {
+      return false;
+    }
     this.#applied = known;
     return true;
   }
@@ -65,7 +69,9 @@ export class IptablesChains {
     try {
       await this.write(new Map());
     } catch (error) {
-      if (!(error instanceof IptablesError && error.isUnavailable)) throw error;
+      if (!(error instanceof IptablesError && error.isUnavailable)) {
+        throw error;
+      }
     }
   }
 
@@ -76,7 +82,9 @@ export class IptablesChains {
   async #call(verb: 'save' | 'restore', flags: readonly string[], input?: string): Promise<string> {
     const program = `${this.#program}-${verb}`;
     const result = await this.#run([program, ...flags], input);
-    if (result.code !== 0) throw new IptablesError(program, result);
+    if (result.code !== 0) {
+      throw new IptablesError(program, result);
+    }
     return result.stdout;
   }
 }
@@ -104,15 +112,21 @@ export async function findIptables(
         try {
           await chains.write(rules);
           // iptables-nft does not print a table that also holds rules written by nft.
-          if (!(await chains.isIntact())) throw new IptablesError(variant, UNREADABLE);
+          if (!(await chains.isIntact())) {
+            throw new IptablesError(variant, UNREADABLE);
+          }
         } finally {
           await chains.remove();
         }
       }
       return variant;
     } catch (error) {
-      if (!(error instanceof IptablesError)) throw error;
-      if (!refusal.isInstalled && error.refusal.isInstalled) refusal = error.refusal;
+      if (!(error instanceof IptablesError)) {
+        throw error;
+      }
+      if (!refusal.isInstalled && error.refusal.isInstalled) {
+        refusal = error.refusal;
+      }
     }
   }
   return refusal;
@@ -131,7 +145,9 @@ export async function removeIptablesChains(
       await new IptablesChains(run, variant, family, prefix).remove().catch((error: Error) => failures.push(error));
     }
   }
-  if (failures.length > 0) throw new AggregateError(failures, failures[0]?.message);
+  if (failures.length > 0) {
+    throw new AggregateError(failures, failures[0]?.message);
+  }
 }
 
 async function otherBackend(run: RunCommand, variant: IptablesVariant): Promise<IptablesVariant> {

@@ -6,9 +6,13 @@ import { isUnavailable, type Refusal, type RunCommand, refusalOf } from './run-c
  * @throws if nft rejects them; nothing is applied then
  */
 export async function loadNft(run: RunCommand, commands: readonly string[]): Promise<void> {
-  if (commands.length === 0) return;
+  if (commands.length === 0) {
+    return;
+  }
   const result = await run(['nft', '-f', '-'], `${commands.join('\n')}\n`);
-  if (result.code !== 0) throw new Error(refusalOf('nft', result).reason);
+  if (result.code !== 0) {
+    throw new Error(refusalOf('nft', result).reason);
+  }
 }
 
 /**
@@ -23,7 +27,9 @@ export async function nftRefusal(run: RunCommand, commands: readonly string[]): 
 /** The tables of this network namespace; none without nft. */
 export async function nftTables(run: RunCommand): Promise<ReadonlySet<string>> {
   const result = await run(['nft', 'list', 'tables']);
-  if (result.code !== 0 && !isUnavailable(result)) throw new Error(refusalOf('nft', result).reason);
+  if (result.code !== 0 && !isUnavailable(result)) {
+    throw new Error(refusalOf('nft', result).reason);
+  }
   return new Set([...result.stdout.matchAll(/^table (.+)$/gm)].map(([, name = '']) => name));
 }
 
@@ -46,7 +52,9 @@ export async function isNftTableIntact(run: RunCommand, table: string, expected:
   const terse = expected.filledSets.length === 0 ? ['-t'] : [];
   const { code, stdout } = await run(['nft', '-a', ...terse, 'list', 'table', ...table.split(' ')]);
   // Some versions of nft cannot print everything that they can load.
-  if (code !== 0) return (await nftTables(run)).has(table);
+  if (code !== 0) {
+    return (await nftTables(run)).has(table);
+  }
   const rules = stdout.match(/^\t\t.* # handle \d+$/gm)?.length ?? 0;
   const filled = new Set(
     [...stdout.matchAll(/^\t(?:set|map) (\S+) \{.*\n(?:\t\t.*\n)*?\t\telements = /gm)].map(([, name]) => name),

@@ -45,7 +45,9 @@ export function commandRunner(prefix: readonly string[] = []): RunCommand {
     } finally {
       overdue.removeEventListener('abort', abandon);
       const isRunning = child.exitCode === null && child.signalCode === null;
-      if (child.pid !== undefined && isRunning) process.kill(-child.pid, 'SIGKILL');
+      if (child.pid !== undefined && isRunning) {
+        process.kill(-child.pid, 'SIGKILL');
+      }
     }
   };
 }
@@ -69,7 +71,9 @@ export interface Refusal {
 const REASON_CHARACTERS_MAX = 300;
 
 export function refusalOf(program: string, result: CommandResult): Refusal {
-  if (isNotInstalled(result)) return { isInstalled: false, reason: `${program} is not installed` };
+  if (isNotInstalled(result)) {
+    return { isInstalled: false, reason: `${program} is not installed` };
+  }
   const lines = result.stderr.split('\n').map((line) => line.trim());
   // Keep the error and the command that nft echoes, but not the underline.
   const details = lines.filter((line) => !/^[\s^~]*$/.test(line)).slice(0, 2);

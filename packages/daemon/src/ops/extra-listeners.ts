@@ -16,7 +16,9 @@ export async function openExtraListeners(
   try {
     for (const address of addresses) {
       const listener = createServer(socket, (connection) => server.emit('connection', connection));
-      if (connectionsMax !== undefined) listener.maxConnections = connectionsMax;
+      if (connectionsMax !== undefined) {
+        listener.maxConnections = connectionsMax;
+      }
       await new Promise<void>((resolve, reject) => listener.once('error', reject).listen(address, resolve));
       listeners.push(listener);
     }

@@ -75,10 +75,14 @@ export class Health {
     excluded: readonly string[] = [],
   ): Promise<{ readonly status: number; readonly body: string } | undefined> {
     const [, probe = '', ...rest] = path.split('/');
-    if (!['healthz', 'livez', 'readyz'].includes(probe)) return undefined;
+    if (!['healthz', 'livez', 'readyz'].includes(probe)) {
+      return undefined;
+    }
     const checks = this.#checksOf(probe);
     // The name of a check may have slashes.
-    if (rest.length > 0) return answerOne(checks.get(rest.join('/')));
+    if (rest.length > 0) {
+      return answerOne(checks.get(rest.join('/')));
+    }
     const lines: string[] = [];
     let failed = false;
     for (const [name, check] of checks) {
@@ -93,9 +97,12 @@ export class Health {
       lines.push(problem === undefined ? `[+]${name} ok` : `[-]${name} failed: ${reason}`);
     }
     const unknown = [...new Set(excluded)].filter((name) => !checks.has(name)).map((name) => JSON.stringify(name));
-    if (unknown.length > 0)
+    if (unknown.length > 0) {
       lines.push(`warn: some health checks cannot be excluded: no matches for ${unknown.sort().join()}`);
-    if (!failed && !verbose) return { status: 200, body: 'ok' };
+    }
+    if (!failed && !verbose) {
+      return { status: 200, body: 'ok' };
+    }
     return {
       status: failed ? 500 : 200,
       body: `${lines.join('\n')}\n${probe} check ${failed ? 'failed' : 'passed'}\n`,
@@ -103,13 +110,17 @@ export class Health {
   }
 
   #checksOf(probe: string): ReadonlyMap<string, HealthCheck> {
-    if (probe === 'livez') return this.#live;
+    if (probe === 'livez') {
+      return this.#live;
+    }
     return new Map([...this.#live, ...this.#ready, ...(probe === 'readyz' ? this.#readyzOnly : [])]);
   }
 }
 
 async function answerOne(check: HealthCheck | undefined): ReturnType<Health['answer']> {
-  if (check === undefined) return { status: 404, body: '404 page not found\n' };
+  if (check === undefined) {
+    return { status: 404, body: '404 page not found\n' };
+  }
   const problem = await runCheck(check);
   return problem === undefined
     ? { status: 200, body: 'ok' }

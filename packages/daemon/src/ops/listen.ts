@@ -16,7 +16,9 @@ export function listenOn(
     // The server removes its socket by this path when it closes.
     server.once('close', () => short?.[Symbol.dispose]());
     server.once('error', (cause) => {
-      if (!server.listening) short?.[Symbol.dispose]();
+      if (!server.listening) {
+        short?.[Symbol.dispose]();
+      }
       reject(new Error(`Cannot listen on ${where}: ${cause.message}`, { cause }));
     });
     const address = short === undefined ? options : { ...options, path: short.path };
@@ -38,7 +40,9 @@ export function closerOf(server: Server): () => Promise<void> {
   return () =>
     new Promise((resolve) => {
       server.close(() => resolve());
-      for (const socket of sockets) socket.destroy();
+      for (const socket of sockets) {
+        socket.destroy();
+      }
     });
 }
 
@@ -48,7 +52,9 @@ export function closerOf(server: Server): () => Promise<void> {
  */
 export function parseBindAddress(flag: string, text: string): HostPort {
   const address = parseHostPort(text, 0);
-  if (address === undefined) throw new Error(`--${flag} is "${text}", must be HOST:PORT`);
+  if (address === undefined) {
+    throw new Error(`--${flag} is "${text}", must be HOST:PORT`);
+  }
   return address;
 }
 

@@ -34,7 +34,9 @@ export function createMetrics(): Metrics {
     onSeriesRemoval(registry, (isGone) => {
       for (const { labels, value } of library.store.values()) {
         const isCounting = metric instanceof Gauge && value !== 0;
-        if (!isCounting && isGone(labels, library.name)) library.remove(labels);
+        if (!isCounting && isGone(labels, library.name)) {
+          library.remove(labels);
+        }
       }
     });
     return metric;

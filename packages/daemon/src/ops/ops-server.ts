@@ -63,7 +63,9 @@ export async function startOpsServer(options: OpsServerOptions): Promise<OpsServ
   const listener = listenerOf(options);
   const { host, port, tls } = options;
   const server: Server = tls ? tlsServer(tls, listener) : createServer(listener);
-  if (tls?.alsoPlain) acceptPlain(server, options.refuse === undefined ? () => true : isLoopback);
+  if (tls?.alsoPlain) {
+    acceptPlain(server, options.refuse === undefined ? () => true : isLoopback);
+  }
   const close = closerOf(server);
   const address = await listenOn(server, { port, host: listenHost(host) }, formatHostPort(host, port));
   return { address, close };
@@ -94,7 +96,9 @@ type Handling = Omit<OpsServerOptions, 'host' | 'port' | 'tls'>;
 function listenerOf(options: Handling): RequestListener {
   return (request, response) => {
     handle(options, request, response).catch((error: unknown) => {
-      if (!response.headersSent) response.writeHead(500);
+      if (!response.headersSent) {
+        response.writeHead(500);
+      }
       response.end(messageOf(error));
     });
   };
@@ -124,8 +128,11 @@ function acceptPlain(server: Server, isAllowed: (socket: Socket) => boolean): vo
       // A timeout of 0 removes the timer and this listener.
       socket.setTimeout(0, drop);
       socket.unshift(first);
-      if (first[0] === TLS_HANDSHAKE) startTls();
-      else server.emit('secureConnection', socket);
+      if (first[0] === TLS_HANDSHAKE) {
+        startTls();
+      } else {
+        server.emit('secureConnection', socket);
+      }
     });
   });
 }

@@ -10,7 +10,9 @@ import { closerOf, listenOn } from './listen.ts';
 export async function listenOnPrivateSocket(server: Server, path: string): Promise<() => Promise<void>> {
   const close = closerOf(server);
   // A killed process leaves its socket. Any other file stays, and listening fails.
-  if (lstatSync(path, { throwIfNoEntry: false })?.isSocket()) await rm(path, { force: true });
+  if (lstatSync(path, { throwIfNoEntry: false })?.isSocket()) {
+    await rm(path, { force: true });
+  }
   await listenOn(server, { path });
   await chmod(path, 0o600);
   return close;

@@ -33,8 +33,12 @@ export function nodeProfiles(clock: Clock): Profiles {
   let isProfiling = false;
 
   async function cpuProfile(seconds: number): Promise<ProfileAnswer> {
-    if (seconds > SECONDS_MAX) return answer(400, 'text/plain', `profile duration exceeds ${SECONDS_MAX} seconds\n`);
-    if (isProfiling) return answer(500, 'text/plain', 'Could not enable CPU profiling: cpu profiling already in use\n');
+    if (seconds > SECONDS_MAX) {
+      return answer(400, 'text/plain', `profile duration exceeds ${SECONDS_MAX} seconds\n`);
+    }
+    if (isProfiling) {
+      return answer(500, 'text/plain', 'Could not enable CPU profiling: cpu profiling already in use\n');
+    }
     const session = new (process.getBuiltinModule('node:inspector/promises').Session)();
     session.connect();
     isProfiling = true;

@@ -27,7 +27,9 @@ export class QuickCounter {
     onSeriesRemoval(registry, (isGone) => {
       for (const [key, { labels, count }] of this.#series) {
         const isCounting = type === 'gauge' && (count.value ?? 0) !== 0;
-        if (!isCounting && isGone(labels, name)) this.#series.delete(key);
+        if (!isCounting && isGone(labels, name)) {
+          this.#series.delete(key);
+        }
       }
     });
   }

@@ -7,7 +7,9 @@ it('is written as any other histogram', async () => {
   const histogram = new QuickHistogram(registry, 'quick_seconds', 'how long', [0.1, 1]);
   const get = histogram.labels({ verb: 'get' });
   histogram.labels({ verb: 'never' });
-  for (const seconds of [0.1, 0.5, 0.25, 7]) get.observe(seconds);
+  for (const seconds of [0.1, 0.5, 0.25, 7]) {
+    get.observe(seconds);
+  }
   expect(await registry.metrics()).toBe(`# HELP quick_seconds how long
 # TYPE quick_seconds histogram
 quick_seconds_bucket{verb="get",le="0.1"} 1

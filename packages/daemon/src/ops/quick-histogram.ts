@@ -25,7 +25,9 @@ class Series implements Observer {
   observe(seconds: number): void {
     const { bounds, counts } = this;
     let bucket = 0;
-    while (bucket < bounds.length && seconds > (bounds[bucket] ?? 0)) bucket += 1;
+    while (bucket < bounds.length && seconds > (bounds[bucket] ?? 0)) {
+      bucket += 1;
+    }
     counts[bucket] = (counts[bucket] ?? 0) + 1;
     this.sum += seconds;
   }
@@ -44,7 +46,11 @@ export class QuickHistogram {
     const get = async () => ({ name, help, type: 'histogram', values: this.#values(name), aggregator: 'sum' });
     registry.registerMetric({ name, get } as never);
     onSeriesRemoval(registry, (isGone) => {
-      for (const [key, { labels }] of this.#series) if (isGone(labels, name)) this.#series.delete(key);
+      for (const [key, { labels }] of this.#series) {
+        if (isGone(labels, name)) {
+          this.#series.delete(key);
+        }
+      }
     });
   }
 
@@ -62,7 +68,9 @@ export class QuickHistogram {
         return { metricName: `${name}_bucket`, labels: { ...labels, le }, value: total };
       });
       // As upstream, a series without observations is omitted.
-      if (total === 0) return [];
+      if (total === 0) {
+        return [];
+      }
       return [
         ...buckets,
         { metricName: `${name}_sum`, labels, value: sum },
@@ -74,7 +82,9 @@ export class QuickHistogram {
 
 /** Formats a bucket bound as Go does (`1e+06`), because dashboards select buckets by this text. */
 function boundText(bound: number | undefined): string {
-  if (bound === undefined) return '+Inf';
+  if (bound === undefined) {
+    return '+Inf';
+  }
   const isPlain = bound === 0 || (bound >= 1e-4 && bound < 1e6);
   return isPlain ? String(bound) : bound.toExponential().replace(/(?<=[+-])\d$/, '0$&');
 }
@@ -82,7 +92,9 @@ function boundText(bound: number | undefined): string {
 /** Multiplies as Prometheus' ExponentialBuckets does, so that the bounds have the same rounding errors. */
 export function exponentialBuckets(start: number, factor: number, count: number): readonly number[] {
   const bounds: number[] = [];
-  for (let bound = start; bounds.length < count; bound *= factor) bounds.push(bound);
+  for (let bound = start; bounds.length < count; bound *= factor) {
+    bounds.push(bound);
+  }
   return bounds;
 }
 

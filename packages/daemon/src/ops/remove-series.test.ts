@@ -11,8 +11,12 @@ it('removes series of every kind of metric, and those of a gauge once they are 0
   const histograms = [metrics.histogram('c', 'help', [], ['name']), new QuickHistogram(registry, 'd', 'help', [])];
   const gauges = [metrics.gauge('e', 'help', ['name']), new QuickCounter(registry, 'f', 'help', 'gauge')];
   for (const name of ['gone', 'kept']) {
-    for (const metric of [...counters, ...gauges]) metric.labels({ name }).inc();
-    for (const histogram of histograms) histogram.labels({ name }).observe(1);
+    for (const metric of [...counters, ...gauges]) {
+      metric.labels({ name }).inc();
+    }
+    for (const histogram of histograms) {
+      histogram.labels({ name }).observe(1);
+    }
   }
   const metricsOf = async (name: string) => {
     removeSeries(registry, (labels) => labels['name'] === 'gone');
@@ -20,6 +24,8 @@ it('removes series of every kind of metric, and those of a gauge once they are 0
     return [...new Set(lines.map((line) => line[0]))].join('');
   };
   expect([await metricsOf('gone'), await metricsOf('kept')]).toEqual(['ef', 'abcdef']);
-  for (const gauge of gauges) gauge.labels({ name: 'gone' }).inc(-1);
+  for (const gauge of gauges) {
+    gauge.labels({ name: 'gone' }).inc(-1);
+  }
   expect(await metricsOf('gone')).toBe('');
 });

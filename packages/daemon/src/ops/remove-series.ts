@@ -17,5 +17,7 @@ export function onSeriesRemoval(registry: Registry, remove: (isGone: IsGone) => 
  * and count it down.
  */
 export function removeSeries(registry: Registry, isGone: IsGone): void {
-  for (const remove of removers.get(registry) ?? []) remove(isGone);
+  for (const remove of removers.get(registry) ?? []) {
+    remove(isGone);
+  }
 }

@@ -19,10 +19,14 @@ export interface SocketPath extends Disposable {
  * @throws when that directory is missing, or the socket's own name is too long
  */
 export function shortSocketPath(path: string): SocketPath {
-  if (Buffer.byteLength(path) <= PATH_BYTES_MAX || !existsSync(DESCRIPTORS)) return { path, [Symbol.dispose]() {} };
+  if (Buffer.byteLength(path) <= PATH_BYTES_MAX || !existsSync(DESCRIPTORS)) {
+    return { path, [Symbol.dispose]() {} };
+  }
   const names = resolve(path).split('/');
   const first = names.findIndex((_, index) => Buffer.byteLength(names.slice(index).join('/')) <= RELATIVE_BYTES_MAX);
-  if (first === -1) throw new Error(`Cannot use the socket ${path}: its name exceeds ${RELATIVE_BYTES_MAX} bytes`);
+  if (first === -1) {
+    throw new Error(`Cannot use the socket ${path}: its name exceeds ${RELATIVE_BYTES_MAX} bytes`);
+  }
   const directory = openSync(`${names.slice(0, first).join('/')}/`, constants.O_RDONLY | constants.O_DIRECTORY);
   const open = new DisposableStack();
   open.adopt(directory, closeSync);

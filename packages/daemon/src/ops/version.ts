@@ -42,7 +42,9 @@ export function registerBuildInfo(metrics: Metrics, version: VersionInfo): void 
 
 /** What `--version` prints. With `--version=raw` it has all fields, in Go's syntax. */
 export function versionText(version: VersionInfo, isRaw: boolean): string {
-  if (!isRaw) return `Kubernetes ${version.gitVersion}`;
+  if (!isRaw) {
+    return `Kubernetes ${version.gitVersion}`;
+  }
   const fields = Object.entries(version).map(
     ([name, value]) => `${name.charAt(0).toUpperCase()}${name.slice(1)}:${JSON.stringify(value)}`,
   );

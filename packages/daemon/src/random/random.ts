@@ -16,7 +16,9 @@ const NAME_ALPHABET = 'bcdfghjklmnpqrstvwxz2456789';
 /** A suffix for generated names, as `generateName` makes it. */
 export function randomSuffix(random: Random, length = 5): string {
   let suffix = '';
-  for (let i = 0; i < length; i++) suffix += NAME_ALPHABET[random.integer(NAME_ALPHABET.length)];
+  for (let i = 0; i < length; i++) {
+    suffix += NAME_ALPHABET[random.integer(NAME_ALPHABET.length)];
+  }
   return suffix;
 }
 
@@ -63,9 +65,15 @@ function randomUuid(next: () => number): string {
   for (let at = 0; at < 16; at++) {
     let byte = Math.floor(next() * 256);
     // RFC 9562 puts the version, 4, into byte 6, and the variant into byte 8.
-    if (at === 6) byte = (byte & 0x0f) | 0x40;
-    if (at === 8) byte = (byte & 0x3f) | 0x80;
-    if (at === 4 || at === 6 || at === 8 || at === 10) text += '-';
+    if (at === 6) {
+      byte = (byte & 0x0f) | 0x40;
+    }
+    if (at === 8) {
+      byte = (byte & 0x3f) | 0x80;
+    }
+    if (at === 4 || at === 6 || at === 8 || at === 10) {
+      text += '-';
+    }
     text += HEX_BYTES[byte];
   }
   return text;

@@ -4,6 +4,8 @@ export async function allSettledOrThrow<const T extends readonly Promise<unknown
 ): Promise<{ readonly [K in keyof T]: Awaited<T[K]> }> {
   const results = await Promise.allSettled(work);
   const failed = results.find((result) => result.status === 'rejected');
-  if (failed !== undefined) throw failed.reason;
+  if (failed !== undefined) {
+    throw failed.reason;
+  }
   return Promise.all(work) as Promise<{ readonly [K in keyof T]: Awaited<T[K]> }>;
 }

@@ -8,7 +8,9 @@ function reloading(everyMs: number) {
   const clock = new VirtualClock();
   const state = { clock, problem: 'cut' as string | undefined, reports: [] as string[] };
   const reload = () => {
-    if (state.problem !== undefined) throw new Error(state.problem);
+    if (state.problem !== undefined) {
+      throw new Error(state.problem);
+    }
   };
   const report = (error) => state.reports.push(error.message);
   keepReloading({ name: 'test', everyMs, reload, report }, { clock, scope: new Scope('test', silentLogger) });

@@ -29,14 +29,18 @@ export function keepReloading(reloading: Reloading, { clock, scope }: { clock: C
     const message = messageOf(error);
     const lasting = failure?.message === message ? failure : undefined;
     const nowMs = clock.monotonicMs();
-    if (lasting !== undefined && nowMs < lasting.dueAtMs) return;
+    if (lasting !== undefined && nowMs < lasting.dueAtMs) {
+      return;
+    }
     const backoffMs = lasting === undefined ? firstBackoffMs : Math.min(2 * lasting.backoffMs, BACKOFF_MS_MAX);
     failure = { message, backoffMs, dueAtMs: nowMs + backoffMs };
     reloading.report(error);
   };
 
   const waitMs = (): number => {
-    if (failure === undefined) return everyMs;
+    if (failure === undefined) {
+      return everyMs;
+    }
     const untilDueMs = Math.max(1, failure.dueAtMs - clock.monotonicMs());
     return Math.min(everyMs, untilDueMs);
   };

@@ -10,7 +10,9 @@ export class KeyedMutex {
     try {
       return await now;
     } finally {
-      if (this.#last.get(key) === now) this.#last.delete(key);
+      if (this.#last.get(key) === now) {
+        this.#last.delete(key);
+      }
     }
   }
 }

@@ -43,12 +43,16 @@ export class Scope {
 
   /** Starts `work` now. Its failure goes to `onFailure`, unless the scope is closing already. */
   run(work: string, fn: (signal: AbortSignal) => Promise<void> | void): void {
-    if (this.signal.aborted) return;
+    if (this.signal.aborted) {
+      return;
+    }
     const done = (async () => {
       try {
         await fn(this.signal);
       } catch (error) {
-        if (!this.signal.aborted) this.#onFailure(work, error);
+        if (!this.signal.aborted) {
+          this.#onFailure(work, error);
+        }
       }
     })();
     this.#running.add(done);
@@ -58,7 +62,9 @@ export class Scope {
   /** A scope that closes with this one, or earlier. */
   child(name: string, onFailure?: OnFailure): Scope {
     const child = new Scope(`${this.#name}/${name}`, this.#logger, onFailure ?? this.#onFailure);
-    if (this.signal.aborted) void child.close();
+    if (this.signal.aborted) {
+      void child.close();
+    }
     this.#children.add(child);
     child.onClose(() => {
       this.#children.delete(child);

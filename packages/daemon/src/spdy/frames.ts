@@ -34,25 +34,34 @@ export class FrameReader {
     let bytes = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
     for (;;) {
       if (this.#data !== undefined) {
-        if (bytes.length === 0) break;
+        if (bytes.length === 0) {
+          break;
+        }
         const payload = bytes.subarray(0, this.#data.left);
         bytes = bytes.subarray(payload.length);
         yield this.#part(this.#data, payload);
         continue;
       }
-      if (bytes.length < HEAD_BYTES) break;
+      if (bytes.length < HEAD_BYTES) {
+        break;
+      }
       const length = bytes.readUIntBE(5, 3);
       if ((bytes[0] ?? 0) < 0x80) {
         const data = { streamId: bytes.readUInt32BE(0), fin: ((bytes[4] ?? 0) & FLAG_FIN) !== 0, left: length };
         bytes = bytes.subarray(HEAD_BYTES);
-        if (length === 0) yield this.#part(data, bytes.subarray(0, 0));
-        else this.#data = data;
+        if (length === 0) {
+          yield this.#part(data, bytes.subarray(0, 0));
+        } else {
+          this.#data = data;
+        }
         continue;
       }
       if (length > CONTROL_BYTES_MAX) {
         throw new SpdyError(`a control frame of ${length} bytes; at most ${CONTROL_BYTES_MAX} are accepted`);
       }
-      if (bytes.length < HEAD_BYTES + length) break;
+      if (bytes.length < HEAD_BYTES + length) {
+        break;
+      }
       const frame = control(bytes.subarray(0, HEAD_BYTES + length));
       bytes = bytes.subarray(HEAD_BYTES + length);
       yield frame;
@@ -64,23 +73,31 @@ export class FrameReader {
   #part(data: { readonly streamId: number; readonly fin: boolean; left: number }, payload: Buffer): Frame {
     data.left -= payload.length;
     const last = data.left === 0;
-    if (last) this.#data = undefined;
+    if (last) {
+      this.#data = undefined;
+    }
     return { kind: 'data', streamId: data.streamId, payload, fin: last && data.fin };
   }
 }
 
 function control(bytes: Buffer): Frame {
   const version = bytes.readUInt16BE(0) & 0x7fff;
-  if (version !== VERSION) throw new SpdyError(`SPDY version ${version}; only ${VERSION} is supported`);
+  if (version !== VERSION) {
+    throw new SpdyError(`SPDY version ${version}; only ${VERSION} is supported`);
+  }
   const fin = ((bytes[4] ?? 0) & FLAG_FIN) !== 0;
   const payload = bytes.subarray(HEAD_BYTES);
   const id = (): number => {
-    if (payload.length < 4) throw new SpdyError('a control frame is too short');
+    if (payload.length < 4) {
+      throw new SpdyError('a control frame is too short');
+    }
     return payload.readUInt32BE(0) & ID_MASK;
   };
   switch (bytes.readUInt16BE(2)) {
     case types.synStream:
-      if (payload.length < 10) throw new SpdyError('a SYN_STREAM frame is too short');
+      if (payload.length < 10) {
+        throw new SpdyError('a SYN_STREAM frame is too short');
+      }
       return { kind: 'synStream', streamId: id(), fin, headers: payload.subarray(10) };
     case types.synReply:
     case types.headers:
@@ -109,7 +126,9 @@ function controlFrame(type: number, flags: number, payload: Buffer): Buffer {
 
 function numbers(...values: readonly number[]): Buffer {
   const bytes = Buffer.alloc(4 * values.length);
-  for (const [index, value] of values.entries()) bytes.writeUInt32BE(value, 4 * index);
+  for (const [index, value] of values.entries()) {
+    bytes.writeUInt32BE(value, 4 * index);
+  }
   return bytes;
 }
 

@@ -49,32 +49,44 @@ function collectOutput(
     const settle = (error?: Error | null): void => {
       stream.off('data', onData);
       stream.off('error', settle);
-      if (error == null) resolve(Buffer.concat(parts));
-      else reject(new SpdyError(`bad header block: ${error.message}`, { cause: error }));
+      if (error == null) {
+        resolve(Buffer.concat(parts));
+      } else {
+        reject(new SpdyError(`bad header block: ${error.message}`, { cause: error }));
+      }
     };
     const onData = (part: Buffer): void => {
       parts.push(part);
       length += part.length;
-      if (length > CONTROL_BYTES_MAX) settle(new Error(`more than ${CONTROL_BYTES_MAX} bytes`));
+      if (length > CONTROL_BYTES_MAX) {
+        settle(new Error(`more than ${CONTROL_BYTES_MAX} bytes`));
+      }
     };
     stream.on('data', onData);
     stream.once('error', settle);
     // A destroyed stream would never call back.
-    if (stream.destroyed) settle(new Error('the connection is closed'));
-    else work(settle);
+    if (stream.destroyed) {
+      settle(new Error('the connection is closed'));
+    } else {
+      work(settle);
+    }
   });
 }
 
 function parse(bytes: Buffer): Headers {
   let offset = 0;
   const number = (): number => {
-    if (offset + 4 > bytes.length) throw new SpdyError('a header block is too short');
+    if (offset + 4 > bytes.length) {
+      throw new SpdyError('a header block is too short');
+    }
     offset += 4;
     return bytes.readUInt32BE(offset - 4);
   };
   const text = (): string => {
     const length = number();
-    if (offset + length > bytes.length) throw new SpdyError('a header block is too short');
+    if (offset + length > bytes.length) {
+      throw new SpdyError('a header block is too short');
+    }
     offset += length;
     return bytes.toString('utf8', offset - length, offset);
   };

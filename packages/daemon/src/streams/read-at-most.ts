@@ -11,7 +11,9 @@ export async function readAtMost(
   let sizeBytes = 0;
   for await (const chunk of stream) {
     sizeBytes += chunk.length;
-    if (sizeBytes > bytesMax) throw new Error(tooLong);
+    if (sizeBytes > bytesMax) {
+      throw new Error(tooLong);
+    }
     chunks.push(chunk);
   }
   return Buffer.concat(chunks);

@@ -51,7 +51,9 @@ export async function testAuthority(name = 'test-ca'): Promise<TestAuthority> {
   };
   const sign = async (text: string, notBeforeMs: number, notAfterMs: number): Promise<string> => {
     const request = new x509.Pkcs10CertificateRequest(text);
-    if (!(await request.verify())) throw new Error('its key has not signed the request');
+    if (!(await request.verify())) {
+      throw new Error('its key has not signed the request');
+    }
     serial++;
     const certificate = await x509.X509CertificateGenerator.create({
       serialNumber: serial.toString(16).padStart(2, '0'),

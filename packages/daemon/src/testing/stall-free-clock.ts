@@ -29,8 +29,11 @@ export const stallFreeClock: Clock = {
     const dueMs = monotonicMs() + ms;
     const check = (): void => {
       const leftMs = dueMs - monotonicMs();
-      if (leftMs > 0) timer = systemClock.setTimer(leftMs, check);
-      else fn();
+      if (leftMs > 0) {
+        timer = systemClock.setTimer(leftMs, check);
+      } else {
+        fn();
+      }
     };
     let timer = systemClock.setTimer(ms, check);
     return { cancel: () => timer.cancel() };

@@ -35,7 +35,9 @@ export class TlsAlerts {
   /** Takes the `keylog` events. */
   noteKey(line: Buffer, socket: TLSSocket): void {
     const [name, , secret = ''] = line.toString().trim().split(' ');
-    if (name === this.#secretName) this.#secrets.set(socket, Buffer.from(secret, 'hex'));
+    if (name === this.#secretName) {
+      this.#secrets.set(socket, Buffer.from(secret, 'hex'));
+    }
   }
 
   /**
@@ -46,7 +48,9 @@ export class TlsAlerts {
   send(alert: TlsAlert, socket: TLSSocket, transport: Writable | null = transportOf(socket)): void {
     const secret = this.#secrets.get(socket);
     const suite = secret && suites[socket.getCipher().standardName];
-    if (secret === undefined || suite === undefined) return;
+    if (secret === undefined || suite === undefined) {
+      return;
+    }
     const expand = (label: string, sizeBytes: number): Buffer => {
       const info = Buffer.of(0, sizeBytes, label.length, ...Buffer.from(label), 0);
       return createHmac(suite.hash, secret).update(info).update(Buffer.of(1)).digest().subarray(0, sizeBytes);
@@ -66,6 +70,8 @@ const transportOf = (socket: TLSSocket): Writable | null => Reflect.get(socket, 
 
 /** A listener of `tlsClientError`, which answers plain HTTP as Go's servers do. */
 export function refusePlainHttp(error: Error, socket: TLSSocket): void {
-  if (!hasCode(error, 'ERR_SSL_HTTP_REQUEST')) return;
+  if (!hasCode(error, 'ERR_SSL_HTTP_REQUEST')) {
+    return;
+  }
   transportOf(socket)?.write('HTTP/1.0 400 Bad Request\r\n\r\nClient sent an HTTP request to an HTTPS server.\n');
 }

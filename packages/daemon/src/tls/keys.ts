@@ -100,7 +100,9 @@ export function signerOf(pem: string): Signer {
     ed25519: { keyType: 'Ed25519' },
   };
   const algorithm = algorithms[key.asymmetricKeyType ?? ''];
-  if (algorithm === undefined) throw new Error(`Cannot sign with a key of type ${key.asymmetricKeyType}`);
+  if (algorithm === undefined) {
+    throw new Error(`Cannot sign with a key of type ${key.asymmetricKeyType}`);
+  }
   const publicKey = createPublicKey(key).export({ type: 'spki', format: 'der' });
   return { algorithm, publicKey, sign: (bytes) => sign(algorithm.hash, bytes, key) };
 }

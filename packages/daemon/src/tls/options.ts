@@ -57,7 +57,9 @@ export function tlsDefaults(): SecureContextOptions {
 export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureContextOptions {
   // Without an empty list, Node would load its own CAs.
   const common = { ...tlsDefaults(), ca: [] };
-  if (cert === '' && key === '') return common;
+  if (cert === '' && key === '') {
+    return common;
+  }
   const pair = loadKeyPair(cert, key);
   return { ...common, cert: pair.cert, key: pair.key };
 }

@@ -22,5 +22,7 @@ export function checkPeerKeys(role: PeerRole, leaf: Certificate, intermediates: 
     );
   }
   const problem = rsaKeyProblem(leaf.publicKey);
-  if (problem !== undefined) throw new PeerKeyError(`tls: invalid signature by the ${role} certificate: ${problem}`);
+  if (problem !== undefined) {
+    throw new PeerKeyError(`tls: invalid signature by the ${role} certificate: ${problem}`);
+  }
 }

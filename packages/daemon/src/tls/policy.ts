@@ -45,9 +45,13 @@ const curves = new Map([
 
 function curveList(ids: readonly string[]): string {
   const names = ids.map((id, index) => {
-    if (ids.indexOf(id) < index) throw new Error(`duplicate curve preference ${id}`);
+    if (ids.indexOf(id) < index) {
+      throw new Error(`duplicate curve preference ${id}`);
+    }
     const name = curves.get(id);
-    if (name === undefined) throw new Error(`curve preference ${id} is not supported`);
+    if (name === undefined) {
+      throw new Error(`curve preference ${id} is not supported`);
+    }
     return name;
   });
   return names.join(':');
@@ -61,10 +65,16 @@ export function tlsPolicyOf(flags: {
 }): TlsPolicy {
   const { 'tls-min-version': version, 'tls-cipher-suites': suites = [], 'tls-curve-preferences': ids = [] } = flags;
   const minVersion = minVersions.get(version || 'VersionTLS12');
-  if (minVersion === undefined) throw new Error(`unknown tls version "${version}"`);
+  if (minVersion === undefined) {
+    throw new Error(`unknown tls version "${version}"`);
+  }
   const groups = ids.length === 0 ? {} : { ecdhCurve: curveList(ids) };
-  if (suites.length === 0) return { minVersion, ...groups };
+  if (suites.length === 0) {
+    return { minVersion, ...groups };
+  }
   const ofTls12 = suitesOfTls12(suites);
-  if (ofTls12.length === 0) return { minVersion: 'TLSv1.3', ...groups };
+  if (ofTls12.length === 0) {
+    return { minVersion: 'TLSv1.3', ...groups };
+  }
   return { minVersion, ciphers: cipherList(ofTls12), ...groups };
 }

@@ -48,7 +48,9 @@ let unfreedBytes = 0;
  * @throws Error for a bundle without a certificate
  */
 export function poolOf(bundle: string): CertificatePool {
-  if (bundle === TRUSTS_NOBODY) return new CertificatePool([]);
+  if (bundle === TRUSTS_NOBODY) {
+    return new CertificatePool([]);
+  }
   const pool = pools.get(bundle) ?? new CertificatePool(parseBundle(bundle || machineBundle()));
   setNewest(pools, bundle, pool, POOLS_MAX);
   return pool;
@@ -59,7 +61,9 @@ export function poolOf(bundle: string): CertificatePool {
  * @throws Error for a bundle without a certificate
  */
 export function readEtcdBundle(text: string): string {
-  if (decodePem(text).length === 0) return TRUSTS_NOBODY;
+  if (decodePem(text).length === 0) {
+    return TRUSTS_NOBODY;
+  }
   parseBundle(text);
   return text;
 }
@@ -81,7 +85,9 @@ export function verifyPeer(
   nowMs: number,
 ): readonly Certificate[] | undefined {
   const connection = connectionOf(socket);
-  if (connection.leaf === undefined) return undefined;
+  if (connection.leaf === undefined) {
+    return undefined;
+  }
   const leaf = parseCertificate(connection.leaf);
   const key = connection.leaf.toString('latin1');
   const purpose = host === undefined ? ({ usage: 'client auth' } as const) : ({ usage: 'server auth', host } as const);
@@ -94,16 +100,22 @@ export function verifyPeer(
     const intermediates = isScreened ? screenIntermediates(leaf, options) : sent;
     const chain = verifyCertificate(leaf, { ...options, intermediates });
     const used = chain.slice(1, -1).map(({ raw }) => raw);
-    if (used.length > 0) setNewest(verifiedIntermediates, key, used, LEAVES_MAX);
+    if (used.length > 0) {
+      setNewest(verifiedIntermediates, key, used, LEAVES_MAX);
+    }
     return chain;
   };
   try {
     return verify();
   } catch (error) {
-    if (connection.isComplete) throw error;
+    if (connection.isComplete) {
+      throw error;
+    }
     const canRead = !socket.isSessionReused() && unfreedBytes <= UNFREED_BYTES_MAX;
     const others = canRead ? allIntermediates(socket) : (verifiedIntermediates.get(key) ?? []);
-    if (others.length === 0) throw error;
+    if (others.length === 0) {
+      throw error;
+    }
     connection.intermediates = others;
     return verify();
   } finally {
@@ -117,7 +129,9 @@ export function verifyPeer(
  * Reading the certificate clears it.
  */
 export function readPeerCertificates(socket: Socket): void {
-  if (!(socket instanceof tls.TLSSocket)) return;
+  if (!(socket instanceof tls.TLSSocket)) {
+    return;
+  }
   try {
     connectionOf(socket);
   } catch {

@@ -10,14 +10,18 @@ import { type Address, parseAddress } from '../zone/names.ts';
 export function publishedAddresses(texts: readonly string[]): readonly Address[] {
   const addresses = texts.map((text) => {
     const address = parseAddress(text);
-    if (address === undefined) throw new Error(`Cannot publish "${text}": it is not an IP address`);
+    if (address === undefined) {
+      throw new Error(`Cannot publish "${text}": it is not an IP address`);
+    }
     if (address.text === '0.0.0.0' || address.text === '::') {
       throw new Error(`Cannot publish ${text}: --publish-address must name the address nodes reach this server at`);
     }
     return address;
   });
   const families = new Set(addresses.map(({ family }) => family));
-  if (families.size === addresses.length) return addresses;
+  if (families.size === addresses.length) {
+    return addresses;
+  }
   throw new Error(`Cannot publish ${texts.join(' and ')}: there may be one address of each IP family`);
 }
 

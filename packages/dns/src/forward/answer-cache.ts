@@ -44,10 +44,14 @@ export class AnswerCache {
 
   get(key: string): CachedAnswer | undefined {
     const entry = this.#entries.get(key);
-    if (entry === undefined) return undefined;
+    if (entry === undefined) {
+      return undefined;
+    }
     this.#entries.delete(key);
     const nowMs = this.#clock.monotonicMs();
-    if (nowMs >= entry.endsAtMs) return undefined;
+    if (nowMs >= entry.endsAtMs) {
+      return undefined;
+    }
     this.#entries.set(key, entry);
     const ageSeconds = Math.floor((nowMs - entry.storedAtMs) / 1000);
     return { message: entry.message, kind: entry.kind, ageSeconds };
@@ -55,7 +59,9 @@ export class AnswerCache {
 
   put(key: string, message: Buffer): void {
     const lifetime = message.length > ENTRY_BYTES_MAX ? undefined : lifetimeOf(message);
-    if (lifetime === undefined) return;
+    if (lifetime === undefined) {
+      return;
+    }
     const storedAtMs = this.#clock.monotonicMs();
     const endsAtMs = storedAtMs + lifetime.ttlSeconds * 1000;
     setNewest(this.#entries, key, { message, kind: lifetime.kind, storedAtMs, endsAtMs }, this.#entriesMax);
@@ -68,17 +74,27 @@ export class AnswerCache {
  */
 function lifetimeOf(message: Buffer): { readonly kind: CachedAnswer['kind']; readonly ttlSeconds: number } | undefined {
   const scanned = scanMessage(message);
-  if (scanned === undefined) return undefined;
+  if (scanned === undefined) {
+    return undefined;
+  }
   const { records, question, flags } = scanned;
   const rcode = flags & 0xf;
-  if (rcode === RCODE.SERVFAIL) return { kind: 'denial', ttlSeconds: SERVFAIL_SECONDS };
+  if (rcode === RCODE.SERVFAIL) {
+    return { kind: 'denial', ttlSeconds: SERVFAIL_SECONDS };
+  }
   const answers = records.filter(({ section }) => section === 'answer');
   const ttls = answers.map(({ ttl }) => ttl);
   const isAnswered = answers.some(({ type }) => type === question?.type);
-  if (rcode === RCODE.NOERROR && isAnswered) return unlessExpired('success', ttls);
-  if (rcode !== RCODE.NOERROR && rcode !== RCODE.NXDOMAIN) return undefined;
+  if (rcode === RCODE.NOERROR && isAnswered) {
+    return unlessExpired('success', ttls);
+  }
+  if (rcode !== RCODE.NOERROR && rcode !== RCODE.NXDOMAIN) {
+    return undefined;
+  }
   const soa = records.find(({ section, type }) => section === 'authority' && type === TYPE_SOA);
-  if (soa === undefined || soa.end - soa.dataStart < 22) return undefined;
+  if (soa === undefined || soa.end - soa.dataStart < 22) {
+    return undefined;
+  }
   return unlessExpired('denial', [...ttls, soa.ttl, message.readUInt32BE(soa.end - 4)]);
 }
 

@@ -22,8 +22,9 @@ export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
     const texts = Array.isArray(value) ? value : [value];
     return texts.flatMap((text: unknown) => {
       const upstream = typeof text === 'string' ? parseServer(text) : undefined;
-      if (upstream === undefined)
+      if (upstream === undefined) {
         problems.push(`${where}: ${JSON.stringify(text)} is not the address of a name server`);
+      }
       return upstream === undefined ? [] : [upstream];
     });
   };
@@ -40,7 +41,9 @@ export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
   const stubDomains = new Map<string, readonly Upstream[]>();
   for (const [domain, value] of Object.entries(typeof stubs === 'object' && stubs !== null ? stubs : {})) {
     const found = servers(value, `stubDomains ${domain}`);
-    if (found.length > 0) stubDomains.set(domain.toLowerCase().replace(/\.$/, ''), found);
+    if (found.length > 0) {
+      stubDomains.set(domain.toLowerCase().replace(/\.$/, ''), found);
+    }
   }
   const given = parse('upstreamNameservers');
   const upstreamNameservers = given === undefined ? [] : servers(given, 'upstreamNameservers');
@@ -55,7 +58,9 @@ export function readDnsConfig(map: ConfigMap | undefined): DnsConfig {
 export function serversFor(name: string, config: DnsConfig, resolvers: readonly Upstream[]): readonly Upstream[] {
   for (let domain = name.toLowerCase().replace(/\.$/, ''); domain !== '';) {
     const servers = config.stubDomains.get(domain);
-    if (servers !== undefined) return servers;
+    if (servers !== undefined) {
+      return servers;
+    }
     const dot = domain.indexOf('.');
     domain = dot === -1 ? '' : domain.slice(dot + 1);
   }
@@ -65,7 +70,9 @@ export function serversFor(name: string, config: DnsConfig, resolvers: readonly 
 /** Parses `address` or `address:port`. */
 function parseServer(text: string): Upstream | undefined {
   const whole = parseAddress(text);
-  if (whole !== undefined) return { address: whole.text, port: DNS_PORT };
+  if (whole !== undefined) {
+    return { address: whole.text, port: DNS_PORT };
+  }
   const hostPort = parseHostPort(text);
   const address = parseAddress(hostPort?.host ?? '');
   return hostPort === undefined || address === undefined ? undefined : { address: address.text, port: hostPort.port };

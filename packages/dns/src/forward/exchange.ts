@@ -28,7 +28,9 @@ export function exchangeUdp({ upstream, request, timeoutMs, clock, accepts }: Ex
     const socket = createSocket(isIPv6(upstream.address.replace(/%.*$/, '')) ? 'udp6' : 'udp4');
     let ended = false;
     const end = (act: () => void) => {
-      if (ended) return;
+      if (ended) {
+        return;
+      }
       ended = true;
       timer.cancel();
       socket.close();
@@ -39,7 +41,9 @@ export function exchangeUdp({ upstream, request, timeoutMs, clock, accepts }: Ex
     const timer = clock.setTimer(timeoutMs, () => fail(`no answer in ${timeoutMs} ms`));
     socket.on('error', (cause) => fail(cause.message, cause));
     socket.on('message', (response) => {
-      if (accepts(response)) end(() => resolve(response));
+      if (accepts(response)) {
+        end(() => resolve(response));
+      }
     });
     // On a connected socket the kernel drops datagrams from other sources, and reports a closed port at once.
     socket.once('connect', () => socket.send(request));
@@ -65,7 +69,9 @@ export function exchangeTcp({ upstream, request, timeoutMs, clock, accepts }: Ex
       received = Buffer.concat([received, chunk]);
       // The two-byte length prefix limits this buffer to 64 KiB.
       const message = firstMessage(received);
-      if (message === undefined) return;
+      if (message === undefined) {
+        return;
+      }
       if (!accepts(message)) {
         fail('the answer is to another question');
         return;
@@ -87,7 +93,9 @@ export function framed(message: Buffer): Buffer {
 
 /** The first complete message of a TCP stream. It occupies `2 + length` of the bytes. */
 export function firstMessage(bytes: Buffer): Buffer | undefined {
-  if (bytes.length < 2) return undefined;
+  if (bytes.length < 2) {
+    return undefined;
+  }
   const end = 2 + bytes.readUInt16BE(0);
   return bytes.length < end ? undefined : bytes.subarray(2, end);
 }

@@ -17,7 +17,9 @@ export interface ForwardPolicy {
 /** Any upstream that answers will do, and its answer is final, SERVFAIL too. */
 export const coreDnsPolicy: ForwardPolicy = {
   attempts(healthy, unhealthy, random) {
-    if (healthy.length === 0) return shuffled(random, unhealthy).slice(0, 1);
+    if (healthy.length === 0) {
+      return shuffled(random, unhealthy).slice(0, 1);
+    }
     // CoreDNS repeats its list for five seconds, in which three attempts can time out.
     const order = shuffled(random, healthy);
     return [...order, ...order, ...order];

@@ -13,7 +13,9 @@ function forwarderOf(rcodes, inFlightMax = 1000) {
   const udp = async ({ upstream, request, timeoutMs }) => {
     asked.push(upstream.port);
     const rcode = rcodes[upstream.port];
-    if (rcode === undefined) await clock.sleep(timeoutMs).then(() => Promise.reject(new Error('no answer')));
+    if (rcode === undefined) {
+      await clock.sleep(timeoutMs).then(() => Promise.reject(new Error('no answer')));
+    }
     const response = Buffer.from(request);
     response.writeUInt16BE(0x8180 | rcode, 2);
     return response;
@@ -38,7 +40,9 @@ function forwarderOf(rcodes, inFlightMax = 1000) {
 it('as CoreDNS, asks any upstream and relays its SERVFAIL', async () => {
   const { asked, resolve } = forwarderOf([RCODE.NOERROR, RCODE.SERVFAIL]);
   const codes = new Set();
-  for (let index = 0; index < 10; index++) codes.add(await resolve(`${index}.example.com`));
+  for (let index = 0; index < 10; index++) {
+    codes.add(await resolve(`${index}.example.com`));
+  }
   expect([codes, asked.length]).toEqual([new Set([RCODE.NOERROR, RCODE.SERVFAIL]), 10]);
 });
 

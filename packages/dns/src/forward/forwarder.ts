@@ -84,10 +84,14 @@ export class Forwarder {
     let refusal: Buffer | undefined;
     let reason = '';
     const upstreams = this.#attempts(question.name.join('.'));
-    if (upstreams.length === 0) return { kind: 'noUpstream' };
+    if (upstreams.length === 0) {
+      return { kind: 'noUpstream' };
+    }
     for (const upstream of upstreams) {
       const leftMs = deadlineMs - clock.monotonicMs();
-      if (leftMs <= 0) break;
+      if (leftMs <= 0) {
+        break;
+      }
       try {
         const message = await this.#queryUpstream(upstream, question, Math.min(tryMsMax, leftMs));
         const rcode = message.readUInt16BE(2) & 0xf;
@@ -129,7 +133,9 @@ export class Forwarder {
     const to = hostPort(upstream);
     metrics.asked(to);
     let response = await this.#options.exchanges.udp(options);
-    if ((response.readUInt16BE(2) & FLAG.TRUNCATED) !== 0) response = await this.#options.exchanges.tcp(options);
+    if ((response.readUInt16BE(2) & FLAG.TRUNCATED) !== 0) {
+      response = await this.#options.exchanges.tcp(options);
+    }
     metrics.answered(to, response.readUInt16BE(2) & 0xf, clock.monotonicMs() - startMs);
     return withoutOpt(response);
   }
@@ -150,7 +156,9 @@ function requestFor({ question, edns, checkingDisabled }: ForwardQuestion, id: n
   header.writeUInt16BE(id, 0);
   header.writeUInt16BE(FLAG.RECURSION_DESIRED | (checkingDisabled ? FLAG.CHECKING_DISABLED : 0), 2);
   header.writeUInt16BE(1, 4);
-  if (edns === undefined) return Buffer.concat([header, question]);
+  if (edns === undefined) {
+    return Buffer.concat([header, question]);
+  }
   header.writeUInt16BE(1, 10);
   return Buffer.concat([header, question, optRecord(EDNS_BYTES, 0, edns.dnssecOk)]);
 }
@@ -158,7 +166,9 @@ function requestFor({ question, edns, checkingDisabled }: ForwardQuestion, id: n
 function isResponseTo(request: Buffer, response: Buffer): boolean {
   const asked = scanMessage(request);
   const answered = scanMessage(response);
-  if (asked?.question === undefined || answered?.question === undefined) return false;
+  if (asked?.question === undefined || answered?.question === undefined) {
+    return false;
+  }
   return (
     answered.id === asked.id &&
     (answered.flags & FLAG.RESPONSE) !== 0 &&
@@ -171,7 +181,9 @@ function isResponseTo(request: Buffer, response: Buffer): boolean {
 /** EDNS0 is hop-by-hop, so the OPT record is removed, together with any records after it. */
 function withoutOpt(response: Buffer): Buffer {
   const scanned = scanMessage(response);
-  if (scanned === undefined) throw new Error('Cannot use a response: it is malformed');
+  if (scanned === undefined) {
+    throw new Error('Cannot use a response: it is malformed');
+  }
   const index = scanned.records.findIndex(({ type }) => type === TYPE_OPT);
   return withRecords(response, scanned, index === -1 ? scanned.records : scanned.records.slice(0, index));
 }

@@ -16,13 +16,21 @@ export function upstreamsOf(resolvConf: string, own: readonly Upstream[]): reado
   const upstreams: Upstream[] = [];
   for (const line of resolvConf.split('\n')) {
     const [keyword, value = ''] = line.trim().split(/\s+/);
-    if (keyword !== 'nameserver') continue;
+    if (keyword !== 'nameserver') {
+      continue;
+    }
     // The zone index of fe80::1%eth0 is needed to connect, but is ignored when comparing.
     const address = parseAddress(value.replace(/%.*$/, ''))?.text;
-    if (address === undefined) continue;
+    if (address === undefined) {
+      continue;
+    }
     const upstream = { address: value.includes('%') ? value : address, port: DNS_PORT };
-    if (own.some((self) => reaches(self, address))) continue;
-    if (upstreams.every((known) => known.address !== upstream.address)) upstreams.push(upstream);
+    if (own.some((self) => reaches(self, address))) {
+      continue;
+    }
+    if (upstreams.every((known) => known.address !== upstream.address)) {
+      upstreams.push(upstream);
+    }
   }
   const others = upstreams.filter(({ address }) => address !== DOCKER_RESOLVER);
   return (others.length > 0 ? others : upstreams).slice(0, UPSTREAMS_MAX);
@@ -30,7 +38,9 @@ export function upstreamsOf(resolvConf: string, own: readonly Upstream[]): reado
 
 /** Whether `address`:53 is the server that listens at `self`. */
 function reaches(self: Upstream, address: string): boolean {
-  if (self.port !== DNS_PORT) return false;
+  if (self.port !== DNS_PORT) {
+    return false;
+  }
   const everywhere = self.address === '0.0.0.0' || self.address === '::';
   return self.address === address || (everywhere && (address.startsWith('127.') || address === '::1'));
 }

@@ -68,7 +68,9 @@ export class PeerWatch {
   run(scope: Scope): void {
     scope.run('watch other name servers', async (signal) => {
       await this.#options.slices.synced(signal);
-      while (await pause(routineClock(this.#options.clock), PERIOD_MS, signal)) await this.#probeAll(signal);
+      while (await pause(routineClock(this.#options.clock), PERIOD_MS, signal)) {
+        await this.#probeAll(signal);
+      }
     });
   }
 
@@ -83,7 +85,11 @@ export class PeerWatch {
   async #probeAll(signal: AbortSignal): Promise<void> {
     const { peers } = this;
     const known = new Set(peers.map(objectKey));
-    for (const key of this.#failures.keys()) if (!known.has(key)) this.#failures.delete(key);
+    for (const key of this.#failures.keys()) {
+      if (!known.has(key)) {
+        this.#failures.delete(key);
+      }
+    }
     await Promise.all(peers.map((slice) => this.#probe(slice, signal)));
   }
 
@@ -92,7 +98,9 @@ export class PeerWatch {
     const key = objectKey(slice);
     const address = slice.endpoints?.[0]?.addresses[0];
     const port = slice.ports?.find(({ protocol }) => protocol === 'UDP')?.port;
-    if (address === undefined || port === undefined) return;
+    if (address === undefined || port === undefined) {
+      return;
+    }
     const askedAtMs = clock.monotonicMs();
     if (await this.#responds({ address, port })) {
       this.#failures.delete(key);
@@ -106,7 +114,9 @@ export class PeerWatch {
     // A closed port fails the query long before its timeout.
     const isRefused = nowMs - askedAtMs < ANSWER_MS_MAX / 2;
     const isGone = count >= FAILURES_MAX && (isRefused || nowMs - sinceMs >= silentMsMax);
-    if (!isGone || signal.aborted) return;
+    if (!isGone || signal.aborted) {
+      return;
+    }
     logWait(this.#options.logger, { ...SILENT_PEER, ms: nowMs - sinceMs + PERIOD_MS, key });
     await this.#remove(slice, signal);
   }
@@ -140,8 +150,9 @@ export class PeerWatch {
         actions: [{ verb: 'delete', key: `endpointslices/${key}` }],
       });
     } catch (error) {
-      if (!isNotFound(error) && !isConflict(error))
+      if (!isNotFound(error) && !isConflict(error)) {
         logger.warn({ err: error, key }, 'cannot remove the endpoint of a dead name server');
+      }
     }
   }
 }

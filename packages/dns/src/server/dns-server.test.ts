@@ -119,7 +119,9 @@ describe('DNS over sockets', () => {
       const first = async () =>
         summary(await askUdp(server.port, question('A', 'db.shop.svc.cluster.local'))).split(',')[0];
       const seen = new Set<string | undefined>();
-      for (let turn = 0; turn < 40; turn++) seen.add(await first());
+      for (let turn = 0; turn < 40; turn++) {
+        seen.add(await first());
+      }
       expect(seen.size).toBe(3);
     });
   });

@@ -44,7 +44,9 @@ export async function startDnsServer(options: DnsServerOptions): Promise<DnsServ
   const closeTcp = () =>
     new Promise<void>((resolve) => {
       tcp.close(() => resolve());
-      for (const socket of connections) socket.destroy();
+      for (const socket of connections) {
+        socket.destroy();
+      }
     });
   const udp = createSocket(isIPv6(host) ? 'udp6' : 'udp4');
   try {
@@ -55,7 +57,9 @@ export async function startDnsServer(options: DnsServerOptions): Promise<DnsServ
     udp.close();
     await closeTcp();
     // The kernel chose a port that is free for TCP, but it may be in use for UDP.
-    if (options.port === 0 && (cause as NodeJS.ErrnoException).code === 'EADDRINUSE') return startDnsServer(options);
+    if (options.port === 0 && (cause as NodeJS.ErrnoException).code === 'EADDRINUSE') {
+      return startDnsServer(options);
+    }
     throw new Error(`Cannot listen on ${host}:${port} (UDP): ${messageOf(cause)}`, { cause });
   }
   const closeUdp = serveDatagrams(options, udp);
@@ -73,13 +77,19 @@ function serveDatagrams({ handle, logger }: DnsServerOptions, socket: UdpSocket)
   let closed = false;
   socket.on('error', (error) => logger.error({ err: error }, 'UDP listener failed'));
   socket.on('message', (request: Buffer, from: RemoteInfo) => {
-    if (inFlight >= DATAGRAMS_MAX) return;
+    if (inFlight >= DATAGRAMS_MAX) {
+      return;
+    }
     inFlight++;
     handle(request, 'udp')
       .then((response) => {
-        if (response === undefined || closed) return;
+        if (response === undefined || closed) {
+          return;
+        }
         socket.send(response, from.port, from.address, (error) => {
-          if (error !== null) logger.debug({ err: error, to: from.address }, 'cannot send a response');
+          if (error !== null) {
+            logger.debug({ err: error, to: from.address }, 'cannot send a response');
+          }
         });
       })
       .catch((error: unknown) => logger.error({ err: error, from: from.address }, 'cannot answer'))
@@ -99,16 +109,22 @@ function serveConnection({ handle, clock, logger }: DnsServerOptions, socket: So
   let idle = clock.setTimer(IDLE_MS_MAX, () => socket.destroy());
   const resetIdleTimer = () => {
     idle.cancel();
-    if (!socket.destroyed) idle = clock.setTimer(IDLE_MS_MAX, () => socket.destroy());
+    if (!socket.destroyed) {
+      idle = clock.setTimer(IDLE_MS_MAX, () => socket.destroy());
+    }
   };
   const answer = async (request: Buffer) => {
     const response = await handle(request, 'tcp');
-    if (response !== undefined && socket.writable) socket.write(framed(response));
+    if (response !== undefined && socket.writable) {
+      socket.write(framed(response));
+    }
   };
   const processQueries = () => {
     while (inFlight < PIPELINED_MAX) {
       const request = firstMessage(received);
-      if (request === undefined) break;
+      if (request === undefined) {
+        break;
+      }
       received = received.subarray(2 + request.length);
       inFlight++;
       answer(request)
@@ -121,9 +137,14 @@ function serveConnection({ handle, clock, logger }: DnsServerOptions, socket: So
           processQueries();
         });
     }
-    if (inFlight >= PIPELINED_MAX) socket.pause();
-    else if (socket.isPaused()) socket.resume();
-    if (ended && inFlight === 0) socket.end();
+    if (inFlight >= PIPELINED_MAX) {
+      socket.pause();
+    } else if (socket.isPaused()) {
+      socket.resume();
+    }
+    if (ended && inFlight === 0) {
+      socket.end();
+    }
   };
   socket.on('data', (chunk: Buffer) => {
     resetIdleTimer();

@@ -39,7 +39,9 @@ export class Handler {
     const { clock, metrics } = this.#options;
     const startMs = clock.monotonicMs();
     const parsed = parseQuery(request);
-    if (parsed.kind === 'ignored') return undefined;
+    if (parsed.kind === 'ignored') {
+      return undefined;
+    }
     const zone = this.#zoneOf(parsed.query);
     metrics.asked(zone, protocol, typeName(parsed.query?.type ?? 0));
     const response =
@@ -62,8 +64,12 @@ export class Handler {
     if (!isComplete() && answer.kind !== 'records' && this.#mayBeInCluster(query)) {
       return failure(query, RCODE.SERVFAIL);
     }
-    if (answer.kind === 'alias') return this.#chase(query, answer);
-    if (answer.kind !== 'elsewhere') return this.#local(query, answer);
+    if (answer.kind === 'alias') {
+      return this.#chase(query, answer);
+    }
+    if (answer.kind !== 'elsewhere') {
+      return this.#local(query, answer);
+    }
     const forwarded = await forwarder.resolve(query);
     switch (forwarded.kind) {
       case 'answer':
@@ -109,7 +115,9 @@ export class Handler {
       question: questionBytes(target, query.type),
     });
     // Without an upstream, the CNAME alone is the answer.
-    if (forwarded.kind === 'noUpstream') return respond(RCODE.NOERROR);
+    if (forwarded.kind === 'noUpstream') {
+      return respond(RCODE.NOERROR);
+    }
     const found = forwarded.kind === 'answer' ? decoded(forwarded.message) : undefined;
     return found === undefined ? respond(RCODE.SERVFAIL) : respond(found.rcode, found.answers, found.authorities);
   }
@@ -143,7 +151,9 @@ function decoded(message: Buffer): Decoded | undefined {
     const { answers = [], authorities = [], flags = 0 } = decode(message);
     return { rcode: flags & 0xf, answers, authorities };
   } catch (error) {
-    if (error instanceof Error) return undefined;
+    if (error instanceof Error) {
+      return undefined;
+    }
     throw error;
   }
 }

@@ -22,7 +22,9 @@ export async function startFakeUpstream(answer: UpstreamAnswer): Promise<FakeUps
     const question = decode(bytes);
     asked.push(`${protocol} ${question.questions?.[0]?.type} ${question.questions?.[0]?.name}`);
     const packet = upstream.answer(question, protocol);
-    if (packet === undefined) return undefined;
+    if (packet === undefined) {
+      return undefined;
+    }
     return encode({ questions: question.questions, id: question.id, type: 'response', ...packet });
   };
   const tcp = createServer((socket) => {
@@ -30,7 +32,9 @@ export async function startFakeUpstream(answer: UpstreamAnswer): Promise<FakeUps
     socket.on('data', (chunk) => {
       const message = firstMessage(chunk);
       const response = message === undefined ? undefined : respond(message, 'tcp');
-      if (response !== undefined) socket.write(framed(response));
+      if (response !== undefined) {
+        socket.write(framed(response));
+      }
     });
   });
   await new Promise<void>((resolve) => tcp.listen(0, '127.0.0.1', resolve));
@@ -38,7 +42,9 @@ export async function startFakeUpstream(answer: UpstreamAnswer): Promise<FakeUps
   const udp = createSocket('udp4');
   udp.on('message', (bytes, from) => {
     const response = respond(bytes, 'udp');
-    if (response !== undefined) udp.send(response, from.port, from.address);
+    if (response !== undefined) {
+      udp.send(response, from.port, from.address);
+    }
   });
   try {
     await once(udp.bind(port, '127.0.0.1'), 'listening');
@@ -46,7 +52,9 @@ export async function startFakeUpstream(answer: UpstreamAnswer): Promise<FakeUps
     udp.close();
     tcp.close();
     // The kernel chose the port for TCP alone.
-    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') return startFakeUpstream(answer);
+    if ((error as NodeJS.ErrnoException).code === 'EADDRINUSE') {
+      return startFakeUpstream(answer);
+    }
     throw error;
   }
   const upstream: FakeUpstream = {

@@ -68,7 +68,9 @@ function sectionText(records: readonly Answer[] = []): string {
   return records
     .filter(({ type }) => type !== 'OPT')
     .map((record) => {
-      if (!('data' in record)) return record.type;
+      if (!('data' in record)) {
+        return record.type;
+      }
       const ttl = record.ttl ?? 0;
       return `${record.type} ${ttl} ${typeof record.data === 'string' ? record.data : record.name}`;
     })

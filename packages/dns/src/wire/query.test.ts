@@ -50,8 +50,9 @@ describe('parseQuery', () => {
 
   it('handles arbitrary bytes', () => {
     const whole = question('A', 'web.shop', { additionals: [opt(1232)] });
-    for (let length = 0; length < whole.length; length++)
+    for (let length = 0; length < whole.length; length++) {
       expect(() => parseQuery(whole.subarray(0, length))).not.toThrow();
+    }
     for (let offset = 0; offset < whole.length; offset++) {
       for (const value of [0, 0x3f, 0x40, 0xc0, 0xff]) {
         const bytes = Buffer.from(whole);

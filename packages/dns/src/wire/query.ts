@@ -49,9 +49,13 @@ const TYPE_AXFR = 252;
 const CLASS_IN = 1;
 
 export function parseQuery(bytes: Buffer): ParsedQuery {
-  if (bytes.length < HEADER_BYTES) return { kind: 'ignored' };
+  if (bytes.length < HEADER_BYTES) {
+    return { kind: 'ignored' };
+  }
   const flags = bytes.readUInt16BE(2);
-  if ((flags & FLAG.RESPONSE) !== 0) return { kind: 'ignored' };
+  if ((flags & FLAG.RESPONSE) !== 0) {
+    return { kind: 'ignored' };
+  }
   const header: Header = {
     id: bytes.readUInt16BE(0),
     opcode: (flags >> 11) & 0xf,
@@ -60,19 +64,31 @@ export function parseQuery(bytes: Buffer): ParsedQuery {
   const scanned = scanMessage(bytes);
   const query = scanned === undefined ? undefined : queryOf(bytes, scanned);
   const refused = (rcode: number): ParsedQuery => ({ kind: 'refused', rcode, query, header });
-  if (header.opcode !== 0) return refused(RCODE.NOTIMP);
-  if (scanned?.question === undefined || query === undefined) return refused(RCODE.FORMERR);
+  if (header.opcode !== 0) {
+    return refused(RCODE.NOTIMP);
+  }
+  if (scanned?.question === undefined || query === undefined) {
+    return refused(RCODE.FORMERR);
+  }
   const options = scanned.records.filter(({ type }) => type === TYPE_OPT);
-  if (options.length > 1) return refused(RCODE.FORMERR);
+  if (options.length > 1) {
+    return refused(RCODE.FORMERR);
+  }
   // In an OPT record, the second byte of the TTL field is the EDNS version.
-  if ((((options[0]?.ttl ?? 0) >> 16) & 0xff) !== 0) return refused(RCODE.BADVERS);
+  if ((((options[0]?.ttl ?? 0) >> 16) & 0xff) !== 0) {
+    return refused(RCODE.BADVERS);
+  }
   const { type, class: queryClass } = scanned.question;
-  if (queryClass !== CLASS_IN || type === TYPE_AXFR || type === TYPE_IXFR) return refused(RCODE.REFUSED);
+  if (queryClass !== CLASS_IN || type === TYPE_AXFR || type === TYPE_IXFR) {
+    return refused(RCODE.REFUSED);
+  }
   return { kind: 'query', query };
 }
 
 function queryOf(bytes: Buffer, { id, flags, question, questionEnd, records }: Scanned): Query | undefined {
-  if (question === undefined) return undefined;
+  if (question === undefined) {
+    return undefined;
+  }
   const option = records.find(({ type }) => type === TYPE_OPT);
   return {
     id,

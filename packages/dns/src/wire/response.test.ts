@@ -6,7 +6,9 @@ import { finish, relayed } from './response.ts';
 
 function queryOf(bytes: Buffer): Query {
   const parsed = parseQuery(bytes);
-  if (parsed.kind !== 'query') throw new Error(`not a query: ${parsed.kind}`);
+  if (parsed.kind !== 'query') {
+    throw new Error(`not a query: ${parsed.kind}`);
+  }
   return parsed.query;
 }
 

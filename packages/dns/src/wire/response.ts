@@ -32,7 +32,9 @@ export function encodeResponse(query: Query, sections: Sections): Buffer {
     additionals: [...additionals],
   });
   const scanned = scanMessage(plain);
-  if (scanned === undefined) throw new Error('Cannot encode a response: a record is malformed');
+  if (scanned === undefined) {
+    throw new Error('Cannot encode a response: a record is malformed');
+  }
   return compressed(plain, scanned, query.question);
 }
 
@@ -47,7 +49,9 @@ function compressed(plain: Buffer, { records }: Scanned, question: Buffer): Buff
     const name = plain.subarray(record.start, record.ttlOffset - 4);
     const rest = plain.subarray(record.ttlOffset - 4, record.end);
     const known = seen.get(nameKey(name));
-    if (known === undefined && offset <= POINTER_MAX) seen.set(nameKey(name), offset);
+    if (known === undefined && offset <= POINTER_MAX) {
+      seen.set(nameKey(name), offset);
+    }
     const owner = known === undefined || name.length <= 2 ? name : Buffer.from([0xc0 | (known >> 8), known & 0xff]);
     parts.push(owner, rest);
     offset += owner.length + rest.length;
@@ -75,7 +79,9 @@ export function relayed(message: Buffer, query: Query, ageSeconds: number, ttlSe
   const bytes = Buffer.from(message);
   query.question.copy(bytes, HEADER_BYTES);
   for (const { type, ttl, ttlOffset } of scanMessage(bytes)?.records ?? []) {
-    if (type !== TYPE_OPT) bytes.writeUInt32BE(Math.max(0, Math.min(ttl, ttlSecondsMax) - ageSeconds), ttlOffset);
+    if (type !== TYPE_OPT) {
+      bytes.writeUInt32BE(Math.max(0, Math.min(ttl, ttlSecondsMax) - ageSeconds), ttlOffset);
+    }
   }
   return bytes;
 }
@@ -99,7 +105,9 @@ export function finish(
   const copied =
     (request.recursionDesired ? FLAG.RECURSION_DESIRED : 0) | (query?.checkingDisabled ? FLAG.CHECKING_DISABLED : 0);
   cut.writeUInt16BE(kept | copied | FLAG.RESPONSE, 2);
-  if (edns === undefined) return cut;
+  if (edns === undefined) {
+    return cut;
+  }
   cut.writeUInt16BE(cut.readUInt16BE(10) + 1, 10);
   return Buffer.concat([cut, optRecord(EDNS_BYTES, rcode === RCODE.BADVERS ? 1 : 0, edns.dnssecOk)]);
 }
@@ -119,11 +127,15 @@ export function optRecord(sizeBytes: number, extendedRcode: number, dnssecOk: bo
  */
 function truncate(response: Buffer, sizeMax: number): Buffer {
   const scanned = scanMessage(response);
-  if (scanned === undefined) throw new Error('Cannot cut a response: it is malformed');
+  if (scanned === undefined) {
+    throw new Error('Cannot cut a response: it is malformed');
+  }
   const kept = scanned.records.filter(({ end }) => end <= sizeMax);
   const missed = scanned.records.slice(kept.length).some(({ section }) => section !== 'additional');
   const bytes = withRecords(response, scanned, kept);
-  if (missed) bytes.writeUInt16BE(bytes.readUInt16BE(2) | FLAG.TRUNCATED, 2);
+  if (missed) {
+    bytes.writeUInt16BE(bytes.readUInt16BE(2) | FLAG.TRUNCATED, 2);
+  }
   return bytes;
 }
 

@@ -39,20 +39,26 @@ export function scanMessage(bytes: Buffer): Scanned | undefined {
     return scan(bytes);
   } catch (error) {
     // Reading past the end of the buffer throws a RangeError, which means that the message is cut short.
-    if (error instanceof Malformed || error instanceof RangeError) return undefined;
+    if (error instanceof Malformed || error instanceof RangeError) {
+      return undefined;
+    }
     throw error;
   }
 }
 
 function scan(bytes: Buffer): Scanned {
   const questions = bytes.readUInt16BE(4);
-  if (questions > 1) throw new Malformed();
+  if (questions > 1) {
+    throw new Malformed();
+  }
   let offset = HEADER_BYTES;
   let question: ScannedQuestion | undefined;
   if (questions === 1) {
     const { labels, end, isCompressed } = readName(bytes, offset);
     // A pointer in the question has nothing to refer to, and would be wrong when the question is copied to a response.
-    if (isCompressed) throw new Malformed();
+    if (isCompressed) {
+      throw new Malformed();
+    }
     question = { labels, type: bytes.readUInt16BE(end), class: bytes.readUInt16BE(end + 2) };
     offset = end + 4;
   }
@@ -72,7 +78,9 @@ function readRecord(bytes: Buffer, start: number, section: ScannedRecord['sectio
   const { end: nameEnd } = readName(bytes, start);
   const dataStart = nameEnd + 10;
   const end = dataStart + bytes.readUInt16BE(nameEnd + 8);
-  if (end > bytes.length) throw new Malformed();
+  if (end > bytes.length) {
+    throw new Malformed();
+  }
   return {
     section,
     start,
@@ -96,13 +104,17 @@ function readName(bytes: Buffer, start: number): ScannedName {
   const labels: string[] = [];
   for (let offset = start; ;) {
     const length = bytes.readUInt8(offset);
-    if (length === 0) return { labels, end: offset + 1, isCompressed: false };
+    if (length === 0) {
+      return { labels, end: offset + 1, isCompressed: false };
+    }
     if (length >= 0xc0) {
       bytes.readUInt8(offset + 1);
       return { labels, end: offset + 2, isCompressed: true };
     }
     const end = offset + 1 + length;
-    if (length > 63 || end > bytes.length || end - start >= NAME_BYTES_MAX) throw new Malformed();
+    if (length > 63 || end > bytes.length || end - start >= NAME_BYTES_MAX) {
+      throw new Malformed();
+    }
     labels.push(bytes.toString('latin1', offset + 1, end));
     offset = end;
   }

@@ -8,7 +8,9 @@ const ask = (type: string, name: string) => answerQuestion({ name: labelsOf(name
 
 function recordText(record: ZoneRecord): string {
   const { type, name, ttl, data } = record;
-  if (type === 'SRV') return `${name} ${ttl} SRV ${data.priority} ${data.weight} ${data.port} ${data.target}`;
+  if (type === 'SRV') {
+    return `${name} ${ttl} SRV ${data.priority} ${data.weight} ${data.port} ${data.target}`;
+  }
   return `${name} ${ttl} ${type} ${typeof data === 'string' ? data : JSON.stringify(data)}`;
 }
 

@@ -41,7 +41,9 @@ const ALIAS_LENGTH_MAX = 8;
 export function answerQuestion(question: ZoneQuestion, view: ClusterView, config: ZoneConfig): ZoneAnswer {
   if (question.type === 'PTR') {
     const address = addressOfReverseName(question.name);
-    if (address !== undefined) return answerReverse(question.name.join('.'), address, view, config);
+    if (address !== undefined) {
+      return answerReverse(question.name.join('.'), address, view, config);
+    }
   }
   const zone = labelsOf(config.clusterDomain);
   const aliases: ZoneRecord[] = [];
@@ -53,17 +55,23 @@ export function answerQuestion(question: ZoneQuestion, view: ClusterView, config
     }
     const owner = name.join('.');
     const found = lookUp(base, view, config.nameServers);
-    if (found.kind === 'nothing') return { kind: 'noName', answers: aliases, soa: soaOf(view, config) };
+    if (found.kind === 'nothing') {
+      return { kind: 'noName', answers: aliases, soa: soaOf(view, config) };
+    }
     if (found.kind !== 'alias') {
       const { answers, additionals } =
         base.length === 0 ? apexRecords(question.type, view, config) : recordsOf(owner, question.type, found, config);
-      if (answers.length === 0) return { kind: 'noData', answers: aliases, soa: soaOf(view, config) };
+      if (answers.length === 0) {
+        return { kind: 'noData', answers: aliases, soa: soaOf(view, config) };
+      }
       return { kind: 'records', answers: [...aliases, ...answers], additionals };
     }
     seen.add(owner);
     const target = found.to.join('.');
     aliases.push({ type: 'CNAME', name: owner, ttl: config.ttlSeconds, data: target });
-    if (question.type === 'CNAME') return { kind: 'records', answers: aliases, additionals: [] };
+    if (question.type === 'CNAME') {
+      return { kind: 'records', answers: aliases, additionals: [] };
+    }
     if (seen.has(target) || aliases.length >= ALIAS_LENGTH_MAX) {
       return { kind: 'noData', answers: aliases, soa: soaOf(view, config) };
     }
@@ -87,7 +95,9 @@ function recordsOf(
     case 'empty':
       return NO_RECORDS;
     case 'version':
-      if (type !== 'TXT') return NO_RECORDS;
+      if (type !== 'TXT') {
+        return NO_RECORDS;
+      }
       return {
         answers: [{ type: 'TXT', name: owner, ttl: SCHEMA_VERSION_TTL_SECONDS, data: SCHEMA_VERSION }],
         additionals: [],
@@ -95,7 +105,9 @@ function recordsOf(
     case 'addresses':
       return { answers: addressRecords(owner, type, found.addresses, config), additionals: [] };
     case 'targets': {
-      if (type === 'SRV') return serviceRecords(owner, found.targets, config);
+      if (type === 'SRV') {
+        return serviceRecords(owner, found.targets, config);
+      }
       const addresses = found.targets.map(({ address }) => address);
       return { answers: addressRecords(owner, type, addresses, config), additionals: [] };
     }
@@ -103,8 +115,12 @@ function recordsOf(
 }
 
 function apexRecords(type: string, view: ClusterView, config: ZoneConfig): Sections {
-  if (type === 'SOA') return { answers: [soaOf(view, config)], additionals: [] };
-  if (type !== 'NS') return NO_RECORDS;
+  if (type === 'SOA') {
+    return { answers: [soaOf(view, config)], additionals: [] };
+  }
+  if (type !== 'NS') {
+    return NO_RECORDS;
+  }
   const server = `ns.dns.${config.clusterDomain}`;
   return {
     answers: [{ type: 'NS', name: config.clusterDomain, ttl: config.ttlSeconds, data: server }],
@@ -158,7 +174,9 @@ function answerReverse(owner: string, address: Address, view: ClusterView, confi
           const owningService = view.service(namespace, labels[SERVICE_NAME_LABEL] ?? '');
           return owningService === undefined ? [] : endpointHostsAt(owningService, slice, address);
         });
-  if (hosts.length === 0) return { kind: 'elsewhere' };
+  if (hosts.length === 0) {
+    return { kind: 'elsewhere' };
+  }
   const answers = unique(hosts, (host) => host).map(
     (host): StringAnswer => ({
       type: 'PTR',

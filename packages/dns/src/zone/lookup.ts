@@ -30,7 +30,9 @@ export function lookUp(base: Labels, view: ClusterView, nameServers: readonly Ad
     case 'dns-version':
       return rest.length === 0 ? { kind: 'version' } : NOTHING;
     case 'dns':
-      if (rest.length === 0) return EMPTY;
+      if (rest.length === 0) {
+        return EMPTY;
+      }
       return rest.length === 1 && rest[0] === 'ns' ? { kind: 'addresses', addresses: nameServers } : NOTHING;
     default:
       return NOTHING;
@@ -39,11 +41,17 @@ export function lookUp(base: Labels, view: ClusterView, nameServers: readonly Ad
 
 function lookUpService(labels: Labels, view: ClusterView): Found {
   const [namespace, name] = labels.toReversed();
-  if (namespace === undefined) return EMPTY;
-  if (name === undefined) return view.hasServicesIn(namespace) ? EMPTY : NOTHING;
+  if (namespace === undefined) {
+    return EMPTY;
+  }
+  if (name === undefined) {
+    return view.hasServicesIn(namespace) ? EMPTY : NOTHING;
+  }
   const service = view.service(namespace, name);
   const selection = selectionOf(labels.slice(0, -2));
-  if (service === undefined || selection === undefined) return NOTHING;
+  if (service === undefined || selection === undefined) {
+    return NOTHING;
+  }
   if (service.spec?.type === 'ExternalName') {
     const external = service.spec.externalName ?? '';
     const usable =
@@ -57,9 +65,15 @@ function lookUpService(labels: Labels, view: ClusterView): Found {
 /** Parses the labels before the Service's name: one is an endpoint, two are `_port._protocol`, and more are invalid. */
 function selectionOf(labels: Labels): Selection | undefined {
   const [first = '', second = ''] = labels;
-  if (labels.length === 0) return {};
-  if (labels.length === 1) return { endpoint: first };
-  if (labels.length > 2) return undefined;
+  if (labels.length === 0) {
+    return {};
+  }
+  if (labels.length === 1) {
+    return { endpoint: first };
+  }
+  if (labels.length > 2) {
+    return undefined;
+  }
   return { port: first.replace(/^_/, ''), protocol: second.replace(/^_/, '') };
 }
 
@@ -69,7 +83,9 @@ function selectionOf(labels: Labels): Selection | undefined {
  */
 function lookUpPod(labels: Labels): Found {
   const [namespace, pod, ...deeper] = labels.toReversed();
-  if (namespace === undefined || pod === undefined) return EMPTY;
+  if (namespace === undefined || pod === undefined) {
+    return EMPTY;
+  }
   const address = undashed(pod);
   return address === undefined || deeper.length > 0 ? NOTHING : { kind: 'addresses', addresses: [address] };
 }

@@ -36,7 +36,9 @@ export function isEncodableName(name: string): boolean {
 /** @returns undefined when the text is not an IP address */
 export function parseAddress(text: string): Address | undefined {
   const bytes = parseStrictIp(text);
-  if (bytes === undefined) return undefined;
+  if (bytes === undefined) {
+    return undefined;
+  }
   return { family: bytes.length === 4 ? 'A' : 'AAAA', text: formatIp(bytes) };
 }
 
@@ -54,9 +56,13 @@ export function undashed(label: string): Address | undefined {
 /** The address of a complete name below in-addr.arpa or ip6.arpa. */
 export function addressOfReverseName(name: Labels): Address | undefined {
   const ipv4 = labelsBelow(name, ['in-addr', 'arpa']);
-  if (ipv4 !== undefined) return ipv4.length === 4 ? parseAddress(ipv4.toReversed().join('.')) : undefined;
+  if (ipv4 !== undefined) {
+    return ipv4.length === 4 ? parseAddress(ipv4.toReversed().join('.')) : undefined;
+  }
   const nibbles = labelsBelow(name, ['ip6', 'arpa']);
-  if (nibbles?.length !== 32 || !nibbles.every((nibble) => /^[0-9a-f]$/.test(nibble))) return undefined;
+  if (nibbles?.length !== 32 || !nibbles.every((nibble) => /^[0-9a-f]$/.test(nibble))) {
+    return undefined;
+  }
   const groups = nibbles.toReversed().join('').match(/.{4}/g);
   return groups === null ? undefined : parseAddress(groups.join(':'));
 }

@@ -41,13 +41,17 @@ function endpointTargets(service: Stored<Service>, slice: EndpointSlice, selecti
   // A slice without ports still has addresses.
   const declared: readonly NamedPort[] = slice.ports?.length ? slice.ports : [{}];
   const ports = declared.filter((port) => selects(selection, port));
-  if (ports.length === 0) return [];
+  if (ports.length === 0) {
+    return [];
+  }
   return (slice.endpoints ?? [])
     .filter((endpoint) => isPublished(service, endpoint))
     .flatMap((endpoint) =>
       addressesIn(endpoint.addresses ?? []).flatMap((address) => {
         const name = endpointName(endpoint, address);
-        if (selection.endpoint !== undefined && selection.endpoint !== name) return [];
+        if (selection.endpoint !== undefined && selection.endpoint !== name) {
+          return [];
+        }
         return ports.map(({ port }) => ({ address, host: `${name}.${serviceHost(service)}`, port }));
       }),
     );

@@ -29,14 +29,18 @@ export class Heap<T extends object> {
 
   pop(): T | undefined {
     const first = this.#items[0];
-    if (first !== undefined) this.#remove(first, 0);
+    if (first !== undefined) {
+      this.#remove(first, 0);
+    }
     return first;
   }
 
   delete(item: T): boolean {
     this.#positions ??= new Map(this.#items.map((each, index) => [each, index]));
     const at = this.#positions.get(item);
-    if (at === undefined) return false;
+    if (at === undefined) {
+      return false;
+    }
     this.#remove(item, at);
     return true;
   }
@@ -49,10 +53,14 @@ export class Heap<T extends object> {
   #remove(item: T, at: number): void {
     this.#positions?.delete(item);
     const last = this.#items.pop();
-    if (last === undefined || last === item) return;
+    if (last === undefined || last === item) {
+      return;
+    }
     this.#put(last, at);
     const hasMovedUp = this.#up(at) !== at;
-    if (!hasMovedUp) this.#down(at);
+    if (!hasMovedUp) {
+      this.#down(at);
+    }
   }
 
   #put(item: T, at: number): void {
@@ -65,7 +73,9 @@ export class Heap<T extends object> {
     let at = from;
     while (at > 0) {
       const parent = (at - 1) >> 1;
-      if (!this.#swapIfBefore(at, parent)) break;
+      if (!this.#swapIfBefore(at, parent)) {
+        break;
+      }
       at = parent;
     }
     return at;
@@ -77,8 +87,12 @@ export class Heap<T extends object> {
       const left = 2 * at + 1;
       const right = left + 1;
       let least = left;
-      if (this.#precedes(right, left)) least = right;
-      if (!this.#swapIfBefore(least, at)) return;
+      if (this.#precedes(right, left)) {
+        least = right;
+      }
+      if (!this.#swapIfBefore(least, at)) {
+        return;
+      }
       at = least;
     }
   }
@@ -91,10 +105,14 @@ export class Heap<T extends object> {
 
   /** Swaps `child` with `parent` if it sorts before it. */
   #swapIfBefore(child: number, parent: number): boolean {
-    if (!this.#precedes(child, parent)) return false;
+    if (!this.#precedes(child, parent)) {
+      return false;
+    }
     const above = this.#items[parent];
     const below = this.#items[child];
-    if (above === undefined || below === undefined) return false;
+    if (above === undefined || below === undefined) {
+      return false;
+    }
     this.#put(below, parent);
     this.#put(above, child);
     return true;

@@ -23,7 +23,9 @@ test('values with the same hash keep their JSON', () => {
     '{"__proto__":{"a":1}}',
     '{"__other__":{"a":1}}',
   ];
-  for (const text of [...texts, ...texts]) expect(JSON.stringify(interner.intern(JSON.parse(text)))).toBe(text);
+  for (const text of [...texts, ...texts]) {
+    expect(JSON.stringify(interner.intern(JSON.parse(text)))).toBe(text);
+  }
 });
 
 test('deep nesting does not overflow the stack', () => {

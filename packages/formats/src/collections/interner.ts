@@ -29,7 +29,9 @@ export class Interner {
   #intern(value: unknown, depth: number): unknown {
     if (typeof value === 'string') {
       this.#hash = hashOfString(value);
-      if (value.length <= SHORT_STRING_MAX) return value;
+      if (value.length <= SHORT_STRING_MAX) {
+        return value;
+      }
     } else if (typeof value !== 'object' || value === null || depth > DEPTH_MAX) {
       this.#hash = typeof value === 'number' ? value | 0 : Number(value === true);
       return value;
@@ -53,7 +55,9 @@ export class Interner {
     }
     const slot = this.#hash & (SLOTS - 1);
     const known = this.#slots[slot];
-    if (known === value || hasSameMembers(known, value)) return known;
+    if (known === value || hasSameMembers(known, value)) {
+      return known;
+    }
     this.#slots[slot] = value;
     return value;
   }
@@ -74,15 +78,21 @@ function hashOfString(text: string): number {
 
 /** Members are interned first, so they are compared by identity. The order of keys counts, as it shows in JSON. */
 function hasSameMembers(left: unknown, right: unknown): boolean {
-  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false;
+  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) {
+    return false;
+  }
   if (Array.isArray(left) || Array.isArray(right)) {
-    if (!Array.isArray(left) || !Array.isArray(right) || left.length !== right.length) return false;
+    if (!Array.isArray(left) || !Array.isArray(right) || left.length !== right.length) {
+      return false;
+    }
     return left.every((member, index) => member === right[index]);
   }
   const keys = Object.keys(right);
   let count = 0;
   for (const key in left) {
-    if (key !== keys[count++] || (left as Container)[key] !== (right as Container)[key]) return false;
+    if (key !== keys[count++] || (left as Container)[key] !== (right as Container)[key]) {
+      return false;
+    }
   }
   return count === keys.length;
 }

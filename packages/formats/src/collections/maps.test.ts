@@ -9,6 +9,8 @@ it('getOrInsert computes a value only for a missing key', () => {
 
 it('setNewest evicts the key that was set longest ago', () => {
   const map = new Map<string, number>();
-  for (const key of ['a', 'b', 'a', 'c']) setNewest(map, key, 0, 2);
+  for (const key of ['a', 'b', 'a', 'c']) {
+    setNewest(map, key, 0, 2);
+  }
   expect([...map.keys()]).toEqual(['a', 'c']);
 });

@@ -18,5 +18,7 @@ export function getOrInsert<K, V>(map: Keyed<K, V>, key: K, compute: () => NoInf
 export function setNewest<K, V>(map: Map<K, V>, key: K, value: V, sizeMax: number): void {
   map.delete(key);
   map.set(key, value);
-  if (map.size > sizeMax) map.delete(map.keys().next().value as K);
+  if (map.size > sizeMax) {
+    map.delete(map.keys().next().value as K);
+  }
 }

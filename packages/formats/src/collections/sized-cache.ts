@@ -26,12 +26,18 @@ export class SizedCache<V> {
   set(key: string, value: V, valueBytes: number): void {
     this.delete(key);
     const sizeBytes = ENTRY_BYTES + key.length + valueBytes;
-    if (sizeBytes > this.#bytesMax * ENTRY_SHARE_MAX) return;
+    if (sizeBytes > this.#bytesMax * ENTRY_SHARE_MAX) {
+      return;
+    }
     this.#entries.set(key, { value, sizeBytes });
     this.#sizeBytes += sizeBytes;
-    if (this.#sizeBytes <= this.#bytesMax) return;
+    if (this.#sizeBytes <= this.#bytesMax) {
+      return;
+    }
     for (const oldest of this.#entries.keys()) {
-      if (this.#sizeBytes <= this.#bytesMax * (1 - DROPPED_SHARE)) return;
+      if (this.#sizeBytes <= this.#bytesMax * (1 - DROPPED_SHARE)) {
+        return;
+      }
       this.delete(oldest);
     }
   }

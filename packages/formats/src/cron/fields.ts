@@ -50,10 +50,14 @@ function parseField(text: string, bounds: Bounds): Field {
   const values = new Set<number>();
   let any = false;
   for (const part of new Set(text.split(','))) {
-    if (part === '') continue;
+    if (part === '') {
+      continue;
+    }
     const { start, end, step, isStar } = parseRange(part, bounds);
     any ||= isStar && step === 1;
-    for (let value = start; value <= end; value += step) values.add(value);
+    for (let value = start; value <= end; value += step) {
+      values.add(value);
+    }
   }
   return { values, any };
 }
@@ -66,14 +70,28 @@ function parseRange(text: string, bounds: Bounds): { start: number; end: number;
   const start = isStar ? min : parseValue(lowText, bounds);
   // `5/15` runs from 5 to the end.
   let end = isStar || stepText !== undefined ? max : start;
-  if (!isStar && moreBounds.length > 0) throw new ScheduleError(`too many hyphens: ${text}`);
-  if (!isStar && highText !== undefined) end = parseValue(highText, bounds);
-  if (moreSteps.length > 0) throw new ScheduleError(`too many slashes: ${text}`);
+  if (!isStar && moreBounds.length > 0) {
+    throw new ScheduleError(`too many hyphens: ${text}`);
+  }
+  if (!isStar && highText !== undefined) {
+    end = parseValue(highText, bounds);
+  }
+  if (moreSteps.length > 0) {
+    throw new ScheduleError(`too many slashes: ${text}`);
+  }
   const step = stepText === undefined ? 1 : parseNumber(stepText);
-  if (start < min) throw new ScheduleError(`beginning of range (${start}) below minimum (${min}): ${text}`);
-  if (end > max) throw new ScheduleError(`end of range (${end}) above maximum (${max}): ${text}`);
-  if (start > end) throw new ScheduleError(`beginning of range (${start}) beyond end of range (${end}): ${text}`);
-  if (step === 0) throw new ScheduleError(`step of range should be a positive number: ${text}`);
+  if (start < min) {
+    throw new ScheduleError(`beginning of range (${start}) below minimum (${min}): ${text}`);
+  }
+  if (end > max) {
+    throw new ScheduleError(`end of range (${end}) above maximum (${max}): ${text}`);
+  }
+  if (start > end) {
+    throw new ScheduleError(`beginning of range (${start}) beyond end of range (${end}): ${text}`);
+  }
+  if (step === 0) {
+    throw new ScheduleError(`step of range should be a positive number: ${text}`);
+  }
   return { start, end, step, isStar };
 }
 
@@ -85,10 +103,16 @@ function parseValue(text: string, { min, names = [] }: Bounds): number {
 function parseNumber(text: string): number {
   const refusal = (why: string) =>
     new ScheduleError(`failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: ${why}`);
-  if (!/^[+-]?\d+$/.test(text)) throw refusal('invalid syntax');
+  if (!/^[+-]?\d+$/.test(text)) {
+    throw refusal('invalid syntax');
+  }
   const value = Number(text);
-  if (Math.abs(value) >= INT64_END) throw refusal('value out of range');
-  if (value < 0) throw new ScheduleError(`negative number (${value}) not allowed: ${text}`);
+  if (Math.abs(value) >= INT64_END) {
+    throw refusal('value out of range');
+  }
+  if (value < 0) {
+    throw new ScheduleError(`negative number (${value}) not allowed: ${text}`);
+  }
   return value;
 }
 
@@ -98,6 +122,8 @@ function parseNumber(text: string): number {
  */
 export function parsePeriodMs(duration: string): number {
   const parsed = parseGoDuration(duration);
-  if ('error' in parsed) throw new ScheduleError(`failed to parse duration @every ${duration}: ${parsed.error}`);
+  if ('error' in parsed) {
+    throw new ScheduleError(`failed to parse duration @every ${duration}: ${parsed.error}`);
+  }
   return Math.max(1, Number(parsed.nanos / 1_000_000_000n)) * 1000;
 }

@@ -30,18 +30,24 @@ const YEARS_MAX = 5;
  * @throws ScheduleError
  */
 export function parseSchedule(text: string, timeZone = 'UTC'): Schedule {
-  if (text === '') throw new ScheduleError('empty spec string');
+  if (text === '') {
+    throw new ScheduleError('empty spec string');
+  }
   const [prefix, named] = /^(?:CRON_)?TZ=([^ ]*) /.exec(text) ?? [];
   const zone = named === '' || named === 'Local' ? 'UTC' : (named ?? timeZone);
   const offsetOf = zoneOffset(zone);
-  if (offsetOf === undefined) throw new ScheduleError(`provided bad location ${zone}: unknown time zone ${zone}`);
+  if (offsetOf === undefined) {
+    throw new ScheduleError(`provided bad location ${zone}: unknown time zone ${zone}`);
+  }
   const rest = prefix === undefined ? text : text.slice(prefix.length).trim();
   if (rest.startsWith(EVERY)) {
     const periodMs = parsePeriodMs(rest.slice(EVERY.length));
     return { next: (afterMs) => Math.floor(afterMs / 1000) * 1000 + periodMs };
   }
   const fields = rest.startsWith('@') ? DESCRIPTORS.get(rest) : rest;
-  if (fields === undefined) throw new ScheduleError(`unrecognized descriptor: ${rest}`);
+  if (fields === undefined) {
+    throw new ScheduleError(`unrecognized descriptor: ${rest}`);
+  }
   const cron = parseFields(fields);
   // A field of commas only is accepted, and matches nothing.
   const isEmpty = cron.minutes.values.size === 0 || cron.hours.values.size === 0;
@@ -59,11 +65,15 @@ function nextMatch(cron: CronFields, afterMs: number, offsetOf: (ms: number) => 
   const limit = local + YEARS_MAX * 366 * DAY_MS;
   for (;;) {
     const match = nextLocal(cron, local, limit);
-    if (match === undefined) return undefined;
+    if (match === undefined) {
+      return undefined;
+    }
     const instants = [offsetOf(match - DAY_MS), offsetOf(match + DAY_MS)]
       .map((offset) => match - offset)
       .filter((instant) => instant > afterMs && instant + offsetOf(instant) === match);
-    if (instants.length > 0) return Math.min(...instants);
+    if (instants.length > 0) {
+      return Math.min(...instants);
+    }
     local = match;
   }
 }
@@ -80,7 +90,9 @@ function nextLocal(cron: CronFields, afterLocal: number, limit: number): number 
       at = Math.floor(at / HOUR_MS) * HOUR_MS + HOUR_MS;
     } else if (!cron.minutes.values.has(date.getUTCMinutes())) {
       at += MINUTE_MS;
-    } else return at;
+    } else {
+      return at;
+    }
   }
   return undefined;
 }
@@ -95,8 +107,12 @@ function matchesDay({ days, weekdays }: CronFields, date: Date): boolean {
 /** Milliseconds that a zone's time is ahead of UTC at an instant; undefined for an unknown zone. */
 export function zoneOffset(timeZone: string): ((ms: number) => number) | undefined {
   // Intl also takes offsets, which the time zone database does not know.
-  if (/^[+-]/.test(timeZone)) return undefined;
-  if (timeZone === 'UTC' || timeZone === 'Etc/UTC') return () => 0;
+  if (/^[+-]/.test(timeZone)) {
+    return undefined;
+  }
+  if (timeZone === 'UTC' || timeZone === 'Etc/UTC') {
+    return () => 0;
+  }
   let format: Intl.DateTimeFormat;
   try {
     format = new Intl.DateTimeFormat('en-US', {
@@ -110,7 +126,9 @@ export function zoneOffset(timeZone: string): ((ms: number) => number) | undefin
       second: 'numeric',
     });
   } catch (error) {
-    if (error instanceof RangeError) return undefined;
+    if (error instanceof RangeError) {
+      return undefined;
+    }
     throw error;
   }
   return (ms) => {

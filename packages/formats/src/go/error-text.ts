@@ -4,13 +4,19 @@ export function messageOf(error: unknown): string {
 
 /** Joins the messages of an error and its causes, outermost first. A cause that is already quoted is left out. */
 export function describeError(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
+  if (!(error instanceof Error)) {
+    return String(error);
+  }
   const chain = new Set([error]);
   const messages: string[] = [];
   // The loop also visits the causes that it adds, each once.
   for (const { message, cause } of chain) {
-    if (!messages.some((outer) => outer.includes(message))) messages.push(message);
-    if (cause instanceof Error) chain.add(cause);
+    if (!messages.some((outer) => outer.includes(message))) {
+      messages.push(message);
+    }
+    if (cause instanceof Error) {
+      chain.add(cause);
+    }
   }
   return messages.join(': ');
 }

@@ -119,27 +119,41 @@ const takesNull = (shape: Shape): boolean => !isString(shape) || scalarTypes[sha
 function decodeAt(path: string, value: unknown, shape: Shape, options: DecodeOptions): unknown {
   const { structName } = options;
   const wrongType = (description: string): Error => {
-    if (structName === undefined) return new Error(`${path || 'the document'} must be ${description}`);
+    if (structName === undefined) {
+      return new Error(`${path || 'the document'} must be ${description}`);
+    }
     return new Error(goProblem(`${structName}.${path.replace(/\[\d+\]/g, '')}`, value, shape));
   };
   if (typeof shape === 'string') {
     const { description, zero, fits } = scalarTypes[shape];
-    if (value === null && takesNull(shape)) return zero;
-    if (!fits(value)) throw wrongType(description);
+    if (value === null && takesNull(shape)) {
+      return zero;
+    }
+    if (!fits(value)) {
+      throw wrongType(description);
+    }
     return typeof value === 'bigint' && shape === 'int64' ? Number(value) : value;
   }
   if (Array.isArray(shape)) {
-    if (value === null) return [];
-    if (!Array.isArray(value)) throw wrongType('a list');
+    if (value === null) {
+      return [];
+    }
+    if (!Array.isArray(value)) {
+      throw wrongType('a list');
+    }
     return value.map((item, index) => decodeAt(`${path}[${index}]`, item, shape[0], options));
   }
-  if (value !== null && !isObject(value)) throw wrongType('an object');
+  if (value !== null && !isObject(value)) {
+    throw wrongType('an object');
+  }
   const fields = new Map<string, Shape>();
   const entries: [string, unknown][] = [];
   for (const [written, field] of Object.entries(shape)) {
     const name = written.endsWith('!') ? written.slice(0, -1) : written;
     fields.set(name, field);
-    if (name !== written) entries.push([name, decodeAt(path, null, field, options)]);
+    if (name !== written) {
+      entries.push([name, decodeAt(path, null, field, options)]);
+    }
   }
   const ofMap = fields.get('*');
   for (const [key, item] of Object.entries(value ?? {})) {
@@ -151,8 +165,11 @@ function decodeAt(path: string, value: unknown, shape: Shape, options: DecodeOpt
     const sameLetters = (field: string): boolean => field.toLowerCase() === key.toLowerCase();
     const name = options.ignoresCase ? ([...fields.keys()].find(sameLetters) ?? key) : key;
     const field = fields.get(name);
-    if (field === undefined) options.onUnknownField?.(at, key);
-    else if (item !== null || !takesNull(field)) entries.push([name, decodeAt(at, item, field, options)]);
+    if (field === undefined) {
+      options.onUnknownField?.(at, key);
+    } else if (item !== null || !takesNull(field)) {
+      entries.push([name, decodeAt(at, item, field, options)]);
+    }
   }
   return Object.fromEntries(entries);
 }
@@ -162,16 +179,23 @@ const GO_KINDS: Readonly<Record<string, string>> = { boolean: 'bool', bigint: 'n
 function goProblem(field: string, value: unknown, shape: Shape): string {
   if (isString(shape) && isString(value ?? '')) {
     const invalid = `${JSON.stringify(value ?? '')} in ${field}`;
-    if (shape === 'quantity') return `invalid quantity ${invalid}: write it as 100Mi`;
-    if (scalarTypes[shape].description === duration.description)
+    if (shape === 'quantity') {
+      return `invalid quantity ${invalid}: write it as 100Mi`;
+    }
+    if (scalarTypes[shape].description === duration.description) {
       return `time: invalid duration ${invalid}: write it as 10s or 1m30s`;
+    }
   }
   const found = Array.isArray(value) ? 'array' : (GO_KINDS[typeof value] ?? typeof value);
   return `json: cannot unmarshal ${found} into Go struct field ${field} of type ${goName(shape)}`;
 }
 
 function goName(shape: Shape): string {
-  if (isString(shape)) return scalarTypes[shape].goName ?? shape;
-  if (Array.isArray(shape)) return `[]${goName(shape[0])}`;
+  if (isString(shape)) {
+    return scalarTypes[shape].goName ?? shape;
+  }
+  if (Array.isArray(shape)) {
+    return `[]${goName(shape[0])}`;
+  }
   return '*' in shape ? `map[string]${goName(shape['*'])}` : 'object';
 }

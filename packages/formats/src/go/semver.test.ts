@@ -7,7 +7,9 @@ it('orders versions as the specification does', () => {
     ...['1.0.0', '1.9.0', '1.10.0', '9007199254740992.0.0', '9007199254740993.0.0'],
   ].map((text) => parseSemver(text) as Semver);
   for (const [index, left] of ascending.entries()) {
-    for (const [other, right] of ascending.entries()) expect(compareSemver(left, right)).toBe(Math.sign(index - other));
+    for (const [other, right] of ascending.entries()) {
+      expect(compareSemver(left, right)).toBe(Math.sign(index - other));
+    }
   }
 });
 

@@ -26,10 +26,16 @@ export function checkKind(value: unknown, { forms, assumed }: KindForms): void {
   const given = decodeStruct(value, typeMetaShape, { ignoresCase: true });
   const apiVersion = given.apiVersion || assumed?.apiVersion;
   const kind = given.kind || assumed?.kind;
-  if (forms.some((form) => form.apiVersion === apiVersion && form.kind === kind)) return;
+  if (forms.some((form) => form.apiVersion === apiVersion && form.kind === kind)) {
+    return;
+  }
   const advice = `write apiVersion: ${forms[0].apiVersion} and kind: ${forms[0].kind}`;
-  if (!kind) throw new WrongKindError(`Object 'Kind' is missing: ${advice}`);
-  if (!apiVersion) throw new WrongKindError(`Object 'apiVersion' is missing: ${advice}`);
+  if (!kind) {
+    throw new WrongKindError(`Object 'Kind' is missing: ${advice}`);
+  }
+  if (!apiVersion) {
+    throw new WrongKindError(`Object 'apiVersion' is missing: ${advice}`);
+  }
   throw new WrongKindError(
     `no kind ${JSON.stringify(kind)} is registered for version ${JSON.stringify(apiVersion)}: ${advice}`,
   );
@@ -38,5 +44,7 @@ export function checkKind(value: unknown, { forms, assumed }: KindForms): void {
 /** @throws Error if a strictly decoded file has repeated or unknown keys */
 export function checkStrictly(repeatedKeys: string | undefined, unknownFields: readonly string[] = []): void {
   const problems = repeatedKeys === undefined ? unknownFields : [repeatedKeys.replace(/\s+/g, ' '), ...unknownFields];
-  if (problems.length > 0) throw new Error(`strict decoding error: ${problems.join(', ')}`);
+  if (problems.length > 0) {
+    throw new Error(`strict decoding error: ${problems.join(', ')}`);
+  }
 }

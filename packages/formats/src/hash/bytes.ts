@@ -14,6 +14,8 @@ export function base32(data: Uint8Array): string {
 /** Compares secrets in constant time. Only the length leaks. */
 export function constantTimeEqual(left: string, right: string): boolean {
   let difference = left.length ^ right.length;
-  for (let at = 0; at < left.length; at++) difference |= left.charCodeAt(at) ^ right.charCodeAt(at);
+  for (let at = 0; at < left.length; at++) {
+    difference |= left.charCodeAt(at) ^ right.charCodeAt(at);
+  }
   return difference === 0;
 }

@@ -6,7 +6,9 @@ export function fnv1a32(text: string): number {
   for (let index = 0; index < text.length; index++) {
     const code = text.charCodeAt(index);
     hash = Math.imul(hash ^ (code & 0xff), 0x01000193);
-    if (code > 0xff) hash = Math.imul(hash ^ (code >>> 8), 0x01000193);
+    if (code > 0xff) {
+      hash = Math.imul(hash ^ (code >>> 8), 0x01000193);
+    }
   }
   return hash >>> 0;
 }

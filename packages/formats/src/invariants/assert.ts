@@ -10,10 +10,14 @@ export class BrokenInvariant extends Error {
  * @throws BrokenInvariant
  */
 export function assert(condition: boolean, describe: () => string): asserts condition {
-  if (!condition) throw new BrokenInvariant(`Invariant broken: ${describe()}`);
+  if (!condition) {
+    throw new BrokenInvariant(`Invariant broken: ${describe()}`);
+  }
 }
 
 /** For a `catch` that would retry or go on. */
 export function rethrowBrokenInvariant(error: unknown): void {
-  if (error instanceof BrokenInvariant) throw error;
+  if (error instanceof BrokenInvariant) {
+    throw error;
+  }
 }

@@ -18,7 +18,9 @@ export function goJson(value: unknown, indent = 0): string {
 
 /** Not `JSON.stringify` of a sorted copy, since an object keeps keys such as `9` and `10` first and in numeric order. */
 function sortedJson(value: unknown, step: string, newLine: string): string {
-  if (typeof value !== 'object' || value === null) return JSON.stringify(value ?? null);
+  if (typeof value !== 'object' || value === null) {
+    return JSON.stringify(value ?? null);
+  }
   const inner = newLine + step;
   if (Array.isArray(value)) {
     const items = value.map((item) => sortedJson(item, step, inner));
@@ -41,8 +43,12 @@ export function goEscaped(json: string): string {
 }
 
 export function withSortedKeys(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withSortedKeys);
-  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) {
+    return value.map(withSortedKeys);
+  }
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
   const entries = Object.entries(value).sort(([a], [b]) => byBytes(a, b));
   return Object.fromEntries(entries.map(([key, item]) => [key, withSortedKeys(item)]));
 }
@@ -51,6 +57,8 @@ export function withSortedKeys(value: unknown): unknown {
 export function byBytes(a: string, b: string): number {
   const length = Math.min(a.length, b.length);
   let at = 0;
-  while (at < length && a.charCodeAt(at) === b.charCodeAt(at)) at++;
+  while (at < length && a.charCodeAt(at) === b.charCodeAt(at)) {
+    at++;
+  }
   return Math.sign((a.codePointAt(at) ?? -1) - (b.codePointAt(at) ?? -1));
 }

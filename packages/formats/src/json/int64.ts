@@ -36,7 +36,9 @@ export function isJsonNumber(value: unknown): value is number | bigint {
 
 /** Whether a JSON value is an integer that Go's int64 can hold. */
 export function isInt64(value: unknown): value is number | bigint {
-  if (typeof value === 'bigint') return BigInt.asIntN(64, value) === value;
+  if (typeof value === 'bigint') {
+    return BigInt.asIntN(64, value) === value;
+  }
   return Number.isInteger(value) && Math.abs(value as number) < 2 ** 63;
 }
 
@@ -52,7 +54,9 @@ const stringOrLongInteger = /"[^"\\]*(?:\\.[^"\\]*)*"|(?<![\d.eE+-])-?\d{16,19}(
  */
 export function parseJson(source: string): unknown {
   const text = withoutLoneSurrogates(source);
-  if (!manyDigits.test(text)) return JSON.parse(text);
+  if (!manyDigits.test(text)) {
+    return JSON.parse(text);
+  }
   const root = [JSON.parse(text)];
   if (hasRounded(root)) {
     const quoted = text.replace(stringOrLongInteger, (found) => (found[0] === '"' ? found : `"${found}"`));
@@ -67,7 +71,9 @@ const ESCAPE = /\\(?:u[dD][89abAB]..\\u[dD][c-fC-F]..|(u[dD][89a-fA-F][\da-fA-F]
 
 /** Go decodes half of a surrogate pair as U+FFFD. Kept, it would have no UTF-8, and some clients could not read it. */
 function withoutLoneSurrogates(text: string): string {
-  if (!SURROGATE.test(text)) return text;
+  if (!SURROGATE.test(text)) {
+    return text;
+  }
   return text.replace(ESCAPE, (found, lone) => (lone === undefined ? found : '\\ufffd'));
 }
 
@@ -80,14 +86,22 @@ function hasRounded(root: object): boolean {
     const container = waiting.pop() as Container;
     if (Array.isArray(container)) {
       for (const value of container) {
-        if (isRounded(value)) return true;
-        if (typeof value === 'object' && value !== null) waiting.push(value);
+        if (isRounded(value)) {
+          return true;
+        }
+        if (typeof value === 'object' && value !== null) {
+          waiting.push(value);
+        }
       }
     } else {
       for (const key in container) {
         const value = container[key];
-        if (isRounded(value)) return true;
-        if (typeof value === 'object' && value !== null) waiting.push(value);
+        if (isRounded(value)) {
+          return true;
+        }
+        if (typeof value === 'object' && value !== null) {
+          waiting.push(value);
+        }
       }
     }
   }
@@ -106,8 +120,11 @@ function restoreDigits(root: object, quotedRoot: object): void {
     for (const key of Array.isArray(container) ? container.keys() : Object.keys(container)) {
       const value = container[key];
       const digits = quoted[key];
-      if (typeof value === 'number' && typeof digits === 'string') container[key] = jsonInteger(digits);
-      else if (typeof value === 'object' && value !== null) waiting.push([value as Container, digits as Container]);
+      if (typeof value === 'number' && typeof digits === 'string') {
+        container[key] = jsonInteger(digits);
+      } else if (typeof value === 'object' && value !== null) {
+        waiting.push([value as Container, digits as Container]);
+      }
     }
   }
 }

@@ -4,7 +4,9 @@ import { isList, isObject, type Json, type JsonObject } from './values.ts';
 /** JSON merge patch (RFC 7386): null removes, objects merge, everything else replaces. */
 export function applyMergePatch(target: Json | undefined, patch: Json): Json {
   // Upstream's library also removes the nulls of objects inside a list, unless the list replaces an object.
-  if (isList(patch) && !isObject(target)) return patch.map((item) => applyMergePatch(undefined, item));
+  if (isList(patch) && !isObject(target)) {
+    return patch.map((item) => applyMergePatch(undefined, item));
+  }
   if (!isObject(patch)) {
     return patch;
   }

@@ -11,7 +11,9 @@ export function parseHostPort(text: string, portMin = 1): HostPort | undefined {
   const match = /^(?:\[([0-9A-Fa-f:.%\w]+)\]|([^:[\]\s/]+)):(\d{1,5})$/.exec(text);
   const host = match?.[1] ?? match?.[2];
   const port = Number(match?.[3]);
-  if (host === undefined || port < portMin || port > 65_535) return undefined;
+  if (host === undefined || port < portMin || port > 65_535) {
+    return undefined;
+  }
   return { host, port, text: formatHostPort(host, port) };
 }
 

@@ -26,15 +26,20 @@ export function headersByName(raw: readonly string[]): Map<string, string[]> {
     const name = (raw[index] ?? '').toLowerCase();
     const value = raw[index + 1] ?? '';
     const values = headers.get(name);
-    if (values === undefined) headers.set(name, [value]);
-    else values.push(value);
+    if (values === undefined) {
+      headers.set(name, [value]);
+    } else {
+      values.push(value);
+    }
   }
   return headers;
 }
 
 /** Node's HTTP/1.1 decodes a Content-Disposition that follows a Content-Length as UTF-8, which changes or refuses it. */
 export function withLengthLast<T extends Readonly<Record<string, unknown>>>(headers: T): T {
-  if (headers['content-disposition'] === undefined || headers['content-length'] === undefined) return headers;
+  if (headers['content-disposition'] === undefined || headers['content-length'] === undefined) {
+    return headers;
+  }
   const { 'content-length': length, ...others } = headers;
   return { ...others, 'content-length': length } as unknown as T;
 }

@@ -12,7 +12,9 @@ export interface IpBlock {
 /** Undefined when the text is not a CIDR. */
 export function parseIpBlock(text: string): IpBlock | undefined {
   const cidr = parseCidr(text);
-  if (cidr === undefined) return undefined;
+  if (cidr === undefined) {
+    return undefined;
+  }
   const { prefixLength } = cidr;
   const family = familyOf(text);
   const size = 1n << BigInt(bitsOf(family) - prefixLength);

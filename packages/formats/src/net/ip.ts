@@ -33,12 +33,18 @@ export function parseCidr(text: string): Cidr | undefined {
 
 /** Dotted decimal for IPv4, and the form of RFC 5952 for IPv6. */
 export function formatIp(bytes: IpBytes): string {
-  if (bytes.length === 4) return bytes.join('.');
+  if (bytes.length === 4) {
+    return bytes.join('.');
+  }
   const groups: number[] = [];
-  for (let i = 0; i < bytes.length; i += 2) groups.push((bytes[i] ?? 0) * 256 + (bytes[i + 1] ?? 0));
+  for (let i = 0; i < bytes.length; i += 2) {
+    groups.push((bytes[i] ?? 0) * 256 + (bytes[i + 1] ?? 0));
+  }
   const texts = groups.map((group) => group.toString(16));
   const gap = longestZeros(groups);
-  if (gap === undefined) return texts.join(':');
+  if (gap === undefined) {
+    return texts.join(':');
+  }
   return `${texts.slice(0, gap.start).join(':')}::${texts.slice(gap.end).join(':')}`;
 }
 
@@ -83,7 +89,9 @@ export function networkAddress({ address, prefixLength }: Cidr): IpBytes {
 }
 
 export function cidrContains(cidr: Cidr, address: IpBytes): boolean {
-  if (cidr.address.length !== address.length) return false;
+  if (cidr.address.length !== address.length) {
+    return false;
+  }
   const network = networkAddress({ address, prefixLength: cidr.prefixLength });
   return networkAddress(cidr).every((byte, index) => byte === network[index]);
 }
@@ -96,7 +104,9 @@ export function isInCidr(address: string, cidr: string): boolean {
 }
 
 function parseIpv4(text: string): number[] | undefined {
-  if (!/^\d{1,10}(?:\.\d{1,10}){3}$/.test(text)) return undefined;
+  if (!/^\d{1,10}(?:\.\d{1,10}){3}$/.test(text)) {
+    return undefined;
+  }
   const bytes = text.split('.').map(Number);
   return bytes.every((byte) => byte <= 255) ? bytes : undefined;
 }
@@ -104,25 +114,35 @@ function parseIpv4(text: string): number[] | undefined {
 function parseIpv6(text: string): number[] | undefined {
   const [before = '', after, ...more] = text.split('::');
   const head = parseGroups(before);
-  if (after === undefined) return head?.length === 16 ? head : undefined;
+  if (after === undefined) {
+    return head?.length === 16 ? head : undefined;
+  }
   const tail = parseGroups(after);
   // Dotted decimal may only stand at the end of the address.
-  if (head === undefined || tail === undefined || more.length > 0 || before.includes('.')) return undefined;
+  if (head === undefined || tail === undefined || more.length > 0 || before.includes('.')) {
+    return undefined;
+  }
   const missing = 16 - head.length - tail.length;
   return missing >= 2 ? [...head, ...new Array<number>(missing).fill(0), ...tail] : undefined;
 }
 
 function parseGroups(text: string): number[] | undefined {
-  if (text === '') return [];
+  if (text === '') {
+    return [];
+  }
   const bytes: number[] = [];
   const groups = text.split(':');
   for (const [index, group] of groups.entries()) {
     if (index === groups.length - 1 && group.includes('.')) {
       const embedded = parseIpv4(group);
-      if (embedded === undefined) return undefined;
+      if (embedded === undefined) {
+        return undefined;
+      }
       bytes.push(...embedded);
     } else {
-      if (!/^[0-9a-fA-F]{1,4}$/.test(group)) return undefined;
+      if (!/^[0-9a-fA-F]{1,4}$/.test(group)) {
+        return undefined;
+      }
       const value = Number.parseInt(group, 16);
       bytes.push(value >> 8, value & 0xff);
     }
@@ -135,8 +155,12 @@ function longestZeros(groups: readonly number[]): { readonly start: number; read
   let best: { start: number; end: number } | undefined;
   for (let start = 0; start < groups.length; start++) {
     let end = start;
-    while (groups[end] === 0) end++;
-    if (end - start > Math.max(1, best === undefined ? 0 : best.end - best.start)) best = { start, end };
+    while (groups[end] === 0) {
+      end++;
+    }
+    if (end - start > Math.max(1, best === undefined ? 0 : best.end - best.start)) {
+      best = { start, end };
+    }
     start = end;
   }
   return best;

@@ -21,8 +21,12 @@ export class ByteReader extends WireReader {
   /** @throws MalformedBytes beyond ±(2^53-1), unless `clamp` is set */
   varint(clamp = false): number {
     const value = this.int64(this.end);
-    if (typeof value === 'number') return value;
-    if (clamp) return value < 0 ? -Number.MAX_SAFE_INTEGER : Number.MAX_SAFE_INTEGER;
+    if (typeof value === 'number') {
+      return value;
+    }
+    if (clamp) {
+      return value < 0 ? -Number.MAX_SAFE_INTEGER : Number.MAX_SAFE_INTEGER;
+    }
     throw new MalformedBytes(`Integer ${value} at offset ${this.at} is too large`);
   }
 
@@ -72,6 +76,8 @@ export class ByteReader extends WireReader {
 export function readFields(reader: ByteReader, read: (number: number, wire: number) => boolean): void {
   while (!reader.done) {
     reader.next(reader.end);
-    if (!read(reader.field, reader.wire)) reader.skip(reader.end);
+    if (!read(reader.field, reader.wire)) {
+      reader.skip(reader.end);
+    }
   }
 }

@@ -49,8 +49,11 @@ export class ByteWriter {
   varint(value: number | bigint): void {
     this.#reserve(VARINT_BYTES_MAX);
     // Tags and most lengths take one byte.
-    if (typeof value === 'number' && value >= 0 && value < 0x80) this.#buffer[this.#length++] = value;
-    else this.#length = putInt64(this.#buffer, this.#length, value);
+    if (typeof value === 'number' && value >= 0 && value < 0x80) {
+      this.#buffer[this.#length++] = value;
+    } else {
+      this.#length = putInt64(this.#buffer, this.#length, value);
+    }
   }
 
   bytes(value: Uint8Array): void {
@@ -91,7 +94,9 @@ export class ByteWriter {
     const extra = varintLength(size) - 1;
     // Reserve now: growing inside `varint` below would not copy the content after its position.
     this.#reserve(VARINT_BYTES_MAX);
-    if (extra > 0) this.#buffer.copyWithin(start + 1 + extra, start + 1, this.#length);
+    if (extra > 0) {
+      this.#buffer.copyWithin(start + 1 + extra, start + 1, this.#length);
+    }
     this.#length = start;
     this.varint(size);
     this.#length += size;
@@ -99,7 +104,9 @@ export class ByteWriter {
 
   #reserve(count: number): void {
     const needed = this.#length + count;
-    if (needed <= this.#buffer.length) return;
+    if (needed <= this.#buffer.length) {
+      return;
+    }
     // A large value is often followed by a few small fields, which should not double the buffer again.
     const grown = Buffer.allocUnsafe(Math.max(needed + CAPACITY_BYTES_INITIAL, this.#buffer.length * 2));
     this.#buffer.copy(grown, 0, 0, this.#length);

@@ -38,11 +38,15 @@ export class GrpcMessageReader {
   push(chunk: Buffer, onMessage: (message: Buffer) => void): void {
     this.#parts.push(chunk);
     this.#length += chunk.length;
-    if (this.#length < this.#needed()) return;
+    if (this.#length < this.#needed()) {
+      return;
+    }
     let bytes = this.#parts.length === 1 ? chunk : Buffer.concat(this.#parts, this.#length);
     while (bytes.length >= PREFIX_BYTES) {
       const end = PREFIX_BYTES + this.#readPrefix(bytes);
-      if (bytes.length < end) break;
+      if (bytes.length < end) {
+        break;
+      }
       const message = bytes.subarray(PREFIX_BYTES, end);
       bytes = bytes.subarray(end);
       onMessage(message);
@@ -59,8 +63,12 @@ export class GrpcMessageReader {
 
   #readPrefix(bytes: Buffer): number {
     const flag = bytes[0] ?? 0;
-    if (flag === 1) throw new RefusedGrpcMessage('compressed', 'compression is not supported');
-    if (flag !== 0) throw new MalformedBytes(`message flag ${flag}`);
+    if (flag === 1) {
+      throw new RefusedGrpcMessage('compressed', 'compression is not supported');
+    }
+    if (flag !== 0) {
+      throw new MalformedBytes(`message flag ${flag}`);
+    }
     const length = bytes.readUInt32BE(1);
     if (length > this.#bytesMax) {
       throw new RefusedGrpcMessage(
@@ -88,7 +96,9 @@ export function writeGrpcMessage(writer: ByteWriter, write: (writer: ByteWriter)
 
 /** Percent-encodes `grpc-message`: UTF-8, with "%" and everything but printable ASCII as %XX. */
 export function encodeGrpcStatusText(message: string): string {
-  if (/^[ -$&-~]*$/.test(message)) return message;
+  if (/^[ -$&-~]*$/.test(message)) {
+    return message;
+  }
   let encoded = '';
   for (const byte of Buffer.from(message, 'utf8')) {
     const plain = byte >= 0x20 && byte <= 0x7e && byte !== 0x25;

@@ -101,7 +101,9 @@ export class ReverseWriter {
       let index = 0;
       for (; index < length; index += 1) {
         const code = value.charCodeAt(index);
-        if (code > 0x7f) break;
+        if (code > 0x7f) {
+          break;
+        }
         bytes[at + index] = code;
       }
       if (index === length) {

@@ -12,19 +12,33 @@ export function parseGoDuration(text: string): { readonly nanos: bigint } | { re
   const fail = (problem: string) => ({ error: `time: ${problem} duration ${JSON.stringify(text)}` });
   const isNegative = text.startsWith('-');
   const unsigned = text.replace(/^[+-]/, '');
-  if (unsigned === '0') return { nanos: 0n };
-  if (unsigned === '') return fail('invalid');
+  if (unsigned === '0') {
+    return { nanos: 0n };
+  }
+  if (unsigned === '') {
+    return fail('invalid');
+  }
   let nanos = 0n;
   for (const [part, whole = '', fraction = '', unit = ''] of unsigned.matchAll(/(\d*)\.?(\d*)([^\d.]*)/g)) {
-    if (part === '') break;
+    if (part === '') {
+      break;
+    }
     const significant = whole.replace(/^0+/, '');
-    if (whole + fraction === '' || significant.length > DIGITS_MAX) return fail('invalid');
-    if (unit === '') return fail('missing unit in');
+    if (whole + fraction === '' || significant.length > DIGITS_MAX) {
+      return fail('invalid');
+    }
+    if (unit === '') {
+      return fail('missing unit in');
+    }
     const unitNanos = NANOS_PER_UNIT.get(unit);
-    if (unitNanos === undefined) return fail(`unknown unit ${JSON.stringify(unit)} in`);
+    if (unitNanos === undefined) {
+      return fail(`unknown unit ${JSON.stringify(unit)} in`);
+    }
     const decimals = fraction.slice(0, DIGITS_MAX);
     nanos += (BigInt(significant + decimals) * BigInt(unitNanos)) / 10n ** BigInt(decimals.length);
-    if (nanos > INT64_MAX + (isNegative ? 1n : 0n)) return fail('invalid');
+    if (nanos > INT64_MAX + (isNegative ? 1n : 0n)) {
+      return fail('invalid');
+    }
   }
   return { nanos: isNegative ? -nanos : nanos };
 }
@@ -47,12 +61,18 @@ const WORDS: readonly (readonly [RegExp, number])[] = [
  */
 export function parseSchemaDuration(text: string): bigint | undefined {
   const parsed = parseGoDuration(text);
-  if ('nanos' in parsed) return parsed.nanos;
+  if ('nanos' in parsed) {
+    return parsed.nanos;
+  }
   let nanos: bigint | undefined;
   for (const [, digits = '', word = ''] of text.matchAll(/(?<!\d)(\d+)[\t\n\f\r ]*([A-Za-zµ]+)/g)) {
-    if (Number(digits) >= 2 ** 63) return undefined;
+    if (Number(digits) >= 2 ** 63) {
+      return undefined;
+    }
     const unit = WORDS.find(([spelling]) => spelling.test(word));
-    if (unit !== undefined) nanos = BigInt.asIntN(64, (nanos ?? 0n) + BigInt(digits) * BigInt(unit[1]));
+    if (unit !== undefined) {
+      nanos = BigInt.asIntN(64, (nanos ?? 0n) + BigInt(digits) * BigInt(unit[1]));
+    }
   }
   return nanos;
 }
@@ -65,9 +85,15 @@ export function parseDuration(text: string): number | undefined {
 
 /** Milliseconds as Go prints a duration: `1m30s`, `500ms`, `0s`. */
 export function formatDuration(ms: number): string {
-  if (ms === 0) return '0s';
-  if (ms < 0) return `-${formatDuration(-ms)}`;
-  if (ms < 1000) return `${Number(ms.toFixed(6))}ms`;
+  if (ms === 0) {
+    return '0s';
+  }
+  if (ms < 0) {
+    return `-${formatDuration(-ms)}`;
+  }
+  if (ms < 1000) {
+    return `${Number(ms.toFixed(6))}ms`;
+  }
   const hours = Math.floor(ms / 3_600_000);
   const minutes = Math.floor((ms % 3_600_000) / 60_000);
   const seconds = Number(((ms % 60_000) / 1000).toFixed(9));

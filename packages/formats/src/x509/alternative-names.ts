@@ -25,19 +25,27 @@ export function parseAlternativeNames(der: Uint8Array | undefined): AlternativeN
   const withTag = (wanted: number) => names.filter(({ tag }) => tag === wanted).map(({ contents }) => contents);
   const texts = (tag: number, type: string): readonly string[] =>
     withTag(tag).map((bytes) => {
-      if (bytes.some((byte) => byte >= 0x80)) throw x509Error(`SAN ${type} is malformed`);
+      if (bytes.some((byte) => byte >= 0x80)) {
+        throw x509Error(`SAN ${type} is malformed`);
+      }
       return latin1(bytes);
     });
   const ipAddresses = withTag(NameTag.ip).map((bytes) => {
-    if (bytes.length !== 4 && bytes.length !== 16) throw x509Error(`cannot parse IP address of length ${bytes.length}`);
+    if (bytes.length !== 4 && bytes.length !== 16) {
+      throw x509Error(`cannot parse IP address of length ${bytes.length}`);
+    }
     return formatIp(unmapIp([...bytes]));
   });
   const uris = texts(NameTag.uri, 'uniformResourceIdentifier');
   for (const uri of uris) {
     const quoted = JSON.stringify(uri);
     const problem = urlProblem(uri);
-    if (problem !== undefined) throw x509Error(`cannot parse URI ${quoted}: parse ${quoted}: ${problem}`);
-    if (!isDomain(hostOfUri(uri))) throw x509Error(`cannot parse URI ${quoted}: invalid domain`);
+    if (problem !== undefined) {
+      throw x509Error(`cannot parse URI ${quoted}: parse ${quoted}: ${problem}`);
+    }
+    if (!isDomain(hostOfUri(uri))) {
+      throw x509Error(`cannot parse URI ${quoted}: invalid domain`);
+    }
   }
   return {
     dnsNames: texts(NameTag.dns, 'dNSName'),
@@ -58,7 +66,9 @@ export function encodeAlternativeNames(names: Partial<AlternativeNames>): Uint8A
     ...emailAddresses.map((name) => text(NameTag.email, name)),
     ...ipAddresses.map((address) => {
       const bytes = parseIp(address);
-      if (bytes === undefined) throw new Error(`Cannot put "${address}" into a certificate: it is not an IP address`);
+      if (bytes === undefined) {
+        throw new Error(`Cannot put "${address}" into a certificate: it is not an IP address`);
+      }
       return encode(NameTag.ip, unmapIp(bytes));
     }),
     ...uris.map((name) => text(NameTag.uri, name)),
@@ -91,14 +101,18 @@ export function hostnameProblem({ names, hasNames, subject }: Named, host: strin
   const valid = isIp ? names.ipAddresses : names.dnsNames;
   const wanted = isIp ? address : host;
   const isMatch = isIp ? valid.includes(canonicalIp(address)) : valid.some((name) => isNameFor(name, host));
-  if (isMatch) return undefined;
+  if (isMatch) {
+    return undefined;
+  }
   if (!hasNames && matchesLabels(subject.commonName, wanted)) {
     return 'certificate relies on legacy Common Name field, use SANs instead';
   }
   if (valid.length >= NAMES_SHOWN_MAX) {
     return `certificate is valid for ${valid.length} ${isIp ? 'IP SANs' : 'names'}, but none matched ${wanted}`;
   }
-  if (valid.join(', ') !== '') return `certificate is valid for ${valid.join(', ')}, not ${wanted}`;
+  if (valid.join(', ') !== '') {
+    return `certificate is valid for ${valid.join(', ')}, not ${wanted}`;
+  }
   return isIp
     ? `cannot validate certificate for ${wanted} because it doesn't contain any IP SANs`
     : `certificate is not valid for any names, but wanted to match ${wanted}`;
@@ -108,7 +122,9 @@ export function hostnameProblem({ names, hasNames, subject }: Named, host: strin
 function isNameFor(pattern: string, host: string): boolean {
   const isHostname = (name: string): boolean => name.split('.').every((label) => /^\w[\w-]*$/.test(label));
   const areHostnames = isHostname(host.replace(/\.$/, '')) && isHostname(pattern.replace(/^\*\./, ''));
-  if (areHostnames) return matchesLabels(pattern, host);
+  if (areHostnames) {
+    return matchesLabels(pattern, host);
+  }
   return pattern !== '' && pattern !== '.' && lowerCase(pattern) === lowerCase(host);
 }
 

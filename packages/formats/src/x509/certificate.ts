@@ -63,7 +63,9 @@ export function parseCertificate(raw: Uint8Array): Certificate {
   const fields = new DerReader(signed.contents, 'malformed version');
   const version = readVersion(fields);
   const serialNumber = fields.integer('malformed serial number');
-  if (serialNumber < 0n) throw x509Error('negative serial number');
+  if (serialNumber < 0n) {
+    throw x509Error('negative serial number');
+  }
   const { contents: identifier } = fields.read(Tag.sequence, 'malformed signature algorithm identifier');
   const { contents: outerIdentifier } = outer.read(Tag.sequence, 'malformed algorithm identifier');
   if (latin1(identifier) !== latin1(outerIdentifier)) {
@@ -80,10 +82,14 @@ export function parseCertificate(raw: Uint8Array): Certificate {
   const rawSubject = fields.read(Tag.sequence, 'malformed issuer').raw;
   const subject = parseSubject(rawSubject, 'certificate');
   const publicKey = parsePublicKey(fields.read(Tag.sequence, 'malformed spki').raw);
-  if (version > 1) skipUniqueIdentifiers(fields);
+  if (version > 1) {
+    skipUniqueIdentifiers(fields);
+  }
   const extensions = extensionFields(version === 3 ? readExtensions(fields) : []);
   const signature = outer.bitString('malformed signature');
-  if (!input.isEmpty) throw x509Error('trailing data');
+  if (!input.isEmpty) {
+    throw x509Error('trailing data');
+  }
   return {
     raw,
     signedBytes: signed.raw,
@@ -104,33 +110,47 @@ export function parseCertificate(raw: Uint8Array): Certificate {
 
 /** The field is absent in version 1, and counts from 0. */
 function readVersion(fields: DerReader): number {
-  if (!fields.has(Tag.explicit)) return 1;
+  if (!fields.has(Tag.explicit)) {
+    return 1;
+  }
   const version = Number(fields.enter(Tag.explicit).integer()) + 1;
-  if (version < 1) throw x509Error('malformed version');
-  if (version > 3) throw x509Error('invalid version');
+  if (version < 1) {
+    throw x509Error('malformed version');
+  }
+  if (version > 3) {
+    throw x509Error('invalid version');
+  }
   return version;
 }
 
 /** The issuer and the subject may each have one. */
 function skipUniqueIdentifiers(fields: DerReader): void {
   for (const tag of [Tag.implicit + 1, Tag.implicit + 2]) {
-    if (fields.has(tag)) fields.next('malformed unique identifier');
+    if (fields.has(tag)) {
+      fields.next('malformed unique identifier');
+    }
   }
 }
 
 function readExtensions(fields: DerReader): readonly Extension[] {
   const tag = Tag.explicit + 3;
-  if (!fields.has(tag)) return [];
+  if (!fields.has(tag)) {
+    return [];
+  }
   const list = fields.enter(tag, 'malformed extensions').enter();
   return list.all(readExtension);
 }
 
 function extensionFields(extensions: readonly Extension[]): ExtensionFields {
   const repeated = repeatedExtension(extensions);
-  if (repeated !== undefined) throw x509Error(`certificate contains duplicate extension with OID "${repeated}"`);
+  if (repeated !== undefined) {
+    throw x509Error(`certificate contains duplicate extension with OID "${repeated}"`);
+  }
   const critical = extensions.filter(({ isCritical }) => isCritical).map(({ id }) => id);
   const misplaced = critical.find((id) => id in neverCritical);
-  if (misplaced !== undefined) throw x509Error(`${neverCritical[misplaced]} incorrectly marked critical`);
+  if (misplaced !== undefined) {
+    throw x509Error(`${neverCritical[misplaced]} incorrectly marked critical`);
+  }
   const bytesOf = (name: ExtensionName) => extensions.find(({ id }) => id === extensionIds[name])?.value;
   const readerOf = (name: ExtensionName, problem: string): DerReader | undefined => {
     const bytes = bytesOf(name);
@@ -139,7 +159,9 @@ function extensionFields(extensions: readonly Extension[]): ExtensionFields {
   const basic = readerOf('basicConstraints', 'invalid basic constraints')?.enter();
   const isAuthority = basic?.has(Tag.boolean) && basic.boolean();
   const intermediatesMax = basic?.has(Tag.integer) ? Number(basic.integer()) : Infinity;
-  if (intermediatesMax < 0) throw x509Error('invalid basic constraints');
+  if (intermediatesMax < 0) {
+    throw x509Error('invalid basic constraints');
+  }
   const bits = readerOf('keyUsage', 'invalid key usage')?.bitString().bytes;
   const authority = readerOf('authorityKeyIdentifier', 'invalid authority key identifier')?.enter();
   const names = parseAlternativeNames(bytesOf('subjectAltName'));
@@ -180,9 +202,13 @@ function keyUsagesOf(bits: Uint8Array): readonly string[] {
 
 /** Whether Go understands an extension. It does not if the extension has names that Go cannot check. */
 function isHandled(id: string, names: AlternativeNames, constraints: NameConstraints | undefined): boolean {
-  if (id === extensionIds.subjectAltName) return Object.values(names).some((ofType) => ofType.length > 0);
+  if (id === extensionIds.subjectAltName) {
+    return Object.values(names).some((ofType) => ofType.length > 0);
+  }
   if (id === extensionIds.nameConstraints) {
-    if (constraints === undefined) return false;
+    if (constraints === undefined) {
+      return false;
+    }
     return [...constraints.permitted, ...constraints.excluded].every(({ value }) => value !== undefined);
   }
   return Object.values<string>(extensionIds).includes(id);
@@ -199,7 +225,9 @@ function certificateBlocks(pem: string): readonly Uint8Array[] {
  */
 export function parseCertificates(pem: string): readonly [Certificate, ...Certificate[]] {
   const [first, ...others] = certificateBlocks(pem).map((bytes) => parseCertificate(bytes));
-  if (first === undefined) throw new Error('data does not contain any valid RSA or ECDSA certificates');
+  if (first === undefined) {
+    throw new Error('data does not contain any valid RSA or ECDSA certificates');
+  }
   return [first, ...others];
 }
 
@@ -218,7 +246,9 @@ export function parseBundle(pem: string): readonly Certificate[] {
       problems.push(`failed to parse certificate: ${(error as Error).message}`);
     }
   }
-  if (certificates.length > 0) return certificates;
+  if (certificates.length > 0) {
+    return certificates;
+  }
   const absent =
     decodePem(pem).length === 0 ? 'unable to parse bytes as PEM block' : 'no valid certificate authority data seen';
   throw new Error(`unable to load root certificates: ${problems[0] ?? absent}`);

@@ -88,16 +88,22 @@ function extendedKeyUsage(usages: readonly string[]): Uint8Array | undefined {
   // Two names can have the same identifier.
   const ids = new Set<string>();
   for (const [name, id] of Object.entries(extendedUsageIds)) {
-    if (usages.includes(name)) ids.add(id);
+    if (usages.includes(name)) {
+      ids.add(id);
+    }
   }
-  if (ids.size === 0) return undefined;
+  if (ids.size === 0) {
+    return undefined;
+  }
   return sequence(...Array.from(ids, objectIdentifier));
 }
 
 /** Undefined if none of the usages is a key usage, since an empty keyUsage is invalid (RFC 5280, section 4.2.1.3). */
 function keyUsage(usages: readonly string[]): Uint8Array | undefined {
   const bits = usages.flatMap((usage) => keyUsageBits[usage] ?? []);
-  if (bits.length === 0) return undefined;
+  if (bits.length === 0) {
+    return undefined;
+  }
   const last = Math.max(...bits);
   const flags = bits.reduce((all, bit) => all | (0x8000 >> bit), 0);
   // DER leaves out the zero bits after the last one that is set.

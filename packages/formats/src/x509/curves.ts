@@ -37,7 +37,9 @@ export const curves: Readonly<Record<string, Curve>> = {
 
 /** Whether the bytes are an uncompressed point on the curve. One changed bit moves a point off it. */
 export function isPointOn({ sizeBytes, p, b }: Curve, bytes: Uint8Array): boolean {
-  if (bytes[0] !== UNCOMPRESSED_POINT || bytes.length !== 1 + 2 * sizeBytes) return false;
+  if (bytes[0] !== UNCOMPRESSED_POINT || bytes.length !== 1 + 2 * sizeBytes) {
+    return false;
+  }
   const x = BigInt(`0x${hex(bytes.subarray(1, 1 + sizeBytes))}`);
   const y = BigInt(`0x${hex(bytes.subarray(1 + sizeBytes))}`);
   return x < p && y < p && (x ** 3n - 3n * x + b - y ** 2n) % p === 0n;

@@ -57,8 +57,12 @@ export class DerReader {
 
   next(problem = this.#problem): Element {
     const [tag, firstLengthByte] = this.#rest;
-    if (tag === undefined || firstLengthByte === undefined) throw x509Error(problem);
-    if ((tag & LONG_TAG) === LONG_TAG) throw x509Error(problem);
+    if (tag === undefined || firstLengthByte === undefined) {
+      throw x509Error(problem);
+    }
+    if ((tag & LONG_TAG) === LONG_TAG) {
+      throw x509Error(problem);
+    }
     let headerBytes = 2;
     let sizeBytes = firstLengthByte;
     if (firstLengthByte >= LONG_LENGTH) {
@@ -66,16 +70,22 @@ export class DerReader {
       const digits = this.#rest.subarray(2, headerBytes);
       sizeBytes = digits.reduce((sum, digit) => sum * 256 + digit, 0);
       const isShortest = sizeBytes >= LONG_LENGTH && digits[0] !== 0;
-      if (!isShortest || digits.length > LENGTH_BYTES_MAX) throw x509Error(problem);
+      if (!isShortest || digits.length > LENGTH_BYTES_MAX) {
+        throw x509Error(problem);
+      }
     }
-    if (headerBytes + sizeBytes > this.#rest.length) throw x509Error(problem);
+    if (headerBytes + sizeBytes > this.#rest.length) {
+      throw x509Error(problem);
+    }
     const raw = this.#rest.subarray(0, headerBytes + sizeBytes);
     this.#rest = this.#rest.subarray(raw.length);
     return { tag, contents: raw.subarray(headerBytes), raw };
   }
 
   read(tag: number, problem = this.#problem): Element {
-    if (!this.has(tag)) throw x509Error(problem);
+    if (!this.has(tag)) {
+      throw x509Error(problem);
+    }
     return this.next(problem);
   }
 
@@ -87,19 +97,25 @@ export class DerReader {
   /** Calls `read` until nothing is left. */
   all<T>(read: (reader: DerReader) => T): T[] {
     const values: T[] = [];
-    while (!this.isEmpty) values.push(read(this));
+    while (!this.isEmpty) {
+      values.push(read(this));
+    }
     return values;
   }
 
   boolean(problem = this.#problem): boolean {
     const digits = hex(this.read(Tag.boolean, problem).contents);
-    if (digits !== '00' && digits !== 'ff') throw x509Error(problem);
+    if (digits !== '00' && digits !== 'ff') {
+      throw x509Error(problem);
+    }
     return digits === 'ff';
   }
 
   integer(problem = this.#problem, tag: number = Tag.integer): bigint {
     const digits = hex(this.read(tag, problem).contents);
-    if (NOT_SHORTEST_INTEGER.test(digits)) throw x509Error(problem);
+    if (NOT_SHORTEST_INTEGER.test(digits)) {
+      throw x509Error(problem);
+    }
     return BigInt.asIntN(digits.length * 4, BigInt(`0x${digits}`));
   }
 
@@ -110,14 +126,20 @@ export class DerReader {
     let arc = 0;
     for (const byte of contents) {
       arc = arc * 128 + (byte & 0x7f);
-      if (arc > ARC_MAX || (arc === 0 && byte === 0x80)) throw x509Error(problem);
-      if (byte >= 0x80) continue;
+      if (arc > ARC_MAX || (arc === 0 && byte === 0x80)) {
+        throw x509Error(problem);
+      }
+      if (byte >= 0x80) {
+        continue;
+      }
       arcs.push(arc);
       arc = 0;
     }
     // The first two arcs are encoded as one number: 40 times the first, plus the second.
     const [both, ...others] = arcs;
-    if (both === undefined || arc !== 0) throw x509Error(problem);
+    if (both === undefined || arc !== 0) {
+      throw x509Error(problem);
+    }
     const first = Math.min(Math.floor(both / 40), 2);
     return [first, both - 40 * first, ...others].join('.');
   }
@@ -127,28 +149,38 @@ export class DerReader {
     const { contents } = this.read(Tag.bitString, problem);
     const [unused = 8] = contents;
     const bytes = contents.subarray(1);
-    if (unused > 7) throw x509Error(problem);
+    if (unused > 7) {
+      throw x509Error(problem);
+    }
     // The unused bits must be zero, and an empty string has none.
     const lastByte = bytes.at(-1) ?? 0xff;
     const unusedMask = (1 << unused) - 1;
-    if ((lastByte & unusedMask) !== 0) throw x509Error(problem);
+    if ((lastByte & unusedMask) !== 0) {
+      throw x509Error(problem);
+    }
     return { bytes, unused };
   }
 
   /** Milliseconds since the epoch. */
   time(): number {
     const isUtc = this.has(Tag.utcTime);
-    if (!isUtc && !this.has(Tag.generalizedTime)) throw x509Error('unsupported time format');
+    if (!isUtc && !this.has(Tag.generalizedTime)) {
+      throw x509Error('unsupported time format');
+    }
     const problem = isUtc ? 'malformed UTCTime' : 'malformed GeneralizedTime';
     const digits = latin1(this.next(problem).contents);
     const match = GENERALIZED_TIME.exec(isUtc ? asGeneralizedTime(digits) : digits);
-    if (match === null) throw x509Error(problem);
+    if (match === null) {
+      throw x509Error(problem);
+    }
     const [, year, month, day, hour, minute, second, zone = ''] = match;
     const date = `${year}-${month}-${day}`;
     const zoneWithColon = zone.replace(/\d\d$/, ':$&');
     const ms = Date.parse(`${date}T${hour}:${minute}:${second}${zoneWithColon}`);
     // Date.parse takes 30 February for a day of March.
-    if (Number.isNaN(ms) || new Date(date).getUTCDate() !== Number(day)) throw x509Error(problem);
+    if (Number.isNaN(ms) || new Date(date).getUTCDate() !== Number(day)) {
+      throw x509Error(problem);
+    }
     return ms;
   }
 }

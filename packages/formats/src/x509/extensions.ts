@@ -72,7 +72,9 @@ export function readExtension(list: DerReader): Extension {
 export function repeatedExtension(extensions: readonly Extension[]): string | undefined {
   const seen = new Set<string>();
   for (const { id } of extensions) {
-    if (seen.has(id)) return id;
+    if (seen.has(id)) {
+      return id;
+    }
     seen.add(id);
   }
   return undefined;
@@ -84,7 +86,9 @@ export function encodeExtension(
   value: Uint8Array | undefined,
   isCritical = false,
 ): readonly Uint8Array[] {
-  if (value === undefined) return [];
+  if (value === undefined) {
+    return [];
+  }
   const critical = isCritical ? [encode(Tag.boolean, [0xff])] : [];
   return [sequence(objectIdentifier(extensionIds[name]), ...critical, encode(Tag.octetString, value))];
 }

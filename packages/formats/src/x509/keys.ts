@@ -96,23 +96,39 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
   const { bytes } = info.bitString('malformed subjectPublicKey');
   const type = keyTypes[id];
   if (type === 'RSA') {
-    if (hex(parameters) !== NULL) throw x509Error('RSA key missing NULL parameters');
+    if (hex(parameters) !== NULL) {
+      throw x509Error('RSA key missing NULL parameters');
+    }
     const numbers = new DerReader(bytes, 'invalid RSA public key').enter();
     const modulus = numbers.integer('invalid RSA modulus');
     const exponent = numbers.integer('invalid RSA public exponent');
-    if (BigInt.asIntN(64, exponent) !== exponent) throw x509Error('invalid RSA public exponent');
-    if (modulus <= 0n) throw x509Error('RSA modulus is not a positive number');
-    if (exponent <= 0n) throw x509Error('RSA public exponent is not a positive number');
+    if (BigInt.asIntN(64, exponent) !== exponent) {
+      throw x509Error('invalid RSA public exponent');
+    }
+    if (modulus <= 0n) {
+      throw x509Error('RSA modulus is not a positive number');
+    }
+    if (exponent <= 0n) {
+      throw x509Error('RSA public exponent is not a positive number');
+    }
     return { type, raw, value: modulus.toString(16), rsa: { modulus, exponent, bits: modulus.toString(2).length } };
   }
   if (type === 'ECDSA') {
     const curve = curves[new DerReader(parameters, 'invalid ECDSA parameters').objectIdentifier()];
-    if (curve === undefined) throw x509Error('unsupported elliptic curve');
-    if (!isPointOn(curve, bytes)) throw x509Error('failed to unmarshal elliptic curve point');
+    if (curve === undefined) {
+      throw x509Error('unsupported elliptic curve');
+    }
+    if (!isPointOn(curve, bytes)) {
+      throw x509Error('failed to unmarshal elliptic curve point');
+    }
   }
   if (type === 'Ed25519') {
-    if (parameters.length > 0) throw x509Error('Ed25519 key encoded with illegal parameters');
-    if (bytes.length !== ED25519_KEY_BYTES) throw x509Error('wrong Ed25519 public key size');
+    if (parameters.length > 0) {
+      throw x509Error('Ed25519 key encoded with illegal parameters');
+    }
+    if (bytes.length !== ED25519_KEY_BYTES) {
+      throw x509Error('wrong Ed25519 public key size');
+    }
   }
   return { type, raw, value: hex(bytes) };
 }
@@ -120,9 +136,13 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
 /** @param fields those of an AlgorithmIdentifier */
 export function readAlgorithm(fields: DerReader): SignatureAlgorithm | undefined {
   const { id, parameters } = readIdentifier(fields);
-  if (id === PSS) return pssAlgorithm(parameters);
+  if (id === PSS) {
+    return pssAlgorithm(parameters);
+  }
   const algorithm = algorithms[id];
-  if (algorithm?.keyType === 'Ed25519' && parameters.length > 0) return undefined;
+  if (algorithm?.keyType === 'Ed25519' && parameters.length > 0) {
+    return undefined;
+  }
   return algorithm;
 }
 
@@ -173,20 +193,32 @@ export function signatureProblem(
     return `x509: signature algorithm specifies an ${keyType} public key, but have public key of type ${goType}`;
   }
   const problem = rsaKeyProblem(key);
-  if (problem !== undefined) return problem;
-  if (check({ ...signed, algorithm }, key)) return undefined;
+  if (problem !== undefined) {
+    return problem;
+  }
+  if (check({ ...signed, algorithm }, key)) {
+    return undefined;
+  }
   return keyType === 'RSA' ? 'crypto/rsa: verification error' : `x509: ${keyType} verification failure`;
 }
 
 /** Why Go verifies no signature with this key. OpenSSL takes any exponent, and a long one makes each check slow. */
 export function rsaKeyProblem({ rsa }: PublicKey): string | undefined {
-  if (rsa === undefined) return undefined;
+  if (rsa === undefined) {
+    return undefined;
+  }
   const { modulus, exponent, bits } = rsa;
   if (bits < RSA_BITS_MIN) {
     return `crypto/rsa: ${bits}-bit keys are insecure (see https://go.dev/pkg/crypto/rsa#hdr-Minimum_key_size)`;
   }
-  if (modulus % 2n === 0n) return 'crypto/rsa: public modulus is even';
-  if (exponent < 2n) return 'crypto/rsa: public exponent too small or negative';
-  if (exponent % 2n === 0n) return 'crypto/rsa: public exponent is even';
+  if (modulus % 2n === 0n) {
+    return 'crypto/rsa: public modulus is even';
+  }
+  if (exponent < 2n) {
+    return 'crypto/rsa: public exponent too small or negative';
+  }
+  if (exponent % 2n === 0n) {
+    return 'crypto/rsa: public exponent is even';
+  }
   return exponent > RSA_EXPONENT_MAX ? 'crypto/rsa: public exponent too large' : undefined;
 }

@@ -30,8 +30,12 @@ export function parseNameConstraints(der: Uint8Array): NameConstraints {
     fields.has(tag) ? fields.enter(tag).all((list) => constraintOf(list.enter().next())) : [];
   const permitted = subtrees(Tag.explicit);
   const excluded = subtrees(Tag.explicit + 1);
-  if (!outer.isEmpty || !fields.isEmpty) throw x509Error(INVALID);
-  if (permitted.length + excluded.length === 0) throw x509Error('empty name constraints extension');
+  if (!outer.isEmpty || !fields.isEmpty) {
+    throw x509Error(INVALID);
+  }
+  if (permitted.length + excluded.length === 0) {
+    throw x509Error('empty name constraints extension');
+  }
   return { permitted, excluded };
 }
 
@@ -44,20 +48,30 @@ function cidrOf(contents: Uint8Array): string {
   const mask = contents.subarray(address.length);
   const maskBits = Array.from(mask, (byte) => byte.toString(2).padStart(8, '0')).join('');
   const ones = /^(1*)0*$/.exec(maskBits)?.[1];
-  if (ones === undefined) throw x509Error(`IP constraint contained invalid mask ${hex(mask)}`);
+  if (ones === undefined) {
+    throw x509Error(`IP constraint contained invalid mask ${hex(mask)}`);
+  }
   return `${formatIp([...address])}/${ones.length}`;
 }
 
 function constraintOf({ tag, contents }: Element): Constraint {
-  if (tag === NameTag.ip) return { tag, value: cidrOf(contents) };
+  if (tag === NameTag.ip) {
+    return { tag, value: cidrOf(contents) };
+  }
   const type = { [NameTag.dns]: 'dnsName', [NameTag.email]: 'rfc822Name', [NameTag.uri]: 'URI' }[tag];
-  if (type === undefined) return { tag, value: undefined };
+  if (type === undefined) {
+    return { tag, value: undefined };
+  }
   const value = latin1(contents);
   const problem = `failed to parse ${type} constraint ${JSON.stringify(value)}`;
-  if (tag === NameTag.uri && parseIp(value) !== undefined) throw x509Error(`${problem}: cannot be IP address`);
+  if (tag === NameTag.uri && parseIp(value) !== undefined) {
+    throw x509Error(`${problem}: cannot be IP address`);
+  }
   const isMailbox = tag === NameTag.email && value.includes('@');
   const isValid = isMailbox ? domainOfMailbox(value) !== undefined : isDomain(value.replace(/^\.(?=.)/, ''));
-  if (!isValid) throw x509Error(problem);
+  if (!isValid) {
+    throw x509Error(problem);
+  }
   return { tag, value };
 }
 
@@ -77,10 +91,14 @@ export function constraintProblem(
     ...ipAddresses.map((name) => ({ tag: NameTag.ip, type: 'IP address', name })),
     ...uris.map((name) => ({ tag: NameTag.uri, type: 'URI', name })),
   ]);
-  if (names.length * (permitted.length + excluded.length) > COMPARISONS_MAX) return 'too many name constraints';
+  if (names.length * (permitted.length + excluded.length) > COMPARISONS_MAX) {
+    return 'too many name constraints';
+  }
   for (const name of names) {
     const problem = nameProblem(name, valuesOf(permitted, name.tag), valuesOf(excluded, name.tag));
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      return problem;
+    }
   }
   return undefined;
 }
@@ -99,7 +117,9 @@ function valuesOf(constraints: readonly Constraint[], tag: number): readonly str
 
 /** The part of a name that is compared with domains; undefined for a malformed email address. */
 function hostOf({ tag, name }: Name): string | undefined {
-  if (tag === NameTag.uri) return hostOfUri(name).replace(/:\d*$/, '');
+  if (tag === NameTag.uri) {
+    return hostOfUri(name).replace(/:\d*$/, '');
+  }
   return tag === NameTag.email ? domainOfMailbox(name) : name;
 }
 
@@ -112,17 +132,27 @@ function nameProblem(checked: Name, permitted: readonly string[], excluded: read
   const { tag, type, name } = checked;
   const quoted = JSON.stringify(name);
   const host = hostOf(checked);
-  if (host === undefined) return `cannot parse rfc822Name ${quoted}`;
-  if (tag === NameTag.dns && !isDomain(name)) return `cannot parse dnsName ${quoted}`;
-  if (permitted.length + excluded.length === 0) return undefined;
+  if (host === undefined) {
+    return `cannot parse rfc822Name ${quoted}`;
+  }
+  if (tag === NameTag.dns && !isDomain(name)) {
+    return `cannot parse dnsName ${quoted}`;
+  }
+  if (permitted.length + excluded.length === 0) {
+    return undefined;
+  }
   if (tag === NameTag.uri && (host === '' || host.startsWith('[') || parseIp(host) !== undefined)) {
     const found = host === '' ? 'empty host' : 'IP';
     return `${NOT_AUTHORIZED}: URI with ${found} (${quoted}) cannot be matched against constraints`;
   }
   const matches = (constraint: string, isExcluded: boolean): boolean => {
-    if (tag === NameTag.ip) return isInCidr(name, constraint);
+    if (tag === NameTag.ip) {
+      return isInCidr(name, constraint);
+    }
     const isMailbox = tag === NameTag.email && constraint.includes('@');
-    if (isMailbox) return withLowerCaseDomain(name) === withLowerCaseDomain(constraint);
+    if (isMailbox) {
+      return withLowerCaseDomain(name) === withLowerCaseDomain(constraint);
+    }
     return isBelow(host, constraint, isExcluded);
   };
   const excluding = excluded.find((constraint) => matches(constraint, true));
@@ -137,11 +167,15 @@ function nameProblem(checked: Name, permitted: readonly string[], excluded: read
 
 /** A constraint with a leading dot matches only subdomains. A wildcard is excluded if any name that it stands for may be. */
 function isBelow(domain: string, constraint: string, isExcluded: boolean): boolean {
-  if (constraint === '') return true;
+  if (constraint === '') {
+    return true;
+  }
   const labelsOf = (name: string): readonly string[] => name.toLowerCase().replace(/^\./, '').split('.').reverse();
   const labels = labelsOf(domain);
   const wanted = labelsOf(constraint);
-  if (labels.length < wanted.length + (constraint.startsWith('.') ? 1 : 0)) return false;
+  if (labels.length < wanted.length + (constraint.startsWith('.') ? 1 : 0)) {
+    return false;
+  }
   const compared = isExcluded && domain.startsWith('*') && labels.length > 1 ? wanted.slice(0, -1) : wanted;
   return compared.every((label, index) => label === labels[index]);
 }

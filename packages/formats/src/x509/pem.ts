@@ -20,7 +20,9 @@ export function decodePem(text: string): readonly PemBlock[] {
     if (line.startsWith(END)) {
       if (open !== undefined && line === `${END}${open.type}${DASHES}`) {
         const block = blockOf(open.type, open.lines);
-        if (block !== undefined) blocks.push(block);
+        if (block !== undefined) {
+          blocks.push(block);
+        }
       }
       open = undefined;
     } else if (line.includes(BEGIN)) {
@@ -35,18 +37,24 @@ export function decodePem(text: string): readonly PemBlock[] {
 
 function withoutTrailingBlanks(line: string): string {
   let end = line.length;
-  while (line[end - 1] === ' ' || line[end - 1] === '\t') end--;
+  while (line[end - 1] === ' ' || line[end - 1] === '\t') {
+    end--;
+  }
   return line.slice(0, end);
 }
 
 function blockOf(type: string, lines: readonly string[]): PemBlock | undefined {
   const headers = lines.findIndex((line) => !line.includes(':'));
-  if (headers === -1 && lines.length > 0) return undefined;
+  if (headers === -1 && lines.length > 0) {
+    return undefined;
+  }
   const base64 = lines
     .slice(headers)
     .join('')
     .replace(/[ \t\r]/g, '');
-  if (base64.length % 4 !== 0 || /[^A-Za-z0-9+/]/.test(base64.replace(/==?$/, ''))) return undefined;
+  if (base64.length % 4 !== 0 || /[^A-Za-z0-9+/]/.test(base64.replace(/==?$/, ''))) {
+    return undefined;
+  }
   return { type, hasHeaders: headers > 0, bytes: Uint8Array.from(atob(base64), (byte) => byte.charCodeAt(0)) };
 }
 

@@ -70,11 +70,17 @@ export function arePoliciesValid(
     const mayBeAny = identifiers.includes(ANY) && (any > 0 || (depth > 0 && isSelfIssued));
     const named = identifiers.filter((policy) => policy !== ANY && (expected.has(policy) || expected.has(ANY)));
     const valid = new Set([...named, ...(mayBeAny ? expected : [])]);
-    if (depth === 0) return valid.size > 0 || (explicit > 1 && policies.requireExplicit > 0);
+    if (depth === 0) {
+      return valid.size > 0 || (explicit > 1 && policies.requireExplicit > 0);
+    }
     hasTree &&= identifiers.length > 0;
-    if (hasTree && mapping > 0 && mappings.flat().includes(ANY)) return false;
+    if (hasTree && mapping > 0 && mappings.flat().includes(ANY)) {
+      return false;
+    }
     const mapped = mapping > 0 ? mappings.filter(([from]) => valid.has(from) || valid.has(ANY)) : [];
-    for (const [from] of mappings) valid.delete(from);
+    for (const [from] of mappings) {
+      valid.delete(from);
+    }
     expected = new Set([...valid, ...mapped.map(([, to]) => to)]);
     const step = isSelfIssued ? 0 : 1;
     explicit = Math.min(explicit - step, policies.requireExplicit);

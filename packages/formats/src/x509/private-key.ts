@@ -28,7 +28,9 @@ const UNREADABLE = 'failed to parse private key';
 export function firstPrivateKey(text: string, derivePoint?: DerivePoint): PrivateKey {
   let cause: unknown;
   for (const { type, bytes } of decodePem(text)) {
-    if (!/^(EC |RSA )?PRIVATE KEY$/.test(type)) continue;
+    if (!/^(EC |RSA )?PRIVATE KEY$/.test(type)) {
+      continue;
+    }
     try {
       return parsePrivateKey(bytes, derivePoint);
     } catch (error) {
@@ -44,14 +46,22 @@ export function firstPrivateKey(text: string, derivePoint?: DerivePoint): Privat
  */
 export function parsePrivateKey(der: Uint8Array, derivePoint?: DerivePoint): PrivateKey {
   const outer = fieldsAfterVersion(der);
-  if (outer.has(Tag.integer)) return rsaKey(encodePem('RSA PRIVATE KEY', der), outer);
-  if (outer.has(Tag.octetString)) return ecdsaKey(encodePem('EC PRIVATE KEY', der), outer, undefined, derivePoint);
+  if (outer.has(Tag.integer)) {
+    return rsaKey(encodePem('RSA PRIVATE KEY', der), outer);
+  }
+  if (outer.has(Tag.octetString)) {
+    return ecdsaKey(encodePem('EC PRIVATE KEY', der), outer, undefined, derivePoint);
+  }
   const pem = encodePem('PRIVATE KEY', der);
   const algorithm = outer.enter();
   const type = keyTypes[algorithm.objectIdentifier()];
   const inner = outer.read(Tag.octetString).contents;
-  if (type === 'RSA') return rsaKey(pem, fieldsAfterVersion(inner));
-  if (type !== 'ECDSA') return { pem, type, publicValue: undefined };
+  if (type === 'RSA') {
+    return rsaKey(pem, fieldsAfterVersion(inner));
+  }
+  if (type !== 'ECDSA') {
+    return { pem, type, publicValue: undefined };
+  }
   return ecdsaKey(pem, fieldsAfterVersion(inner), algorithm, derivePoint);
 }
 
@@ -74,12 +84,18 @@ function rsaKey(pem: string, fields: DerReader): PrivateKey {
   const coefficient = fields.integer();
   const key = { pem, type: 'RSA', publicValue: modulus.toString(16) } as const;
   const hasFurtherPrimes = !fields.isEmpty;
-  if (hasFurtherPrimes) return key;
-  if (p <= 1n || q <= 1n || p * q !== modulus) throw new Error('crypto/rsa: p * q != n');
+  if (hasFurtherPrimes) {
+    return key;
+  }
+  if (p <= 1n || q <= 1n || p * q !== modulus) {
+    throw new Error('crypto/rsa: p * q != n');
+  }
   if ((exponentOfP * exponent) % (p - 1n) !== 1n || (exponentOfQ * exponent) % (q - 1n) !== 1n) {
     throw new Error('crypto/rsa: invalid CRT exponent');
   }
-  if ((coefficient * q) % p !== 1n) throw new Error('crypto/rsa: invalid CRT coefficient');
+  if ((coefficient * q) % p !== 1n) {
+    throw new Error('crypto/rsa: invalid CRT coefficient');
+  }
   return key;
 }
 
@@ -94,9 +110,13 @@ function ecdsaKey(
   const parameters = fields.has(Tag.explicit) ? fields.enter(Tag.explicit) : undefined;
   const point = fields.has(Tag.explicit + 1) ? fields.enter(Tag.explicit + 1).bitString().bytes : undefined;
   const stated = point?.[0] === UNCOMPRESSED_POINT ? hex(point) : undefined;
-  if (derivePoint === undefined) return { pem, type: 'ECDSA', publicValue: stated };
+  if (derivePoint === undefined) {
+    return { pem, type: 'ECDSA', publicValue: stated };
+  }
   const curve = (algorithm ?? parameters)?.objectIdentifier();
-  if (curve === undefined) throw new Error('x509: unknown elliptic curve');
+  if (curve === undefined) {
+    throw new Error('x509: unknown elliptic curve');
+  }
   const withoutPoint = sequence(encode(Tag.integer, [1]), secret, encode(Tag.explicit, objectIdentifier(curve)));
   const bare = encodePem('EC PRIVATE KEY', withoutPoint);
   const derived = derivePoint(bare);

@@ -23,7 +23,9 @@ const MALFORMED = 'malformed certificate request';
  */
 export function parseRequest(pem: string): CertificateRequest {
   const [block] = decodePem(pem);
-  if (block?.type !== 'CERTIFICATE REQUEST') throw new Error('PEM block type must be CERTIFICATE REQUEST');
+  if (block?.type !== 'CERTIFICATE REQUEST') {
+    throw new Error('PEM block type must be CERTIFICATE REQUEST');
+  }
   return parseRequestDer(block.bytes);
 }
 
@@ -42,7 +44,9 @@ export function parseRequestDer(bytes: Uint8Array): CertificateRequest {
   const attributes = fields.enter(Tag.explicit).all((list) => list.next());
   const algorithm = readAlgorithm(outer.enter());
   const signature = outer.bitString();
-  if (!input.isEmpty) throw new Error('asn1: syntax error: trailing data');
+  if (!input.isEmpty) {
+    throw new Error('asn1: syntax error: trailing data');
+  }
   const publicKey = parsePublicKey(rawKey);
   const subject = parseSubject(rawSubject, 'request');
   const extensions = attributes.flatMap(

@@ -44,7 +44,9 @@ export function parseSubject(der: Uint8Array, of: 'certificate' | 'request'): Su
       if (value === undefined && of === 'certificate') {
         throw x509Error(`${INVALID_VALUE}: unsupported string type: ${element.tag}`);
       }
-      if (value === undefined) continue;
+      if (value === undefined) {
+        continue;
+      }
       const ofType = values.get(type) ?? [];
       ofType.push(value);
       values.set(type, ofType);
@@ -59,7 +61,9 @@ export function parseSubject(der: Uint8Array, of: 'certificate' | 'request'): Su
 
 function stringOf({ tag, contents }: Element): string | undefined {
   const checked = (value: string, forbidden: RegExp, type: string): string => {
-    if (forbidden.test(value)) throw x509Error(`${INVALID_VALUE}: invalid ${type}`);
+    if (forbidden.test(value)) {
+      throw x509Error(`${INVALID_VALUE}: invalid ${type}`);
+    }
     return value;
   };
   switch (tag) {
@@ -74,7 +78,9 @@ function stringOf({ tag, contents }: Element): string | undefined {
     case Tag.utf8String: {
       // Without `ignoreBOM` a leading byte order mark would be dropped, and two names would be one.
       const value = new TextDecoder('utf-8', { ignoreBOM: true }).decode(contents);
-      if (latin1(new TextEncoder().encode(value)) === latin1(contents)) return value;
+      if (latin1(new TextEncoder().encode(value)) === latin1(contents)) {
+        return value;
+      }
       throw x509Error(`${INVALID_VALUE}: invalid UTF-8 string`);
     }
     case Tag.bmpString: {

@@ -31,7 +31,9 @@ export class CertificatePool {
     const idOf = (id: Uint8Array | undefined): string => (id ? latin1(id) : '');
     const wanted = idOf(authorityKeyId);
     const rank = ({ subjectKeyId }: Certificate): number => {
-      if (idOf(subjectKeyId) === wanted) return 0;
+      if (idOf(subjectKeyId) === wanted) {
+        return 0;
+      }
       const bothHaveIds = wanted !== '' && subjectKeyId !== undefined;
       return bothHaveIds ? 2 : 1;
     };
@@ -59,16 +61,24 @@ export function verifyCertificate(leaf: Certificate, options: VerifyOptions): Ch
   const { host, usage } = options;
   const problem =
     validityProblem(leaf, options.nowMs) ?? (host === undefined ? undefined : hostnameProblem(leaf, host));
-  if (problem !== undefined) throw x509Error(problem);
+  if (problem !== undefined) {
+    throw x509Error(problem);
+  }
   const found = options.roots.has(leaf) ? [[leaf]] : new ChainSearch(options).above([leaf]);
-  if (typeof found === 'string') throw x509Error(found);
+  if (typeof found === 'string') {
+    throw x509Error(found);
+  }
   const chains = found.filter(arePoliciesValid);
-  if (chains.length === 0) throw x509Error('no valid chains built: all candidate chains have invalid policies');
+  if (chains.length === 0) {
+    throw x509Error('no valid chains built: all candidate chains have invalid policies');
+  }
   const wanted = [extendedUsageIds['any'], extendedUsageIds[usage]];
   const allowsUsage = ({ extendedUsages }: Certificate): boolean =>
     extendedUsages.length === 0 || extendedUsages.some((id) => wanted.includes(id));
   const chain = chains.find((certificates) => certificates.every(allowsUsage));
-  if (chain === undefined) throw x509Error('certificate specifies an incompatible key usage');
+  if (chain === undefined) {
+    throw x509Error('certificate specifies an incompatible key usage');
+  }
   return chain;
 }
 
@@ -87,15 +97,21 @@ export function screenIntermediates(
   const isSigned = (certificate: Certificate, issuers: CertificatePool): boolean =>
     issuers.issuersOf(certificate).some((issuer) => {
       checks++;
-      if (checks > SIGNATURE_CHECKS_MAX) throw x509Error(TOO_MANY_CHECKS);
+      if (checks > SIGNATURE_CHECKS_MAX) {
+        throw x509Error(TOO_MANY_CHECKS);
+      }
       return maySign(issuer) && signatureProblem(certificate, issuer.publicKey, checkSignature, false) === undefined;
     });
   const reached = new Set<Certificate>();
   let issuers = roots;
   while (!isSigned(leaf, issuers)) {
     const level = intermediates.filter((certificate) => !reached.has(certificate) && isSigned(certificate, issuers));
-    if (level.length === 0) return [...reached];
-    for (const certificate of level) reached.add(certificate);
+    if (level.length === 0) {
+      return [...reached];
+    }
+    for (const certificate of level) {
+      reached.add(certificate);
+    }
     issuers = new CertificatePool(level);
   }
   return intermediates;
@@ -123,7 +139,9 @@ class ChainSearch {
     let problem: string | undefined;
     let hint = '';
     for (const { issuer, isRoot } of candidates) {
-      if (chain.some((certificate) => isSameAuthority(certificate, issuer))) continue;
+      if (chain.some((certificate) => isSameAuthority(certificate, issuer))) {
+        continue;
+      }
       this.#signatureChecks++;
       if (this.#signatureChecks > SIGNATURE_CHECKS_MAX) {
         problem = TOO_MANY_CHECKS;
@@ -143,18 +161,27 @@ class ChainSearch {
         continue;
       }
       const found = isRoot ? [[...chain, issuer]] : this.above([...chain, issuer]);
-      if (typeof found === 'string') problem = found;
-      else chains.push(...found);
+      if (typeof found === 'string') {
+        problem = found;
+      } else {
+        chains.push(...found);
+      }
     }
-    if (chains.length > 0) return chains;
+    if (chains.length > 0) {
+      return chains;
+    }
     return problem ?? `certificate signed by unknown authority${hint}`;
   }
 }
 
 function validityProblem(certificate: Certificate, nowMs: number): string | undefined {
   const { notBeforeMs, notAfterMs } = certificate;
-  if (certificate.hasUnhandledCriticalExtension) return 'unhandled critical extension';
-  if (notBeforeMs <= nowMs && nowMs <= notAfterMs) return undefined;
+  if (certificate.hasUnhandledCriticalExtension) {
+    return 'unhandled critical extension';
+  }
+  if (notBeforeMs <= nowMs && nowMs <= notAfterMs) {
+    return undefined;
+  }
   const limit = nowMs < notBeforeMs ? `before ${rfc3339(notBeforeMs)}` : `after ${rfc3339(notAfterMs)}`;
   return `certificate has expired or is not yet valid: current time ${rfc3339(nowMs)} is ${limit}`;
 }
@@ -168,9 +195,13 @@ function authorityProblem(issuer: Certificate, isRoot: boolean, below: Chain): s
   if (issuer.nameConstraints !== undefined) {
     const namesBelow = below.map(({ names }) => names);
     const problem = constraintProblem(issuer.nameConstraints, namesBelow);
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      return problem;
+    }
   }
-  if (!isRoot && !issuer.isAuthority) return 'certificate is not authorized to sign other certificates';
+  if (!isRoot && !issuer.isAuthority) {
+    return 'certificate is not authorized to sign other certificates';
+  }
   return below.length - 1 > issuer.intermediatesMax ? 'too many intermediates for path length constraint' : undefined;
 }
 

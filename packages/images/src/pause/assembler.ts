@@ -15,7 +15,9 @@ export class Assembler {
   }
 
   label(name: string): this {
-    if (this.#labels.has(name)) throw new Error(`Cannot place label "${name}" twice`);
+    if (this.#labels.has(name)) {
+      throw new Error(`Cannot place label "${name}" twice`);
+    }
     this.#labels.set(name, this.#bytes.length);
     return this;
   }
@@ -31,7 +33,9 @@ export class Assembler {
   finish(): Uint8Array {
     for (const { label, offset, patch } of this.#references) {
       const target = this.#labels.get(label);
-      if (target === undefined) throw new Error(`Cannot jump to label "${label}": it was never placed`);
+      if (target === undefined) {
+        throw new Error(`Cannot jump to label "${label}": it was never placed`);
+      }
       patch(target - offset).forEach((byte, index) => {
         this.#bytes[offset + index] = byte & 0xff;
       });

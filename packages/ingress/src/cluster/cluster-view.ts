@@ -75,7 +75,11 @@ export class ClusterView {
   #forgetFormerBackends(): void {
     const backends = backendsOf(this.ingresses, Object.values(this.#gatewayClaims ?? {}).flat());
     const services = new Set(backends.map(({ namespace, service }) => `${namespace}/${service}`));
-    for (const key of this.#destinations.keys()) if (!services.has(key)) this.#destinations.delete(key);
+    for (const key of this.#destinations.keys()) {
+      if (!services.has(key)) {
+        this.#destinations.delete(key);
+      }
+    }
     this.#options.onBackends?.(backends);
   }
 
@@ -83,7 +87,9 @@ export class ClusterView {
     const unenforced = (ingress: Ingress) => this.unenforcedRestriction(ingress);
     const http = planRoutes(this.ingresses, this.#gatewayClaims?.http, unenforced);
     // Ingresses have the same routes for HTTP and HTTPS.
-    if (this.#gatewayClaims === undefined) return { http, https: http };
+    if (this.#gatewayClaims === undefined) {
+      return { http, https: http };
+    }
     return { http, https: planRoutes(this.ingresses, this.#gatewayClaims.https, unenforced) };
   }
 

@@ -18,10 +18,14 @@ export class RestrictionWarnings {
     const problems = new Set<string>();
     for (const ingress of ingresses) {
       const restriction = this.#restrictionOf(ingress);
-      if (restriction === undefined) continue;
+      if (restriction === undefined) {
+        continue;
+      }
       const problem = `${ingress.metadata?.uid} ${restriction.annotation}`;
       problems.add(problem);
-      if (this.#reported.has(problem)) continue;
+      if (this.#reported.has(problem)) {
+        continue;
+      }
       const cure =
         'Install the controller that it is written for, or set ingressClassName to wherry to serve it to everyone';
       const message = `Requests get 403: ${describeRestriction(restriction)}. ${cure}`;

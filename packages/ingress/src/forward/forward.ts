@@ -86,15 +86,21 @@ class Relay implements Dispatcher.DispatchHandler {
       const error = message.limit?.reason as Error;
       this.#controller?.abort(error);
       // Before a connection exists there is no controller, so undici would not report the timeout.
-      if (this.#controller === undefined) this.onResponseError(undefined, error);
+      if (this.#controller === undefined) {
+        this.onResponseError(undefined, error);
+      }
     };
     message.limit?.addEventListener('abort', this.#onTimeout, { once: true });
   }
 
   onRequestStart(controller: Dispatcher.DispatchController): void {
     this.#controller = controller;
-    if (this.#response.destroyed) this.#onClientClose();
-    if (this.#message.limit?.aborted) this.#onTimeout();
+    if (this.#response.destroyed) {
+      this.#onClientClose();
+    }
+    if (this.#message.limit?.aborted) {
+      this.#onTimeout();
+    }
   }
 
   onResponseStart(
@@ -103,7 +109,9 @@ class Relay implements Dispatcher.DispatchHandler {
     headers: Record<string, string | string[] | undefined>,
     statusText?: string,
   ): void {
-    if (status < 200) return;
+    if (status < 200) {
+      return;
+    }
     this.#status = status;
     this.#response.on('drain', () => controller.resume());
     this.#response.writeHead(status, reasonPhrase(statusText), responseHeaders(headers, this.#message.responseChanges));
@@ -112,7 +120,9 @@ class Relay implements Dispatcher.DispatchHandler {
   }
 
   onResponseData(controller: Dispatcher.DispatchController, chunk: Buffer): void {
-    if (!this.#response.write(chunk)) controller.pause();
+    if (!this.#response.write(chunk)) {
+      controller.pause();
+    }
   }
 
   onResponseEnd(): void {

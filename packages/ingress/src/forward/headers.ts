@@ -50,7 +50,9 @@ export function requestHeaders(raw: readonly string[], client: ClientFacts): str
     const name = raw[index] ?? '';
     const value = raw[index + 1] ?? '';
     const lower = name.toLowerCase();
-    if (!HOP_BY_HOP.has(lower) && !FORWARDED.has(lower) && !dropped.has(lower)) headers.push(name, value);
+    if (!HOP_BY_HOP.has(lower) && !FORWARDED.has(lower) && !dropped.has(lower)) {
+      headers.push(name, value);
+    }
   }
   headers.push('x-forwarded-for', client.address, 'x-real-ip', client.address, 'x-forwarded-host', client.host);
   headers.push('x-forwarded-port', `${client.port}`, 'x-forwarded-proto', client.scheme);
@@ -60,13 +62,17 @@ export function requestHeaders(raw: readonly string[], client: ClientFacts): str
 
 /** Applies a route's RequestHeaderModifier to alternating names and values. */
 export function changedHeaders(headers: string[], changes: HeaderChanges | undefined): string[] {
-  if (changes === undefined) return headers;
+  if (changes === undefined) {
+    return headers;
+  }
   const gone = new Set([...changes.remove, ...changes.set.map(([name]) => name)]);
   const kept: string[] = [];
   for (let index = 0; index + 1 < headers.length; index += 2) {
     const name = headers[index] ?? '';
     const value = headers[index + 1] ?? '';
-    if (!gone.has(name.toLowerCase())) kept.push(name, value);
+    if (!gone.has(name.toLowerCase())) {
+      kept.push(name, value);
+    }
   }
   return [...kept, ...changes.set.flat(), ...changes.add.flat()];
 }
@@ -79,12 +85,20 @@ export function responseHeaders(
   const kept = new Map<string, string | string[]>();
   const dropped = connectionHeaders(['connection', String(headers['connection'] ?? '')]);
   for (const [name, value] of Object.entries(headers)) {
-    if (value === undefined || HOP_BY_HOP.has(name) || dropped.has(name)) continue;
+    if (value === undefined || HOP_BY_HOP.has(name) || dropped.has(name)) {
+      continue;
+    }
     kept.set(name, typeof value === 'string' ? value : [...value]);
   }
-  for (const name of changes?.remove ?? []) kept.delete(name);
-  for (const [name, value] of changes?.set ?? []) kept.set(name, value);
-  for (const [name, value] of changes?.add ?? []) kept.set(name, [kept.get(name) ?? [], value].flat());
+  for (const name of changes?.remove ?? []) {
+    kept.delete(name);
+  }
+  for (const [name, value] of changes?.set ?? []) {
+    kept.set(name, value);
+  }
+  for (const [name, value] of changes?.add ?? []) {
+    kept.set(name, [kept.get(name) ?? [], value].flat());
+  }
   return withLengthLast(Object.fromEntries(kept));
 }
 
@@ -92,8 +106,12 @@ export function responseHeaders(
 function connectionHeaders(raw: readonly string[]): ReadonlySet<string> {
   const names = new Set<string>();
   for (let index = 0; index + 1 < raw.length; index += 2) {
-    if (raw[index]?.toLowerCase() !== 'connection') continue;
-    for (const name of (raw[index + 1] ?? '').split(',')) names.add(name.trim().toLowerCase());
+    if (raw[index]?.toLowerCase() !== 'connection') {
+      continue;
+    }
+    for (const name of (raw[index + 1] ?? '').split(',')) {
+      names.add(name.trim().toLowerCase());
+    }
   }
   return names;
 }

@@ -47,8 +47,12 @@ export function forwardUpgrade(
       endpoint.setTimeout(0);
       const agreed = { connection: 'Upgrade', upgrade: response.headers.upgrade ?? '' };
       writeHead(response, agreed);
-      if (endpointHead.length > 0) client.write(endpointHead);
-      if (head.length > 0) endpoint.write(head);
+      if (endpointHead.length > 0) {
+        client.write(endpointHead);
+      }
+      if (head.length > 0) {
+        endpoint.write(head);
+      }
       join(client, endpoint);
       resolve(101);
     });

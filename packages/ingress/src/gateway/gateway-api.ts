@@ -24,7 +24,9 @@ export function followGatewayApi(options: GatewayOptions, parent: Scope): Promis
   let planned = Promise.resolve();
   const follow = () => {
     const isInstalled = definitions.list().some(({ status }) => isConditionTrue(status?.conditions, 'Established'));
-    if (isInstalled === (running !== undefined)) return;
+    if (isInstalled === (running !== undefined)) {
+      return;
+    }
     options.logger.info({ isInstalled }, 'the Gateway API was installed or removed');
     if (running !== undefined) {
       void running.close();

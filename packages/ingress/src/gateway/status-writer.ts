@@ -28,10 +28,14 @@ export function runStatusWriter<T extends ApiObject & { readonly status?: object
     const object = cache.get(key);
     const desired = statuses.get(key);
     // An object that has changed since the plan is handled after the next plan.
-    if (object === undefined || desired === undefined || object.metadata.generation !== desired.generation) return;
+    if (object === undefined || desired === undefined || object.metadata.generation !== desired.generation) {
+      return;
+    }
     const status = desired.status(object, rfc3339(clock.now()));
     const present = new Map(Object.entries(object.status ?? {}));
-    if (Object.entries(status).every(([name, value]) => isDeepStrictEqual(present.get(name), value))) return;
+    if (Object.entries(status).every(([name, value]) => isDeepStrictEqual(present.get(name), value))) {
+      return;
+    }
     const { name, namespace, resourceVersion } = object.metadata;
     const where = namespace === undefined ? {} : { namespace };
     try {
@@ -47,13 +51,17 @@ export function runStatusWriter<T extends ApiObject & { readonly status?: object
       });
     } catch (error) {
       // After a conflict, the newer object reaches the cache and enqueues the key again.
-      if (!isNotFound(error) && !isConflict(error)) throw error;
+      if (!isNotFound(error) && !isConflict(error)) {
+        throw error;
+      }
     }
   };
   runWorkers({ name: `${resource.resource}-status`, queue, workers: 1, scope, logger, reconcile });
   scope.onClose(cache.onChange(({ key }) => queue.add(key)));
   return (next) => {
     statuses = next;
-    for (const key of next.keys()) queue.add(key);
+    for (const key of next.keys()) {
+      queue.add(key);
+    }
   };
 }

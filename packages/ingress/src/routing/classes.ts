@@ -17,7 +17,9 @@ export interface ClassChoice {
 /** Whether the Ingress is for this controller. */
 export function isOurs(ingress: Ingress, { classOf, withoutClass, undefinedClasses = [] }: ClassChoice): boolean {
   const name = classNameOf(ingress);
-  if (name === undefined) return withoutClass;
+  if (name === undefined) {
+    return withoutClass;
+  }
   const found = classOf(name);
   return found === undefined ? undefinedClasses.includes(name) : found.spec?.controller === CONTROLLER;
 }

@@ -17,23 +17,35 @@ export function destinationOf(
     kind: 'unavailable',
     why: `service ${namespace}/${name} ${why}`,
   });
-  if (service === undefined) return unavailable('does not exist');
-  if (service.spec?.type === 'ExternalName') return unavailable('is an ExternalName, which is not supported');
+  if (service === undefined) {
+    return unavailable('does not exist');
+  }
+  if (service.spec?.type === 'ExternalName') {
+    return unavailable('is an ExternalName, which is not supported');
+  }
   const servicePort = service.spec?.ports?.find((entry) => entry.port === port || entry.name === port);
-  if (servicePort === undefined) return unavailable(`has no port ${port}`);
+  if (servicePort === undefined) {
+    return unavailable(`has no port ${port}`);
+  }
   const scheme = servicePort.appProtocol?.toLowerCase() === 'https' ? 'https' : 'http';
   const found = primarySlices(service, slices).flatMap((slice) => {
     const number = slice.ports?.find((entry) => (entry.name ?? '') === (servicePort.name ?? ''))?.port;
-    if (number === undefined || slice.addressType === 'FQDN') return [];
+    if (number === undefined || slice.addressType === 'FQDN') {
+      return [];
+    }
     return (slice.endpoints ?? []).flatMap(({ addresses, conditions }) => {
       const [address] = addresses;
-      if (address === undefined) return [];
+      if (address === undefined) {
+        return [];
+      }
       const origin = `${scheme}://${formatHostPort(address, number)}`;
       return [{ origin, isReady: conditions?.ready !== false, serves: conditions?.serving === true }];
     });
   });
   const ready = found.filter(({ isReady }) => isReady);
   const chosen = ready.length > 0 ? ready : found.filter(({ serves }) => serves);
-  if (chosen.length === 0) return unavailable('has no endpoints');
+  if (chosen.length === 0) {
+    return unavailable('has no endpoints');
+  }
   return { kind: 'endpoints', origins: [...new Set(chosen.map(({ origin }) => origin))] };
 }

@@ -12,26 +12,38 @@ export interface ByHost<T> {
 /** The value of the most specific entry that matches the host. */
 export function ofHost<T>({ exact, wildcard, deepWildcard, any }: ByHost<T>, host: string): T {
   const named = exact.get(host);
-  if (named !== undefined) return named;
+  if (named !== undefined) {
+    return named;
+  }
   let dot = host.indexOf('.');
-  if (dot <= 0) return any;
+  if (dot <= 0) {
+    return any;
+  }
   const near = wildcard.get(host.slice(dot));
-  if (near !== undefined || deepWildcard.size === 0) return near ?? any;
+  if (near !== undefined || deepWildcard.size === 0) {
+    return near ?? any;
+  }
   for (; dot > 0; dot = host.indexOf('.', dot + 1)) {
     const far = deepWildcard.get(host.slice(dot));
-    if (far !== undefined) return far;
+    if (far !== undefined) {
+      return far;
+    }
   }
   return any;
 }
 
 /** Whether `name` matches every host that `other` matches. `*.` matches any number of labels, and '' any host. */
 export function coversHost(name: string, other: string): boolean {
-  if (name === '' || name === other) return true;
+  if (name === '' || name === other) {
+    return true;
+  }
   return name.startsWith('*.') && other.replace(/^\*/, '').endsWith(name.slice(1));
 }
 
 /** The more specific of two hostnames, if one covers the other. */
 export function commonHost(left: string, right: string): string | undefined {
-  if (coversHost(left, right)) return right;
+  if (coversHost(left, right)) {
+    return right;
+  }
   return coversHost(right, left) ? left : undefined;
 }

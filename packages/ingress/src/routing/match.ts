@@ -46,16 +46,28 @@ function normalPath(path: string): string {
 
 /** Prefixes are compared element by element: `/foo` matches `/foo/bar` and not `/foobar`. */
 function matchesPath({ path, isExact, isLoose }: PathRoute, requested: string): boolean {
-  if (isLoose) return requested.toLowerCase().startsWith(path);
-  if (isExact) return requested === path;
+  if (isLoose) {
+    return requested.toLowerCase().startsWith(path);
+  }
+  if (isExact) {
+    return requested === path;
+  }
   return requested.startsWith(path) && (requested.length === path.length || requested[path.length] === '/');
 }
 
 function matchesConditions({ pattern, method, headers, query }: Conditions, path: string, head: RequestHead): boolean {
-  if (method !== undefined && method !== head.method) return false;
-  if (pattern !== undefined && !pattern.test(path)) return false;
-  if (!headers.every(([name, matcher]) => matchesValue(headerText(head, name), matcher))) return false;
-  if (query.length === 0) return true;
+  if (method !== undefined && method !== head.method) {
+    return false;
+  }
+  if (pattern !== undefined && !pattern.test(path)) {
+    return false;
+  }
+  if (!headers.every(([name, matcher]) => matchesValue(headerText(head, name), matcher))) {
+    return false;
+  }
+  if (query.length === 0) {
+    return true;
+  }
   const [, text = ''] = /\?([^#]*)/.exec(head.url ?? '') ?? [];
   const given = new URLSearchParams(text);
   return query.every(([name, matcher]) => matchesValue(given.get(name) ?? undefined, matcher));
@@ -67,7 +79,9 @@ function headerText({ headers }: RequestHead, name: string): string | undefined 
 }
 
 function matchesValue(text: string | undefined, matcher: ValueMatcher): boolean {
-  if (text === undefined) return false;
+  if (text === undefined) {
+    return false;
+  }
   return typeof matcher === 'string' ? text === matcher : matcher.test(text);
 }
 

@@ -124,7 +124,9 @@ function claimsOf(ingress: Ingress): readonly HostClaim[] {
   const { rules = [], defaultBackend } = ingress.spec ?? {};
   const fallback = defaultBackend === undefined ? undefined : targetOf(defaultBackend, ingress);
   const common = { api: 'ingress', fallback, age: ageOf(ingress) } as const;
-  if (rules.length === 0) return [{ ...common, host: '', routes: [] }];
+  if (rules.length === 0) {
+    return [{ ...common, host: '', routes: [] }];
+  }
   return rules.map(({ host = '', http }) => ({
     ...common,
     host: host.toLowerCase(),
@@ -155,7 +157,9 @@ function refusingRouteOf({ path = '', pathType }: HTTPIngressPath, target: Targe
 
 function routeOf({ path = '', pathType, backend }: HTTPIngressPath, ingress: Ingress): readonly PathRoute[] {
   const target = targetOf(backend, ingress);
-  if (target === undefined) return [];
+  if (target === undefined) {
+    return [];
+  }
   const isExact = pathType === 'Exact';
   return [{ path: isExact ? path : prefixOf(path), isExact, conditions: undefined, target }];
 }
@@ -168,7 +172,9 @@ export function prefixOf(path: string): string {
 /** Undefined for a resource backend, which is not supported. */
 function targetOf({ service }: IngressBackend, ingress: Ingress): Target | undefined {
   const port = service?.port?.number ?? service?.port?.name;
-  if (service === undefined || port === undefined) return undefined;
+  if (service === undefined || port === undefined) {
+    return undefined;
+  }
   const namespace = ingress.metadata?.namespace ?? '';
   const backend = { namespace, service: service.name, port, ingress: objectKey(ingress) };
   return { shares: [{ weight: 1, backend }], handling: undefined };

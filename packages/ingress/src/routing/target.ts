@@ -64,11 +64,15 @@ export interface Limits {
  * @param chance returns a random number in [0, 1)
  */
 export function chooseBackend({ shares }: Target, chance: () => number): Backend | undefined {
-  if (shares.length === 1) return shares[0]?.backend;
+  if (shares.length === 1) {
+    return shares[0]?.backend;
+  }
   let left = chance() * shares.reduce((sum, { weight }) => sum + weight, 0);
   for (const { weight, backend } of shares) {
     left -= weight;
-    if (left < 0) return backend;
+    if (left < 0) {
+      return backend;
+    }
   }
   return undefined;
 }

@@ -47,7 +47,9 @@ export class Listeners {
       { address, port: options.httpPort, server: createServer(HTTP_OPTIONS) },
       { address, port: options.httpsPort, server: this.#secure() },
     ]);
-    for (const { server } of this.#servers) this.#prepare(server);
+    for (const { server } of this.#servers) {
+      this.#prepare(server);
+    }
   }
 
   get connections(): number {
@@ -71,9 +73,13 @@ export class Listeners {
     );
     const timer = this.#options.clock.setTimer(graceMs, () => {
       // Includes upgraded connections, which the HTTP server no longer tracks.
-      for (const socket of this.#connections) socket.destroy();
+      for (const socket of this.#connections) {
+        socket.destroy();
+      }
     });
-    for (const { server } of this.#servers) server.closeIdleConnections();
+    for (const { server } of this.#servers) {
+      server.closeIdleConnections();
+    }
     await closed;
     timer.cancel();
   }
@@ -89,7 +95,9 @@ export class Listeners {
     let shown: CertificatePair | undefined;
     server.prependListener('connection', () => {
       const current = this.#options.unnamedCertificate();
-      if (current !== shown) server.setSecureContext({ ...tlsDefaults(), ...current });
+      if (current !== shown) {
+        server.setSecureContext({ ...tlsDefaults(), ...current });
+      }
       shown = current;
     });
     return server;
@@ -106,7 +114,9 @@ export class Listeners {
     server.on('connection', (socket) => {
       this.#connections.add(socket);
       socket.once('close', () => this.#connections.delete(socket));
-      if (this.#connections.size > connectionsMax) socket.destroy();
+      if (this.#connections.size > connectionsMax) {
+        socket.destroy();
+      }
     });
     server.on('request', (request, response) => {
       void router.handle(request, response);

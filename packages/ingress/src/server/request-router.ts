@@ -70,9 +70,13 @@ export class RequestRouter {
     let outcome: Outcome | undefined;
     for (const origin of found) {
       outcome = await this.#attempt(origin, request, routed, message, response);
-      if (outcome.kind !== 'failed' || !outcome.maySendAgain || outcome.error instanceof RouteTimeoutError) break;
+      if (outcome.kind !== 'failed' || !outcome.maySendAgain || outcome.error instanceof RouteTimeoutError) {
+        break;
+      }
     }
-    if (outcome === undefined) return;
+    if (outcome === undefined) {
+      return;
+    }
     // An endpoint may close a kept connection just as it is used again, so the last one gets a second attempt.
     if (outcome.kind === 'failed' && outcome.maySendAgain && isClosedByPeer(outcome.error)) {
       outcome = await this.#attempt(outcome.origin, request, routed, message, response);
@@ -97,8 +101,9 @@ export class RequestRouter {
     const found = this.#origins(routed, request);
     let refusal: LocalResponse = { status: 502, message: 'Bad Gateway' };
     let failure: unknown;
-    if ('status' in found) refusal = found;
-    else {
+    if ('status' in found) {
+      refusal = found;
+    } else {
       const message = messageOf(request, routed);
       for (const origin of found) {
         try {
@@ -140,7 +145,9 @@ export class RequestRouter {
   ): Promise<Outcome> {
     const { connections, clock } = this.#options;
     const limits = target?.handling?.limits;
-    if (limits === undefined) return forward(connections, origin, request, { ...message, limit: undefined }, response);
+    if (limits === undefined) {
+      return forward(connections, origin, request, { ...message, limit: undefined }, response);
+    }
     const { requestMs, attemptMs } = limits;
     const limitMs = Math.max(0, Math.min(attemptMs, requestMs - (clock.monotonicMs() - startMs)));
     const controller = new AbortController();
@@ -153,8 +160,12 @@ export class RequestRouter {
 
   /** The endpoints to try, in round-robin order, or the response to send instead. */
   #origins({ target, backend, client }: RoutedRequest, request: IncomingMessage): readonly string[] | LocalResponse {
-    if (target === undefined) return { status: 404, message: 'no Ingress or HTTPRoute matches this request' };
-    if (target.refusal !== undefined) return { status: 403, message: target.refusal };
+    if (target === undefined) {
+      return { status: 404, message: 'no Ingress or HTTPRoute matches this request' };
+    }
+    if (target.refusal !== undefined) {
+      return { status: 403, message: target.refusal };
+    }
     const { redirect, path, responseHeaders: changes } = target.handling ?? {};
     if (redirect !== undefined) {
       const { scheme, port } = client;
@@ -162,9 +173,13 @@ export class RequestRouter {
       const location = locationOf(redirect, path, original);
       return { status: redirect.status, message: location, headers: responseHeaders({ location }, changes) };
     }
-    if (backend === undefined) return { status: 500, message: 'the route of this request has no valid backend' };
+    if (backend === undefined) {
+      return { status: 500, message: 'the route of this request has no valid backend' };
+    }
     const destination = this.#options.destinationOf(backend);
-    if (destination.kind === 'unavailable') return { status: 503, message: destination.why };
+    if (destination.kind === 'unavailable') {
+      return { status: 503, message: destination.why };
+    }
     const { origins } = destination;
     const index = this.#nextIndex.get(origins) ?? this.#options.random.integer(origins.length);
     this.#nextIndex.set(origins, (index + 1) % origins.length);
@@ -176,7 +191,9 @@ export class RequestRouter {
     const { backend, client } = routed;
     const durationMs = clock.monotonicMs() - routed.startMs;
     metrics.answered(backend, status, durationMs);
-    if (!accessLog && error === undefined) return;
+    if (!accessLog && error === undefined) {
+      return;
+    }
     const fields = {
       client: client.address,
       method: request.method,
@@ -189,8 +206,11 @@ export class RequestRouter {
       endpoint: origin,
       requestId: client.requestId,
     };
-    if (error === undefined) logger.info(fields, 'request');
-    else logger.warn({ ...fields, err: error }, 'request failed');
+    if (error === undefined) {
+      logger.info(fields, 'request');
+    } else {
+      logger.warn({ ...fields, err: error }, 'request failed');
+    }
   }
 }
 
@@ -208,7 +228,9 @@ function messageOf(
 }
 
 function refuse(response: ServerResponse, { status, message, headers }: LocalResponse): void {
-  if (response.destroyed) return;
+  if (response.destroyed) {
+    return;
+  }
   // The rest of the request body is not read, so the connection cannot be reused.
   response.writeHead(status, { ...headers, 'content-type': 'text/plain; charset=utf-8', connection: 'close' });
   // With a string, Node would encode the headers as UTF-8 too.

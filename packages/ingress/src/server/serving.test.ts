@@ -109,7 +109,9 @@ async function ask(path: string, options: { host?: string; method?: string; body
   outgoing.end(body);
   const [response] = (await once(outgoing, 'response')) as [IncomingMessage];
   let text = '';
-  for await (const chunk of response) text += String(chunk);
+  for await (const chunk of response) {
+    text += String(chunk);
+  }
   return { status: response.statusCode, headers: response.headers, text };
 }
 
@@ -123,7 +125,9 @@ describe('requests', () => {
   it('arrive intact with the client’s address, and responses return intact', async () => {
     const origin = await backend(async (incoming, response) => {
       let body = '';
-      for await (const chunk of incoming) body += String(chunk);
+      for await (const chunk of incoming) {
+        body += String(chunk);
+      }
       response.writeHead(201, { 'set-cookie': ['a=1', 'b=2'], 'x-from': 'backend' });
       response.end(JSON.stringify({ body, url: incoming.url, headers: incoming.headers }));
     });
@@ -223,7 +227,9 @@ it('a request is served beside 300 open streams to its endpoint', async () => {
   const streams = Array.from({ length: 300 }, () => request(options).end());
   await Promise.all(streams.map((stream) => once(stream, 'response')));
   expect(await ask('/')).toMatchObject({ status: 200, text: 'ok' });
-  for (const stream of streams) stream.destroy();
+  for (const stream of streams) {
+    stream.destroy();
+  }
 });
 
 describe.each([
@@ -277,7 +283,11 @@ it('after a silence a request times out, but a WebSocket stays open', async () =
   upload.write('half');
   await once(backends[0], 'request');
   // The idle timers that are running are shortened only now, so that none expires before its request is read.
-  for (const socket of new Set(timers.mock.contexts)) if (socket.timeout === IDLE_MS_MAX) socket.setTimeout(1);
+  for (const socket of new Set(timers.mock.contexts)) {
+    if (socket.timeout === IDLE_MS_MAX) {
+      socket.setTimeout(1);
+    }
+  }
   await once(upload, 'error');
   talk.send('still here');
   expect(String((await once(talk, 'message'))[0])).toBe('still here');
@@ -288,9 +298,11 @@ it('WebSockets are proxied, and refused ones get the backend’s response', asyn
   const origin = await backend((_, response) => void response.writeHead(403).end());
   const sockets = new WebSocketServer({ noServer: true });
   backends[0]?.on('upgrade', (incoming, socket, head) => {
-    if (incoming.url !== '/ws') socket.end('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n');
-    else
+    if (incoming.url !== '/ws') {
+      socket.end('HTTP/1.1 403 Forbidden\r\ncontent-length: 0\r\n\r\n');
+    } else {
       sockets.handleUpgrade(incoming, socket, head, (peer) => peer.on('message', (data) => peer.send(`echo ${data}`)));
+    }
   });
   destination = { kind: 'endpoints', origins: [await closedPort(), origin] };
   const open = (path: string) =>

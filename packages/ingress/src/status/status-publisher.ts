@@ -33,15 +33,21 @@ export class StatusPublisher {
 
   /** Enqueues all Ingresses. Call it when an IngressClass has changed. */
   checkAll(): void {
-    for (const ingress of this.#options.ingresses.list()) this.#queue.add(objectKey(ingress));
+    for (const ingress of this.#options.ingresses.list()) {
+      this.#queue.add(objectKey(ingress));
+    }
   }
 
   async #reconcile(key: string, signal: AbortSignal): Promise<void> {
     const { client, ingresses, isOurs, addresses, logger } = this.#options;
     const ingress = ingresses.get(key);
-    if (ingress === undefined || !this.#writes.settled(key) || !isOurs(ingress)) return;
+    if (ingress === undefined || !this.#writes.settled(key) || !isOurs(ingress)) {
+      return;
+    }
     const published = ingress.status?.loadBalancer?.ingress ?? [];
-    if (published.map(({ ip }) => ip).join() === addresses.join()) return;
+    if (published.map(({ ip }) => ip).join() === addresses.join()) {
+      return;
+    }
     const { name, namespace = '', resourceVersion } = ingress.metadata;
     const patch = {
       metadata: { resourceVersion },
@@ -64,7 +70,9 @@ export class StatusPublisher {
       });
     } catch (error) {
       // After a conflict, the newer object reaches the cache and enqueues the key again.
-      if (!isNotFound(error) && !isConflict(error)) throw error;
+      if (!isNotFound(error) && !isConflict(error)) {
+        throw error;
+      }
     }
   }
 }

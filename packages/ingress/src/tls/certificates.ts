@@ -35,18 +35,26 @@ export function planCertificates(
   const deepWildcard = new Map<string, string>();
   for (const { metadata, spec } of ingresses) {
     for (const { hosts = [], secretName } of spec?.tls ?? []) {
-      if (secretName === undefined) continue;
+      if (secretName === undefined) {
+        continue;
+      }
       const named =
         hosts.length > 0 ? hosts : (spec?.rules ?? []).flatMap(({ host }) => (host === undefined ? [] : [host]));
       for (const host of named.map((name) => name.toLowerCase())) {
         const [table, key] = host.startsWith('*.') ? [wildcard, host.slice(1)] : [exact, host];
-        if (!table.has(key)) table.set(key, `${metadata?.namespace ?? ''}/${secretName}`);
+        if (!table.has(key)) {
+          table.set(key, `${metadata?.namespace ?? ''}/${secretName}`);
+        }
       }
     }
   }
   for (const { host, secret } of listeners) {
     const [tables, key] = host.startsWith('*.') ? [[wildcard, deepWildcard], host.slice(1)] : [[exact], host];
-    for (const table of tables) if (host !== '' && !table.has(key)) table.set(key, secret);
+    for (const table of tables) {
+      if (host !== '' && !table.has(key)) {
+        table.set(key, secret);
+      }
+    }
   }
   return { exact, wildcard, deepWildcard, any: listeners.find(({ host }) => host === '')?.secret };
 }
@@ -95,7 +103,9 @@ export class Certificates {
 
   #usable(key: string | undefined): Usable | undefined {
     const secret = key === undefined ? undefined : this.#secretOf(key);
-    if (secret === undefined) return undefined;
+    if (secret === undefined) {
+      return undefined;
+    }
     const known = this.#read.get(secret) ?? this.#open(secret, key ?? '');
     this.#read.set(secret, known);
     return known === 'invalid' ? undefined : known;
@@ -104,7 +114,9 @@ export class Certificates {
   #open({ data }: Secret, key: string): Usable | 'invalid' {
     try {
       const pair = contextOptions({ cert: atob(data?.['tls.crt'] ?? ''), key: atob(data?.['tls.key'] ?? '') });
-      if (pair.cert === undefined) throw new Error('it has no tls.crt and tls.key');
+      if (pair.cert === undefined) {
+        throw new Error('it has no tls.crt and tls.key');
+      }
       return { context: createSecureContext(pair), pair };
     } catch (error) {
       this.#logger.warn({ err: error, secret: key }, 'cannot use the certificate of a Secret');

@@ -19,10 +19,14 @@ export class SecretWarnings {
       const secretNames = new Set(ingress.spec?.tls?.map((entry) => entry.secretName));
       for (const secretName of secretNames) {
         const secret = `${ingress.metadata?.namespace}/${secretName}`;
-        if (!secretName || this.#isUsable(secret)) continue;
+        if (!secretName || this.#isUsable(secret)) {
+          continue;
+        }
         const problem = `${ingress.metadata?.uid} ${secret}`;
         problems.add(problem);
-        if (this.#reported.has(problem)) continue;
+        if (this.#reported.has(problem)) {
+          continue;
+        }
         const message = `Secret ${secret} of type kubernetes.io/tls is missing or has no valid certificate and key. The default certificate is served`;
         const regarding = { ...ingress, apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' };
         this.#recorder.event(regarding, 'Warning', 'InvalidCertificate', message);

@@ -55,7 +55,9 @@ export function validateExpression(
   }
   const declared = { ...(hasParams && { params: DYN }), variables, authorizer: true, ...differences };
   const compiled = compileTo(admissionEnvironment(declared), source, resultTypes);
-  if ('program' in compiled) return compiled.program.type;
+  if ('program' in compiled) {
+    return compiled.program.type;
+  }
   const { error, issues } = compiled;
   errors.push(issues === undefined ? internalFieldError(path, error) : invalid(path, source, error));
   return DYN;

@@ -22,9 +22,13 @@ const CONDITIONS_MAX = 64;
 
 export function validateMatchResources(errors: ErrorList, match: MatchResources, path: string): void {
   validateSupported(errors, match.matchPolicy, matchPolicies, `${path}.matchPolicy`);
-  if (match.namespaceSelector === undefined) errors.push(required(`${path}.namespaceSelector`));
+  if (match.namespaceSelector === undefined) {
+    errors.push(required(`${path}.namespaceSelector`));
+  }
   validateLabelSelector(errors, match.namespaceSelector, `${path}.namespaceSelector`);
-  if (match.objectSelector === undefined) errors.push(required(`${path}.objectSelector`));
+  if (match.objectSelector === undefined) {
+    errors.push(required(`${path}.objectSelector`));
+  }
   validateLabelSelector(errors, match.objectSelector, `${path}.objectSelector`);
   for (const field of ['resourceRules', 'excludeResourceRules'] as const) {
     for (const [index, rule] of (match[field] ?? []).entries()) {
@@ -39,8 +43,12 @@ export function validateMatchConditions(
   path: string,
   hasParams = false,
 ): void {
-  if (conditions === undefined) return;
-  if (conditions.length > CONDITIONS_MAX) errors.push(tooMany(path, conditions.length, CONDITIONS_MAX));
+  if (conditions === undefined) {
+    return;
+  }
+  if (conditions.length > CONDITIONS_MAX) {
+    errors.push(tooMany(path, conditions.length, CONDITIONS_MAX));
+  }
   const names = new Set<string>();
   // Match conditions are evaluated before a policy's variables, and cannot refer to them.
   const context = { hasParams, variables: undefined };
@@ -49,9 +57,13 @@ export function validateMatchConditions(
     if (validateRequired(errors, expression.trim(), `${at}.expression`)) {
       validateExpression(errors, expression, expressionUses.condition, context, `${at}.expression`);
     }
-    if (!validateRequired(errors, name, `${at}.name`)) continue;
+    if (!validateRequired(errors, name, `${at}.name`)) {
+      continue;
+    }
     validateQualifiedName(errors, name, `${at}.name`);
-    if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
+    if (names.has(name)) {
+      errors.push(duplicate(`${at}.name`, name));
+    }
     names.add(name);
   }
 }
@@ -64,7 +76,9 @@ export function validateRule(errors: ErrorList, rule: RuleWithOperations, path: 
   validateWildcardList(errors, rule.apiGroups, `${path}.apiGroups`, 'API groups');
   validateWildcardList(errors, rule.apiVersions, `${path}.apiVersions`, 'API versions');
   for (const [index, version] of (rule.apiVersions ?? []).entries()) {
-    if (version === '') errors.push(required(`${path}.apiVersions[${index}]`));
+    if (version === '') {
+      errors.push(required(`${path}.apiVersions[${index}]`));
+    }
   }
   validateResources(errors, rule.resources ?? [], `${path}.resources`);
   validateSupported(errors, rule.scope, scopes, `${path}.scope`);
@@ -75,7 +89,9 @@ function validateNamedRule(errors: ErrorList, rule: NamedRuleWithOperations, pat
   for (const [index, name] of names.entries()) {
     const at = `${path}.resourceNames[${index}]`;
     validateWith(errors, pathSegment, name, at);
-    if (names.indexOf(name) < index) errors.push(duplicate(at, name));
+    if (names.indexOf(name) < index) {
+      errors.push(duplicate(at, name));
+    }
   }
   validateRule(errors, rule, path);
 }
@@ -87,22 +103,29 @@ function validateWildcardList(
   path: string,
   plural: string,
 ): void {
-  if (list === undefined || list.length === 0) errors.push(required(path));
-  else if (list.length > 1 && list.includes('*')) {
+  if (list === undefined || list.length === 0) {
+    errors.push(required(path));
+  } else if (list.length > 1 && list.includes('*')) {
     errors.push(invalid(path, list, `if '*' is present, must not specify other ${plural}`));
   }
 }
 
 // Entries have the forms `pods`, `pods/log`, `pods/*`, `*/log`, `*` and `*/*`. None may overlap an earlier wildcard.
 function validateResources(errors: ErrorList, resources: readonly string[], path: string): void {
-  if (resources.length === 0) errors.push(required(path));
+  if (resources.length === 0) {
+    errors.push(required(path));
+  }
   const withAllSubresources = new Set<string>();
   const onAllResources = new Set<string>();
   for (const [index, entry] of resources.entries()) {
     const at = `${path}[${index}]`;
-    if (entry === '') errors.push(required(at));
+    if (entry === '') {
+      errors.push(required(at));
+    }
     const slash = entry.indexOf('/');
-    if (slash < 0) continue;
+    if (slash < 0) {
+      continue;
+    }
     const resource = entry.slice(0, slash);
     const subresource = entry.slice(slash + 1);
     if (withAllSubresources.has(resource)) {
@@ -111,8 +134,12 @@ function validateResources(errors: ErrorList, resources: readonly string[], path
     if (onAllResources.has(subresource)) {
       errors.push(invalid(at, entry, `if '*/${subresource}' is present, must not specify ${entry}`));
     }
-    if (subresource === '*') withAllSubresources.add(resource);
-    if (resource === '*') onAllResources.add(subresource);
+    if (subresource === '*') {
+      withAllSubresources.add(resource);
+    }
+    if (resource === '*') {
+      onAllResources.add(subresource);
+    }
   }
   if (resources.length > 1 && resources.includes('*/*')) {
     errors.push(invalid(path, resources, "if '*/*' is present, must not specify other resources"));

@@ -14,13 +14,16 @@ const patchFields = {
 const patchTypes = Object.keys(patchFields);
 
 export function validateMutations(errors: ErrorList, mutations: readonly Mutation[], context: PolicyExpressions): void {
-  for (const [index, mutation] of mutations.entries())
+  for (const [index, mutation] of mutations.entries()) {
     validateMutation(errors, mutation, context, `spec.mutations[${index}]`);
+  }
 }
 
 function validateMutation(errors: ErrorList, mutation: Mutation, context: PolicyExpressions, path: string): void {
   const { patchType } = mutation;
-  if (!validateRequired(errors, patchType, `${path}.patchType`)) return;
+  if (!validateRequired(errors, patchType, `${path}.patchType`)) {
+    return;
+  }
   validateSupported(errors, patchType, patchTypes, `${path}.patchType`);
   // Upstream reports the missing field before the superfluous one.
   const ordered = Object.entries(patchFields).sort(([type]) => (type === patchType ? -1 : 1));
@@ -28,7 +31,9 @@ function validateMutation(errors: ErrorList, mutation: Mutation, context: Policy
     const at = `${path}.${field}`;
     const patch = mutation[field];
     if (type !== patchType) {
-      if (patch === undefined || !patchTypes.includes(patchType)) continue;
+      if (patch === undefined || !patchTypes.includes(patchType)) {
+        continue;
+      }
       errors.push(invalid(at, `{${field}}`, `must not be specified when patchType is ${patchType}`));
     } else if (patch === undefined) {
       errors.push(required(at, `must be specified when patchType is ${patchType}`));

@@ -67,15 +67,21 @@ export function validatePolicy(
   operations?: readonly string[],
 ): VariableTypes | undefined {
   validateSupported(errors, spec.failurePolicy, ['Fail', 'Ignore'], 'spec.failurePolicy');
-  if (spec.paramKind !== undefined) validateParamKind(errors, spec.paramKind);
+  if (spec.paramKind !== undefined) {
+    validateParamKind(errors, spec.paramKind);
+  }
   validateConstraints(errors, spec.matchConstraints);
-  if (operations !== undefined) validateOperations(errors, spec.matchConstraints, operations, 'spec.matchConstraints');
+  if (operations !== undefined) {
+    validateOperations(errors, spec.matchConstraints, operations, 'spec.matchConstraints');
+  }
   const hasParams = spec.paramKind !== undefined;
   validateMatchConditions(errors, spec.matchConditions, 'spec.matchConditions', hasParams);
   const variables = new Map<string, Type>();
   for (const [index, variable] of (spec.variables ?? []).entries()) {
     const type = validateVariable(errors, variable, { hasParams, variables }, `spec.variables[${index}]`);
-    if (type !== undefined) variables.set(variable.name, type);
+    if (type !== undefined) {
+      variables.set(variable.name, type);
+    }
   }
   return spec.variables?.length ? variables : undefined;
 }
@@ -97,14 +103,18 @@ export function validatePolicyBinding(errors: ErrorList, spec: ValidatingAdmissi
   const chosen = spec.validationActions ?? [];
   for (const [index, action] of chosen.entries()) {
     validateSupported(errors, action, actions, `${path}[${index}]`);
-    if (chosen.indexOf(action) < index) errors.push(duplicate(`${path}[${index}]`, action));
+    if (chosen.indexOf(action) < index) {
+      errors.push(duplicate(`${path}[${index}]`, action));
+    }
   }
   if (chosen.includes('Deny') && chosen.includes('Warn')) {
     const detail =
       'must not contain both Deny and Warn (repeating the same validation failure information in the API response and headers serves no purpose)';
     errors.push(invalid(path, chosen, detail));
   }
-  if (chosen.length === 0) errors.push(declared(required(path)));
+  if (chosen.length === 0) {
+    errors.push(declared(required(path)));
+  }
 }
 
 export function validateBinding(
@@ -114,8 +124,12 @@ export function validateBinding(
   if (validateRequired(errors, spec.policyName, 'spec.policyName')) {
     validateDnsSubdomain(errors, spec.policyName ?? '', 'spec.policyName');
   }
-  if (spec.paramRef !== undefined) validateParamRef(errors, spec.paramRef, 'spec.paramRef');
-  if (spec.matchResources !== undefined) validateMatchResources(errors, spec.matchResources, 'spec.matchResources');
+  if (spec.paramRef !== undefined) {
+    validateParamRef(errors, spec.paramRef, 'spec.paramRef');
+  }
+  if (spec.matchResources !== undefined) {
+    validateMatchResources(errors, spec.matchResources, 'spec.matchResources');
+  }
 }
 
 function validateConstraints(errors: ErrorList, constraints: MatchResources | undefined): void {
@@ -126,25 +140,38 @@ function validateConstraints(errors: ErrorList, constraints: MatchResources | un
   }
   validateMatchResources(errors, constraints, path);
   // Type checking takes the expressions' types from these rules, so at least one is required.
-  if ((constraints.resourceRules ?? []).length === 0) errors.push(required(`${path}.resourceRules`));
+  if ((constraints.resourceRules ?? []).length === 0) {
+    errors.push(required(`${path}.resourceRules`));
+  }
 }
 
 function validateParamKind(errors: ErrorList, { apiVersion = '', kind = '' }: ParamKind): void {
   const at = 'spec.paramKind.apiVersion';
   const parts = apiVersion.split('/');
-  if (apiVersion === '') errors.push(required(at));
-  else if (parts.length > 2) errors.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
-  else {
+  if (apiVersion === '') {
+    errors.push(required(at));
+  } else if (parts.length > 2) {
+    errors.push(invalid(at, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
+  } else {
     const [version = '', group = ''] = parts.toReversed();
     const groupMessages = group === '' ? [] : dns1123Subdomain(group);
-    if (groupMessages.length > 0) errors.push(invalid(at, group, groupMessages.join(',')));
+    if (groupMessages.length > 0) {
+      errors.push(invalid(at, group, groupMessages.join(',')));
+    }
     const versionMessages = dns1035Label(version);
-    if (version === '') errors.push(invalid(at, apiVersion, 'version must be specified'));
-    else if (versionMessages.length > 0) errors.push(invalid(at, version, versionMessages.join(',')));
+    if (version === '') {
+      errors.push(invalid(at, apiVersion, 'version must be specified'));
+    } else if (versionMessages.length > 0) {
+      errors.push(invalid(at, version, versionMessages.join(',')));
+    }
   }
-  if (!validateRequired(errors, kind, 'spec.paramKind.kind')) return;
+  if (!validateRequired(errors, kind, 'spec.paramKind.kind')) {
+    return;
+  }
   const messages = dns1035Label(kind.toLowerCase());
-  if (messages.length === 0) return;
+  if (messages.length === 0) {
+    return;
+  }
   const detail = `may have mixed case, but should otherwise match: ${messages.join(',')}`;
   errors.push(invalid('spec.paramKind.kind', kind, detail));
 }
@@ -153,10 +180,14 @@ function validateParamRef(errors: ErrorList, reference: ParamRef, path: string):
   const { name = '', parameterNotFoundAction, selector } = reference;
   if (name !== '') {
     validateWith(errors, pathSegment, name, `${path}.name`);
-    if (selector !== undefined) errors.push(forbidden(`${path}.name`, EXCLUSIVE));
+    if (selector !== undefined) {
+      errors.push(forbidden(`${path}.name`, EXCLUSIVE));
+    }
   }
   validateLabelSelector(errors, selector, `${path}.selector`);
-  if (selector !== undefined && name !== '') errors.push(forbidden(`${path}.selector`, EXCLUSIVE));
+  if (selector !== undefined && name !== '') {
+    errors.push(forbidden(`${path}.selector`, EXCLUSIVE));
+  }
   if (selector === undefined && name === '') {
     errors.push(required(path, 'one of name or selector must be specified'));
   }
@@ -173,10 +204,15 @@ function validateVariable(
   context: PolicyExpressions,
   path: string,
 ): Type | undefined {
-  if (name.trim() === '') errors.push(required(`${path}.name`, 'name is not specified'));
-  else if (!isIdentifier(name)) errors.push(invalid(`${path}.name`, name, 'must be a valid CEL identifier'));
+  if (name.trim() === '') {
+    errors.push(required(`${path}.name`, 'name is not specified'));
+  } else if (!isIdentifier(name)) {
+    errors.push(invalid(`${path}.name`, name, 'must be a valid CEL identifier'));
+  }
   const at = `${path}.expression`;
-  if (!validateRequired(errors, expression.trim(), at, 'expression is not specified')) return undefined;
+  if (!validateRequired(errors, expression.trim(), at, 'expression is not specified')) {
+    return undefined;
+  }
   return validateExpression(errors, expression, expressionUses.variable, context, at);
 }
 
@@ -211,15 +247,22 @@ function validateAnnotations(
   const keys = new Set<string>();
   for (const [index, { key, valueExpression }] of annotations.entries()) {
     const at = `spec.auditAnnotations[${index}]`;
-    if (policyName === '') errors.push(invalid(`${at}.key`, key, 'requires metadata.name be non-empty'));
-    else validateQualifiedName(errors, `${policyName}/${key}`, `${at}.key`);
+    if (policyName === '') {
+      errors.push(invalid(`${at}.key`, key, 'requires metadata.name be non-empty'));
+    } else {
+      validateQualifiedName(errors, `${policyName}/${key}`, `${at}.key`);
+    }
     const length = valueExpression.trim().length;
-    if (length === 0) errors.push(required(`${at}.valueExpression`, 'valueExpression is not specified'));
-    else if (length > ANNOTATION_LENGTH_MAX) {
+    if (length === 0) {
+      errors.push(required(`${at}.valueExpression`, 'valueExpression is not specified'));
+    } else if (length > ANNOTATION_LENGTH_MAX) {
       errors.push(required(`${at}.valueExpression`, `must not exceed ${ANNOTATION_LENGTH_MAX} bytes in length`));
-    } else
+    } else {
       validateExpression(errors, valueExpression, expressionUses.auditAnnotation, context, `${at}.valueExpression`);
-    if (keys.has(key)) errors.push(duplicate(`${at}.key`, key));
+    }
+    if (keys.has(key)) {
+      errors.push(duplicate(`${at}.key`, key));
+    }
     keys.add(key);
   }
 }

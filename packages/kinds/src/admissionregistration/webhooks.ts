@@ -113,7 +113,9 @@ export const mutatingAdmissionPolicyBindingStrategy = defineStrategy<MutatingAdm
     validateBinding(errors, spec);
     // A stored binding may match DELETE, and stays writable.
     const oldRules = old.spec?.matchResources?.resourceRules ?? [];
-    if (oldRules.some(({ operations }) => operations?.includes('DELETE'))) return;
+    if (oldRules.some(({ operations }) => operations?.includes('DELETE'))) {
+      return;
+    }
     validateOperations(errors, spec.matchResources, mutableOperations, 'spec.matchResources');
   },
   columns: bindingColumns<MutatingAdmissionPolicyBinding>(),
@@ -142,7 +144,9 @@ const reviews: ReadonlySet<string> = new Set([
 /** No webhook is called for a review, since authentication and authorization depend on those. */
 function reviewRuleWarnings({ rules = [] }: Webhook, position: number): readonly string[] {
   return rules.flatMap(({ apiGroups = [], resources = [] }, index) => {
-    if (apiGroups.includes('*') || resources.includes('*')) return [];
+    if (apiGroups.includes('*') || resources.includes('*')) {
+      return [];
+    }
     const named = new Set(apiGroups.flatMap((group) => resources.map((resource) => `${resource}.${group}`)));
     const detail = 'is excluded from admission webhooks; this rule will have no effect';
     return [...named]
@@ -186,14 +190,20 @@ function validateWebhooks(errors: ErrorList, webhooks: readonly Webhook[], rules
     validateWebhook(errors, webhook, at, rules.noSideEffects ? noSideEffects : sideEffects);
     const versions = webhook.admissionReviewVersions;
     validateReviewVersions(errors, versions, `${at}.admissionReviewVersions`, rules.knownReviews);
-    if (rules.uniqueNames && names.has(webhook.name)) errors.push(duplicate(`${at}.name`, webhook.name));
-    if (webhook.name !== '') names.add(webhook.name);
+    if (rules.uniqueNames && names.has(webhook.name)) {
+      errors.push(duplicate(`${at}.name`, webhook.name));
+    }
+    if (webhook.name !== '') {
+      names.add(webhook.name);
+    }
   }
 }
 
 function validateWebhook(errors: ErrorList, webhook: Webhook, path: string, allowedEffects: readonly string[]): void {
   validateQualifiedDomain(errors, webhook.name, `${path}.name`);
-  for (const [index, rule] of (webhook.rules ?? []).entries()) validateRule(errors, rule, `${path}.rules[${index}]`);
+  for (const [index, rule] of (webhook.rules ?? []).entries()) {
+    validateRule(errors, rule, `${path}.rules[${index}]`);
+  }
   validateSupported(errors, webhook.failurePolicy, ['Fail', 'Ignore'], `${path}.failurePolicy`);
   validateSupported(errors, webhook.matchPolicy, matchPolicies, `${path}.matchPolicy`);
   if (webhook.sideEffects === undefined) {
@@ -215,21 +225,28 @@ function validateWebhook(errors: ErrorList, webhook: Webhook, path: string, allo
 }
 
 function validateQualifiedDomain(errors: ErrorList, name: string, path: string): void {
-  if (!validateRequired(errors, name, path)) return;
+  if (!validateRequired(errors, name, path)) {
+    return;
+  }
   const messages = dns1123Subdomain(name);
-  if (messages.length > 0) errors.push(invalid(path, name, messages.join(',')));
-  else if (name.split('.').length < 3) {
+  if (messages.length > 0) {
+    errors.push(invalid(path, name, messages.join(',')));
+  } else if (name.split('.').length < 3) {
     errors.push(invalid(path, name, 'should be a domain with at least three segments separated by dots'));
   }
 }
 
 function validateFieldRef(errors: ErrorList, fieldRef: string, path: string): void {
-  if (!validateRequired(errors, fieldRef, path)) return;
+  if (!validateRequired(errors, fieldRef, path)) {
+    return;
+  }
   try {
     // The path usually begins with a field's name, without a dot.
     parseJsonPath(/^\w/.test(fieldRef) ? `.${fieldRef}` : fieldRef);
   } catch (error) {
-    if (!(error instanceof JsonPathSyntaxError)) throw error;
+    if (!(error instanceof JsonPathSyntaxError)) {
+      throw error;
+    }
     errors.push(invalid(path, fieldRef, `invalid JSONPath: ${error.message}`));
   }
 }
@@ -239,7 +256,9 @@ function paramKindText(kind: ParamKind | undefined): string {
 }
 
 function paramRefText(reference: ParamRef | undefined): string {
-  if (reference?.name) return `${reference.namespace || '*'}/${reference.name}`;
+  if (reference?.name) {
+    return `${reference.namespace || '*'}/${reference.name}`;
+  }
   return reference?.selector === undefined ? UNSET : goSelectorText(reference.selector);
 }
 

@@ -27,7 +27,9 @@ export const apiServiceStrategy = defineStrategy<APIService>({
     ),
     text('Available', ({ status }) => {
       const available = (status?.conditions ?? []).find(({ type }) => type === 'Available');
-      if (available === undefined) return 'Unknown';
+      if (available === undefined) {
+        return 'Unknown';
+      }
       return available.status === 'True' ? 'True' : `${available.status} (${available.reason ?? ''})`;
     }),
     ageColumn,
@@ -40,11 +42,14 @@ function validateApiService(errors: ErrorList, { metadata, spec }: APIService): 
   for (const field of ['generateName', 'name'] as const) {
     const name = metadata?.[field] ?? '';
     // The validation of ObjectMeta already reports a name that is not a path segment.
-    if (name === expected || name === '' || pathSegment(name).length > 0) continue;
+    if (name === expected || name === '' || pathSegment(name).length > 0) {
+      continue;
+    }
     errors.push(invalid(`metadata.${field}`, name, `must be \`spec.version+"."+spec.group\`: "${expected}"`));
   }
-  if (group !== '') validateDnsSubdomain(errors, group, 'spec.group');
-  else if (version !== 'v1') {
+  if (group !== '') {
+    validateDnsSubdomain(errors, group, 'spec.group');
+  } else if (version !== 'v1') {
     errors.push(required('spec.group', 'only v1 may have an empty group and it better be legacy kube'));
   }
   validateWith(errors, dns1035Label, version, 'spec.version');
@@ -70,6 +75,8 @@ function validateApiService(errors: ErrorList, { metadata, spec }: APIService): 
 }
 
 function validatePriority(errors: ErrorList, value: number | undefined, max: number, path: string): void {
-  if (value !== undefined && value > 0 && value <= max) return;
+  if (value !== undefined && value > 0 && value <= max) {
+    return;
+  }
   errors.push(invalid(path, value ?? 0, `must be positive and less than ${max}`));
 }

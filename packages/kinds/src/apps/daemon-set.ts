@@ -52,14 +52,19 @@ export const daemonSetStrategy = defineStrategy<DaemonSet>({
     return withTemplateGeneration(next, templateGeneration(old.metadata) + (changed ? 1 : 0));
   },
   validateObject: (errors, set) => {
-    if (set.spec === undefined) errors.push(required('spec.selector'));
-    else validateDaemonSetSpec(errors, set.spec);
+    if (set.spec === undefined) {
+      errors.push(required('spec.selector'));
+    } else {
+      validateDaemonSetSpec(errors, set.spec);
+    }
   },
   validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
   // Upstream keeps the number in the spec, which a status update cannot change.
   prepareForStatus: (next, old) => withTemplateGeneration(next, templateGeneration(old.metadata)),
   validateStatus: (errors, next, old) => {
-    for (const counter of counters) validateNonNegative(errors, next.status?.[counter], `status.${counter}`);
+    for (const counter of counters) {
+      validateNonNegative(errors, next.status?.[counter], `status.${counter}`);
+    }
     validateNotDecremented(errors, next.status?.collisionCount, old.status?.collisionCount, 'status.collisionCount');
   },
   warnings: (next, old) => {
@@ -84,8 +89,9 @@ export const daemonSetStrategy = defineStrategy<DaemonSet>({
 
 export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
   validateCreate: (errors, revision) => {
-    if (revision.data === undefined || revision.data === null) errors.push(required('data', 'data is mandatory'));
-    else if (typeof revision.data !== 'object' || Array.isArray(revision.data)) {
+    if (revision.data === undefined || revision.data === null) {
+      errors.push(required('data', 'data is mandatory'));
+    } else if (typeof revision.data !== 'object' || Array.isArray(revision.data)) {
       errors.push(required('data', 'data must be a valid JSON object'));
     }
   },
@@ -99,7 +105,9 @@ export const controllerRevisionStrategy = defineStrategy<ControllerRevision>({
     nameColumn,
     text('Controller', (revision) => {
       const owner = controllerOf(revision.metadata);
-      if (owner === undefined) return NONE;
+      if (owner === undefined) {
+        return NONE;
+      }
       const group = parseGroupVersion(owner.apiVersion)?.group ?? '';
       return `${(group === '' ? owner.kind : `${owner.kind}.${group}`).toLowerCase()}/${owner.name}`;
     }),
@@ -131,7 +139,9 @@ function validateDaemonSetSpec(errors: ErrorList, spec: DaemonSetSpec): void {
 
 function validateUpdateStrategy(errors: ErrorList, strategy: DaemonSetUpdateStrategy): void {
   const { rollingUpdate, type } = strategy;
-  if (type === 'OnDelete') return;
+  if (type === 'OnDelete') {
+    return;
+  }
   if (type !== 'RollingUpdate') {
     errors.push(notSupported('spec.updateStrategy', strategy, ['RollingUpdate', 'OnDelete']));
     return;

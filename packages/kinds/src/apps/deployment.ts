@@ -32,13 +32,18 @@ import { validateSelectorImmutable, validateWorkloadSelector, validateWorkloadTe
 export const deploymentStrategy = defineStrategy<Deployment>({
   generation: true,
   validateObject: (errors, deployment) => {
-    if (deployment.spec !== undefined) validateDeploymentSpec(errors, deployment.spec);
-    else errors.push(required('spec.selector'));
+    if (deployment.spec !== undefined) {
+      validateDeploymentSpec(errors, deployment.spec);
+    } else {
+      errors.push(required('spec.selector'));
+    }
   },
   validateChange: (errors, next, old) => validateSelectorImmutable(errors, next.spec, old.spec),
   // Annotations are copied to the ReplicaSets, so changing them increments the generation too.
   prepareForUpdate: (next, old) => {
-    if (metadataSchema.field('annotations').equal(next.metadata?.annotations, old.metadata?.annotations)) return next;
+    if (metadataSchema.field('annotations').equal(next.metadata?.annotations, old.metadata?.annotations)) {
+      return next;
+    }
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   prepareForStatus: (next, old) => withOldMetadataFields(next, old, 'labels'),
@@ -94,7 +99,9 @@ function validateDeploymentSpec(errors: ErrorList, spec: DeploymentSpec): void {
   validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   validateNonNegative(errors, spec.revisionHistoryLimit, 'spec.revisionHistoryLimit');
   const deadline = spec.progressDeadlineSeconds;
-  if (deadline === undefined) return;
+  if (deadline === undefined) {
+    return;
+  }
   validateNonNegative(errors, deadline, 'spec.progressDeadlineSeconds');
   if (deadline <= (spec.minReadySeconds ?? 0)) {
     errors.push(invalid('spec.progressDeadlineSeconds', deadline, 'must be greater than minReadySeconds'));

@@ -62,7 +62,9 @@ function statefulSetWarnings(next: StatefulSet, old: StatefulSet | undefined): r
   const forClaims = claims.flatMap(({ spec }, index) =>
     claimWarnings(spec, `spec.volumeClaimTemplates[${index}]${step}`),
   );
-  if ((next.spec?.revisionHistoryLimit ?? 0) >= 0) return [...forTemplate, ...forClaims];
+  if ((next.spec?.revisionHistoryLimit ?? 0) >= 0) {
+    return [...forTemplate, ...forClaims];
+  }
   const detail = 'a negative value retains all historical revisions; a value >= 0 is recommended';
   return [...forTemplate, ...forClaims, `spec.revisionHistoryLimit: ${detail}`];
 }
@@ -74,8 +76,9 @@ function validateStatefulSetSpec(errors: ErrorList, spec: StatefulSetSpec | unde
     return;
   }
   const management = spec.podManagementPolicy;
-  if (!management) errors.push(required('spec.podManagementPolicy'));
-  else if (management !== 'OrderedReady' && management !== 'Parallel') {
+  if (!management) {
+    errors.push(required('spec.podManagementPolicy'));
+  } else if (management !== 'OrderedReady' && management !== 'Parallel') {
     errors.push(invalid('spec.podManagementPolicy', management, "must be 'OrderedReady' or 'Parallel'"));
   }
   validateUpdateStrategy(errors, spec.updateStrategy ?? {});
@@ -89,7 +92,9 @@ function validateStatefulSetSpec(errors: ErrorList, spec: StatefulSetSpec | unde
   validateNonNegative(errors, spec.replicas, 'spec.replicas');
   validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   validateNonNegative(errors, spec.ordinals?.start, 'spec.ordinals.start');
-  if (isNew && spec.serviceName) validateDnsLabel(errors, spec.serviceName, 'spec.serviceName');
+  if (isNew && spec.serviceName) {
+    validateDnsLabel(errors, spec.serviceName, 'spec.serviceName');
+  }
   validateWorkloadSelector(errors, spec.selector, 'statefulset');
   validateWorkloadTemplate(errors, effectiveTemplate(spec), spec.selector, 'StatefulSet');
 }
@@ -99,7 +104,9 @@ function validateStatefulSetSpec(errors: ErrorList, spec: StatefulSetSpec | unde
  * subdomain that it overwrites.
  */
 function effectiveTemplate({ template, volumeClaimTemplates = [] }: StatefulSetSpec): PodTemplateSpec | undefined {
-  if (template?.spec === undefined) return template;
+  if (template?.spec === undefined) {
+    return template;
+  }
   const { hostname: _hostname, subdomain: _subdomain, volumes = [], ...rest } = template.spec;
   const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));
   const claims = [...names].map((name) => ({ name, persistentVolumeClaim: { claimName: name } }));
@@ -120,10 +127,14 @@ function validateUpdateStrategy(errors: ErrorList, strategy: StatefulSetUpdateSt
   } else if (type === 'RollingUpdate') {
     validateNonNegative(errors, rollingUpdate?.partition, `${path}.rollingUpdate.partition`);
     const max = rollingUpdate?.maxUnavailable;
-    if (max === undefined) return;
+    if (max === undefined) {
+      return;
+    }
     const at = `${path}.rollingUpdate.maxUnavailable`;
     validateCountOrPercent(errors, max, at);
-    if (countOrPercentNumber(max) === 0) errors.push(invalid(at, max, 'cannot be 0'));
+    if (countOrPercentNumber(max) === 0) {
+      errors.push(invalid(at, max, 'cannot be 0'));
+    }
     validateAtMostAllPercent(errors, max, at);
   } else {
     errors.push(invalid(path, strategy, "must be 'RollingUpdate' or 'OnDelete'"));

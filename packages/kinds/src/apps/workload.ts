@@ -49,7 +49,9 @@ export function validateWorkloadTemplate(
   validateTemplateLabels(errors, template, selector, 'spec');
   validatePodTemplate(errors, template, 'spec.template');
   const policy = template?.spec?.restartPolicy;
-  if (policy !== 'Always') errors.push(notSupported('spec.template.spec.restartPolicy', policy ?? '', ['Always']));
+  if (policy !== 'Always') {
+    errors.push(notSupported('spec.template.spec.restartPolicy', policy ?? '', ['Always']));
+  }
   if (template?.spec?.activeDeadlineSeconds !== undefined) {
     const detail = `activeDeadlineSeconds in ${kind} is not Supported`;
     errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', detail));
@@ -65,7 +67,9 @@ export function validateTemplateLabels(
 ): void {
   const filter = readSelector(selector);
   const labels = template?.metadata?.labels;
-  if (filter === undefined || labelsMatch(filter, labels)) return;
+  if (filter === undefined || labelsMatch(filter, labels)) {
+    return;
+  }
   const detail = '`selector` does not match template `labels`';
   errors.push(invalid(`${path}.template.metadata.labels`, labels, detail));
 }

@@ -14,8 +14,11 @@ const SHOWN_MAX = 2;
 export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
   generation: true,
   validateObject: (errors, { spec }) => {
-    if (spec === undefined) errors.push(required('spec.maxReplicas'));
-    else validateAutoscaler(errors, spec);
+    if (spec === undefined) {
+      errors.push(required('spec.maxReplicas'));
+    } else {
+      validateAutoscaler(errors, spec);
+    }
   },
   validateStatus: (errors, next) => {
     for (const [index, { observedGeneration }] of (next.status?.conditions ?? []).entries()) {
@@ -37,7 +40,9 @@ export const autoscalerStrategy = defineStrategy<HorizontalPodAutoscaler>({
 
 function metricsText(autoscaler: HorizontalPodAutoscaler): string {
   const metrics = autoscaler.spec?.metrics ?? [];
-  if (metrics.length === 0) return NONE;
+  if (metrics.length === 0) {
+    return NONE;
+  }
   const current = autoscaler.status?.currentMetrics ?? [];
   const texts = metrics.map((metric, index) => metricText(metric, current[index]));
   return shortList(texts, SHOWN_MAX, ', ');
@@ -63,12 +68,16 @@ function metricText(metric: MetricSpec, status: MetricStatus | undefined): strin
 }
 
 function valueText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
-  if (target?.averageValue !== undefined) return `${current?.averageValue ?? UNKNOWN}/${target.averageValue} (avg)`;
+  if (target?.averageValue !== undefined) {
+    return `${current?.averageValue ?? UNKNOWN}/${target.averageValue} (avg)`;
+  }
   return `${current?.value ?? UNKNOWN}/${target?.value ?? ''}`;
 }
 
 function utilizationText(target: MetricValueStatus | undefined, current: MetricValueStatus | undefined): string {
-  if (target?.averageValue !== undefined) return `${current?.averageValue ?? UNKNOWN}/${target.averageValue}`;
+  if (target?.averageValue !== undefined) {
+    return `${current?.averageValue ?? UNKNOWN}/${target.averageValue}`;
+  }
   return `${percent(current?.averageUtilization, UNKNOWN)}/${percent(target?.averageUtilization, '<auto>')}`;
 }
 

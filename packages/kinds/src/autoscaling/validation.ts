@@ -40,7 +40,9 @@ export function validateAutoscaler(errors: ErrorList, spec: HorizontalPodAutosca
   if (minReplicas !== undefined && minReplicas < 0) {
     errors.push(declared(invalid('spec.minReplicas', minReplicas, 'must be greater than or equal to 0')));
   }
-  if (maxReplicas === 0) errors.push(declared(required('spec.maxReplicas')));
+  if (maxReplicas === 0) {
+    errors.push(declared(required('spec.maxReplicas')));
+  }
   if (maxReplicas < 0) {
     errors.push(declared(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to 1')));
   }
@@ -51,20 +53,26 @@ export function validateAutoscaler(errors: ErrorList, spec: HorizontalPodAutosca
   const needsGroup = spec.scaleTargetRef.kind !== 'ReplicationController';
   validateApiVersion(errors, spec.scaleTargetRef, needsGroup, 'spec.scaleTargetRef.apiVersion');
   const metrics = spec.metrics ?? [];
-  for (const [index, metric] of metrics.entries()) validateMetric(errors, metric, `spec.metrics[${index}]`);
+  for (const [index, metric] of metrics.entries()) {
+    validateMetric(errors, metric, `spec.metrics[${index}]`);
+  }
   if (minReplicas === 0 && !metrics.some(({ type }) => type === 'Object' || type === 'External')) {
     const detail = 'must specify at least one Object or External metric to support scaling to zero replicas';
     errors.push(forbidden('spec.metrics', detail));
   }
   for (const direction of ['scaleUp', 'scaleDown'] as const) {
     const rules = spec.behavior?.[direction];
-    if (rules !== undefined) validateRules(errors, rules, `spec.behavior.${direction}`);
+    if (rules !== undefined) {
+      validateRules(errors, rules, `spec.behavior.${direction}`);
+    }
   }
 }
 
 function validateReference(errors: ErrorList, reference: CrossVersionObjectReference, path: string): void {
   for (const field of ['kind', 'name'] as const) {
-    if (!validateRequired(errors, reference[field], `${path}.${field}`)) continue;
+    if (!validateRequired(errors, reference[field], `${path}.${field}`)) {
+      continue;
+    }
     validateWith(errors, pathSegment, reference[field], `${path}.${field}`);
   }
 }
@@ -77,8 +85,9 @@ function validateApiVersion(
   path: string,
 ): void {
   const parts = apiVersion.split('/');
-  if (parts.length > 2) errors.push(invalid(path, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
-  else if ((parts.length === 1 || parts[0] === '') && needsGroup) {
+  if (parts.length > 2) {
+    errors.push(invalid(path, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
+  } else if ((parts.length === 1 || parts[0] === '') && needsGroup) {
     errors.push(invalid(path, apiVersion, 'apiVersion must specify API group'));
   }
 }
@@ -94,8 +103,12 @@ function validateRules(errors: ErrorList, rules: HPAScalingRules, path: string):
   }
   validateSupported(errors, rules.selectPolicy, ['Disabled', 'Max', 'Min'], `${path}.selectPolicy`);
   const policies = rules.policies ?? [];
-  if (policies.length === 0) errors.push(required(`${path}.policies`, 'must specify at least one Policy'));
-  for (const [index, policy] of policies.entries()) validatePolicy(errors, policy, `${path}.policies[${index}]`);
+  if (policies.length === 0) {
+    errors.push(required(`${path}.policies`, 'must specify at least one Policy'));
+  }
+  for (const [index, policy] of policies.entries()) {
+    validatePolicy(errors, policy, `${path}.policies[${index}]`);
+  }
   if (rules.tolerance !== undefined && isNegativeQuantity(rules.tolerance)) {
     errors.push(invalid(`${path}.tolerance`, rules.tolerance, NOT_NEGATIVE));
   }
@@ -103,27 +116,41 @@ function validateRules(errors: ErrorList, rules: HPAScalingRules, path: string):
 
 function validatePolicy(errors: ErrorList, policy: HPAScalingPolicy, path: string): void {
   validateSupported(errors, policy.type, ['Percent', 'Pods'], `${path}.type`);
-  if (policy.value <= 0) errors.push(invalid(`${path}.value`, policy.value, 'must be greater than zero'));
+  if (policy.value <= 0) {
+    errors.push(invalid(`${path}.value`, policy.value, 'must be greater than zero'));
+  }
   const seconds = policy.periodSeconds;
-  if (seconds <= 0) errors.push(invalid(`${path}.periodSeconds`, seconds, 'must be greater than zero'));
+  if (seconds <= 0) {
+    errors.push(invalid(`${path}.periodSeconds`, seconds, 'must be greater than zero'));
+  }
   if (seconds > PERIOD_SECONDS_MAX) {
     errors.push(invalid(`${path}.periodSeconds`, seconds, `must be less than or equal to ${PERIOD_SECONDS_MAX}`));
   }
 }
 
 function validateMetric(errors: ErrorList, metric: MetricSpec, path: string): void {
-  if (metric.type === '') errors.push(required(`${path}.type`, 'must specify a metric source type'));
-  if (!metricTypes.includes(metric.type)) errors.push(notSupported(`${path}.type`, metric.type, metricTypes));
+  if (metric.type === '') {
+    errors.push(required(`${path}.type`, 'must specify a metric source type'));
+  }
+  if (!metricTypes.includes(metric.type)) {
+    errors.push(notSupported(`${path}.type`, metric.type, metricTypes));
+  }
   const present = sources.filter((source) => metric[source] !== undefined);
   const first = present[0];
-  if (first !== undefined) validateSource(errors, metric, first, `${path}.${first}`);
+  if (first !== undefined) {
+    validateSource(errors, metric, first, `${path}.${first}`);
+  }
   const expected = ownValue(sourceOfType, metric.type);
   if (expected !== undefined && metric[expected] === undefined) {
     errors.push(required(`${path}.${expected}`, 'must populate information for the given metric source'));
   }
-  if (present.length === 1) return;
+  if (present.length === 1) {
+    return;
+  }
   for (const source of present) {
-    if (source !== expected) errors.push(forbidden(`${path}.${source}`, 'must populate the given metric source only'));
+    if (source !== expected) {
+      errors.push(forbidden(`${path}.${source}`, 'must populate the given metric source only'));
+    }
   }
 }
 
@@ -184,7 +211,9 @@ function validateResourceTarget(errors: ErrorList, target: MetricTarget, path: s
 }
 
 function validateTarget(errors: ErrorList, target: MetricTarget, path: string): void {
-  if (target.type === '') errors.push(required(`${path}.type`, 'must specify a metric target type'));
+  if (target.type === '') {
+    errors.push(required(`${path}.type`, 'must specify a metric target type'));
+  }
   if (!['Utilization', 'Value', 'AverageValue'].includes(target.type)) {
     errors.push(invalid(`${path}.type`, target.type, 'must be either Utilization, Value, or AverageValue'));
   }

@@ -42,15 +42,21 @@ export const cronJobStrategy = defineStrategy<CronJob>({
 
 /** `old` is undefined for a new CronJob. */
 function validateCronJobSpec(errors: ErrorList, spec: CronJobSpec = emptySpec, old: CronJobSpec | undefined): void {
-  if (spec.schedule) validateSchedule(errors, spec, old?.schedule ?? '');
-  else errors.push(declared(required('spec.schedule')));
+  if (spec.schedule) {
+    validateSchedule(errors, spec, old?.schedule ?? '');
+  } else {
+    errors.push(declared(required('spec.schedule')));
+  }
   validateNonNegative(errors, spec.startingDeadlineSeconds, 'spec.startingDeadlineSeconds');
-  if (spec.timeZone !== undefined && spec.timeZone !== old?.timeZone) validateTimeZone(errors, spec.timeZone);
+  if (spec.timeZone !== undefined && spec.timeZone !== old?.timeZone) {
+    validateTimeZone(errors, spec.timeZone);
+  }
   validateOneOf(errors, spec.concurrencyPolicy, ['Allow', 'Forbid', 'Replace'], 'spec.concurrencyPolicy');
   const template = spec.jobTemplate?.spec;
   const path = 'spec.jobTemplate.spec';
-  if (template === undefined) errors.push(required(`${path}.template`));
-  else {
+  if (template === undefined) {
+    errors.push(required(`${path}.template`));
+  } else {
     validateJobSpec(errors, template, path);
     if (template.selector !== undefined) {
       errors.push(invalid(`${path}.selector`, template.selector, '`selector` will be auto-generated'));
@@ -68,10 +74,14 @@ function validateSchedule(errors: ErrorList, { schedule, timeZone }: CronJobSpec
   try {
     parseSchedule(schedule);
   } catch (error) {
-    if (!(error instanceof ScheduleError)) throw error;
+    if (!(error instanceof ScheduleError)) {
+      throw error;
+    }
     errors.push(invalid('spec.schedule', schedule, error.message));
   }
-  if (!schedule.includes('TZ')) return;
+  if (!schedule.includes('TZ')) {
+    return;
+  }
   if (!old.includes('TZ')) {
     const detail = 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead';
     errors.push(invalid('spec.schedule', schedule, detail));
@@ -85,8 +95,11 @@ function validateTimeZone(errors: ErrorList, zone: string): void {
   const addError = (detail: string): void => {
     errors.push(invalid('spec.timeZone', zone, detail));
   };
-  if (zone === '') addError('timeZone must be nil or non-empty string');
-  else if (zone.toLowerCase() === 'local') {
+  if (zone === '') {
+    addError('timeZone must be nil or non-empty string');
+  } else if (zone.toLowerCase() === 'local') {
     addError('timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones');
-  } else if (zoneOffset(zone) === undefined) addError(`unknown time zone ${zone}`);
+  } else if (zoneOffset(zone) === undefined) {
+    addError(`unknown time zone ${zone}`);
+  }
 }

@@ -29,10 +29,14 @@ const INDEXES_LENGTH_MAX = 64 * 1024;
 
 export function validateFailurePolicy(errors: ErrorList, spec: JobSpec, path: string): void {
   const rules = spec.podFailurePolicy?.rules ?? [];
-  if (rules.length > RULES_MAX) errors.push(tooMany(`${path}.rules`, rules.length, RULES_MAX));
+  if (rules.length > RULES_MAX) {
+    errors.push(tooMany(`${path}.rules`, rules.length, RULES_MAX));
+  }
   const pod = spec.template.spec;
   const names = new Set([...(pod?.containers ?? []), ...(pod?.initContainers ?? [])].map(({ name }) => name));
-  for (const [index, rule] of rules.entries()) validateRule(errors, spec, rule, names, `${path}.rules[${index}]`);
+  for (const [index, rule] of rules.entries()) {
+    validateRule(errors, spec, rule, names, `${path}.rules[${index}]`);
+  }
 }
 
 export function validateSuccessPolicy(errors: ErrorList, spec: JobSpec, path: string): void {
@@ -41,7 +45,9 @@ export function validateSuccessPolicy(errors: ErrorList, spec: JobSpec, path: st
     const detail = 'at least one rules must be specified when the successPolicy is specified';
     errors.push(required(`${path}.rules`, detail));
   }
-  if (rules.length > RULES_MAX) errors.push(tooMany(`${path}.rules`, rules.length, RULES_MAX));
+  if (rules.length > RULES_MAX) {
+    errors.push(tooMany(`${path}.rules`, rules.length, RULES_MAX));
+  }
   for (const [index, rule] of rules.entries()) {
     validateSuccessRule(errors, rule, spec.completions ?? 0, `${path}.rules[${index}]`);
   }
@@ -54,20 +60,26 @@ function validateRule(
   containerNames: ReadonlySet<string>,
   path: string,
 ): void {
-  if (rule.action === '') errors.push(required(`${path}.action`, `valid values: ${quotedList(actions)}`));
-  else if (rule.action === 'FailIndex' && spec.backoffLimitPerIndex === undefined) {
+  if (rule.action === '') {
+    errors.push(required(`${path}.action`, `valid values: ${quotedList(actions)}`));
+  } else if (rule.action === 'FailIndex' && spec.backoffLimitPerIndex === undefined) {
     errors.push(invalid(`${path}.action`, rule.action, 'requires the backoffLimitPerIndex to be set'));
-  } else if (!actions.includes(rule.action)) errors.push(notSupported(`${path}.action`, rule.action, actions));
+  } else if (!actions.includes(rule.action)) {
+    errors.push(notSupported(`${path}.action`, rule.action, actions));
+  }
   const { onExitCodes, onPodConditions = [] } = rule;
-  if (onExitCodes !== undefined) validateExitCodes(errors, onExitCodes, containerNames, `${path}.onExitCodes`);
+  if (onExitCodes !== undefined) {
+    validateExitCodes(errors, onExitCodes, containerNames, `${path}.onExitCodes`);
+  }
   if (onPodConditions.length > CONDITIONS_MAX) {
     errors.push(tooMany(`${path}.onPodConditions`, onPodConditions.length, CONDITIONS_MAX));
   }
   for (const [index, { status = '', type }] of onPodConditions.entries()) {
     const at = `${path}.onPodConditions[${index}]`;
     validateQualifiedName(errors, type, `${at}.type`);
-    if (status === '') errors.push(required(`${at}.status`, `valid values: ${quotedList(conditionStatuses)}`));
-    else if (!conditionStatuses.includes(status)) {
+    if (status === '') {
+      errors.push(required(`${at}.status`, `valid values: ${quotedList(conditionStatuses)}`));
+    } else if (!conditionStatuses.includes(status)) {
       errors.push(notSupported(`${at}.status`, status, conditionStatuses));
     }
   }
@@ -89,8 +101,9 @@ function validateExitCodes(
   path: string,
 ): void {
   const { containerName, operator, values } = requirement;
-  if (operator === '') errors.push(required(`${path}.operator`, `valid values: ${quotedList(exitCodeOperators)}`));
-  else if (!exitCodeOperators.includes(operator)) {
+  if (operator === '') {
+    errors.push(required(`${path}.operator`, `valid values: ${quotedList(exitCodeOperators)}`));
+  } else if (!exitCodeOperators.includes(operator)) {
     errors.push(notSupported(`${path}.operator`, operator, exitCodeOperators));
   }
   if (containerName !== undefined && !containerNames.has(containerName)) {
@@ -98,17 +111,26 @@ function validateExitCodes(
     errors.push(invalid(`${path}.containerName`, containerName, detail));
   }
   const at = `${path}.values`;
-  if (values.length === 0) errors.push(invalid(at, values, 'at least one value is required'));
-  else if (values.length > EXIT_CODES_MAX) errors.push(tooMany(at, values.length, EXIT_CODES_MAX));
+  if (values.length === 0) {
+    errors.push(invalid(at, values, 'at least one value is required'));
+  } else if (values.length > EXIT_CODES_MAX) {
+    errors.push(tooMany(at, values.length, EXIT_CODES_MAX));
+  }
   let isOrdered = true;
   for (const [index, value] of values.entries()) {
     if (operator === 'In' && value === 0) {
       errors.push(invalid(`${at}[${index}]`, value, 'must not be 0 for the In operator'));
     }
-    if (values.indexOf(value) < index) errors.push(duplicate(`${at}[${index}]`, value));
-    if (index > 0 && (values[index - 1] ?? 0) > value) isOrdered = false;
+    if (values.indexOf(value) < index) {
+      errors.push(duplicate(`${at}[${index}]`, value));
+    }
+    if (index > 0 && (values[index - 1] ?? 0) > value) {
+      isOrdered = false;
+    }
   }
-  if (!isOrdered) errors.push(invalid(at, values, 'must be ordered'));
+  if (!isOrdered) {
+    errors.push(invalid(at, values, 'must be ordered'));
+  }
 }
 
 function validateSuccessRule(errors: ErrorList, rule: SuccessPolicyRule, completions: number, path: string): void {
@@ -119,14 +141,18 @@ function validateSuccessRule(errors: ErrorList, rule: SuccessPolicyRule, complet
   let total: number | undefined;
   if (succeededIndexes !== undefined) {
     const at = `${path}.succeededIndexes`;
-    if (succeededIndexes.length > INDEXES_LENGTH_MAX) errors.push(tooLong(at, INDEXES_LENGTH_MAX));
+    if (succeededIndexes.length > INDEXES_LENGTH_MAX) {
+      errors.push(tooLong(at, INDEXES_LENGTH_MAX));
+    }
     const counted = countIndexes(succeededIndexes, completions);
     if (typeof counted === 'string') {
       errors.push(invalid(at, succeededIndexes, `error parsing succeededIndexes: ${counted}`));
     }
     total = typeof counted === 'string' ? 0 : counted;
   }
-  if (succeededCount === undefined) return;
+  if (succeededCount === undefined) {
+    return;
+  }
   const at = `${path}.succeededCount`;
   validateNonNegative(errors, succeededCount, at);
   if (succeededCount > completions) {

@@ -26,7 +26,9 @@ const counters = [
 
 /** Validates all but the selector, which a Job needs and a job template may not have. */
 export function validateJobSpec(errors: ErrorList, spec: JobSpec, path: string): void {
-  for (const counter of counters) validateNonNegative(errors, spec[counter], `${path}.${counter}`);
+  for (const counter of counters) {
+    validateNonNegative(errors, spec[counter], `${path}.${counter}`);
+  }
   if (spec.maxFailedIndexes !== undefined && spec.backoffLimitPerIndex === undefined) {
     errors.push(required(`${path}.backoffLimitPerIndex`, 'when maxFailedIndexes is specified'));
   }
@@ -38,12 +40,21 @@ export function validateJobSpec(errors: ErrorList, spec: JobSpec, path: string):
   }
   validateSupported(errors, spec.completionMode, ['NonIndexed', 'Indexed'], `${path}.completionMode`);
   const isIndexed = spec.completionMode === 'Indexed';
-  if (isIndexed) validateIndexed(errors, spec, path);
-  if ((spec.completionMode ?? 'NonIndexed') === 'NonIndexed') validateNotIndexed(errors, spec, path);
-  if (spec.podFailurePolicy !== undefined) validateFailurePolicy(errors, spec, `${path}.podFailurePolicy`);
+  if (isIndexed) {
+    validateIndexed(errors, spec, path);
+  }
+  if ((spec.completionMode ?? 'NonIndexed') === 'NonIndexed') {
+    validateNotIndexed(errors, spec, path);
+  }
+  if (spec.podFailurePolicy !== undefined) {
+    validateFailurePolicy(errors, spec, `${path}.podFailurePolicy`);
+  }
   if (spec.successPolicy !== undefined) {
-    if (isIndexed) validateSuccessPolicy(errors, spec, `${path}.successPolicy`);
-    else errors.push(invalid(`${path}.successPolicy`, spec.successPolicy, 'requires indexed completion mode'));
+    if (isIndexed) {
+      validateSuccessPolicy(errors, spec, `${path}.successPolicy`);
+    } else {
+      errors.push(invalid(`${path}.successPolicy`, spec.successPolicy, 'requires indexed completion mode'));
+    }
   }
   const replacements = spec.podFailurePolicy === undefined ? ['Failed', 'TerminatingOrFailed'] : ['Failed'];
   validateSupported(errors, spec.podReplacementPolicy, replacements, `${path}.podReplacementPolicy`);
@@ -54,7 +65,9 @@ export function validateJobSpec(errors: ErrorList, spec: JobSpec, path: string):
 function validateIndexed(errors: ErrorList, spec: JobSpec, path: string): void {
   const { backoffLimitPerIndex, completions, maxFailedIndexes, parallelism } = spec;
   const atMost = (field: string, value: number | undefined, max: number, when: string): void => {
-    if (value === undefined || value <= max) return;
+    if (value === undefined || value <= max) {
+      return;
+    }
     errors.push(invalid(`${path}.${field}`, value, `must be less than or equal to ${max}${when}`));
   };
   if (completions === undefined) {
@@ -65,7 +78,9 @@ function validateIndexed(errors: ErrorList, spec: JobSpec, path: string): void {
     errors.push(invalid(`${path}.maxFailedIndexes`, maxFailedIndexes, 'must be less than or equal to completions'));
   }
   atMost('maxFailedIndexes', maxFailedIndexes, FAILED_INDEXES_MAX, '');
-  if (completions === undefined || completions <= COMPLETIONS_SOFT_LIMIT || backoffLimitPerIndex === undefined) return;
+  if (completions === undefined || completions <= COMPLETIONS_SOFT_LIMIT || backoffLimitPerIndex === undefined) {
+    return;
+  }
   const when = ` when completions are above ${COMPLETIONS_SOFT_LIMIT} and used with backoff limit per index`;
   if (maxFailedIndexes === undefined) {
     const detail = `must be specified when completions is above ${COMPLETIONS_SOFT_LIMIT}`;
@@ -78,7 +93,9 @@ function validateIndexed(errors: ErrorList, spec: JobSpec, path: string): void {
 function validateNotIndexed(errors: ErrorList, spec: JobSpec, path: string): void {
   for (const field of ['backoffLimitPerIndex', 'maxFailedIndexes'] as const) {
     const value = spec[field];
-    if (value !== undefined) errors.push(invalid(`${path}.${field}`, value, 'requires indexed completion mode'));
+    if (value !== undefined) {
+      errors.push(invalid(`${path}.${field}`, value, 'requires indexed completion mode'));
+    }
   }
 }
 

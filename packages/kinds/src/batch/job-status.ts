@@ -22,8 +22,12 @@ export function validateJobStatus(errors: ErrorList, next: Job, old: Job): void 
   validateCounters(errors, status);
   validateConditions(errors, isTrue, changed);
   validateTimes(errors, status, isTrue, changed);
-  if (isTrue('Complete') || isTrue('Failed')) validateFinished(errors, next, changed);
-  if (spec !== undefined) validateIndexes(errors, status, spec, changed);
+  if (isTrue('Complete') || isTrue('Failed')) {
+    validateFinished(errors, next, changed);
+  }
+  if (spec !== undefined) {
+    validateIndexes(errors, status, spec, changed);
+  }
   const isReadyChanged = changed.field('ready', 'active');
   if (isReadyChanged && (status.ready ?? 0) > (status.active ?? 0)) {
     errors.push(invalid('status.ready', status.ready, 'cannot set more ready pods than active'));
@@ -47,8 +51,11 @@ function validateCounters(errors: ErrorList, status: JobStatus): void {
   for (const part of ['succeeded', 'failed'] as const) {
     for (const [index, uid] of (status.uncountedTerminatedPods?.[part] ?? []).entries()) {
       const at = `status.uncountedTerminatedPods.${part}[${index}]`;
-      if (uid === '') errors.push(invalid(at, uid, 'must not be empty'));
-      else if (seen.has(uid)) errors.push(duplicate(at, uid));
+      if (uid === '') {
+        errors.push(invalid(at, uid, 'must not be empty'));
+      } else if (seen.has(uid)) {
+        errors.push(duplicate(at, uid));
+      }
       seen.add(uid);
     }
   }
@@ -59,7 +66,9 @@ function addConditionsError(errors: ErrorList, detail: string): void {
 }
 
 function validateConditions(errors: ErrorList, isTrue: IsTrue, changed: Changed): void {
-  if (!isTrue('Complete')) return;
+  if (!isTrue('Complete')) {
+    return;
+  }
   if (changed.condition('Complete', 'Failed') && isTrue('Failed')) {
     addConditionsError(errors, 'cannot set Complete=True and Failed=true conditions');
   }
@@ -120,7 +129,9 @@ function validateIndexes(errors: ErrorList, status: JobStatus, spec: JobSpec, ch
   for (const field of ['completedIndexes', 'failedIndexes'] as const) {
     const value = status[field];
     const isApplicable = field === 'completedIndexes' || spec.backoffLimitPerIndex !== undefined;
-    if (completions === undefined || value === undefined || !isApplicable || !changed.field(field)) continue;
+    if (completions === undefined || value === undefined || !isApplicable || !changed.field(field)) {
+      continue;
+    }
     const problem = countIndexes(value, completions);
     if (typeof problem === 'string') {
       errors.push(invalid(`status.${field}`, value, `error parsing ${field}: ${problem}`));
@@ -130,26 +141,36 @@ function validateIndexes(errors: ErrorList, status: JobStatus, spec: JobSpec, ch
     const detail = 'cannot set non-empty completedIndexes when non-indexed completion mode';
     errors.push(invalid('status.completedIndexes', completedIndexes, detail));
   }
-  if (failedIndexes === undefined) return;
+  if (failedIndexes === undefined) {
+    return;
+  }
   if (spec.backoffLimitPerIndex === undefined && changed.field('failedIndexes')) {
     const detail = 'cannot set non-null failedIndexes when backoffLimitPerIndex is null';
     errors.push(invalid('status.failedIndexes', failedIndexes, detail));
   }
-  if (completions === undefined || !changed.field('failedIndexes', 'completedIndexes')) return;
+  if (completions === undefined || !changed.field('failedIndexes', 'completedIndexes')) {
+    return;
+  }
   const shared = firstSharedIndex(completedIndexes, failedIndexes);
-  if (shared === undefined) return;
+  if (shared === undefined) {
+    return;
+  }
   const detail = `failedIndexes and completedIndexes overlap at index: ${shared}`;
   errors.push(invalid('status.failedIndexes', failedIndexes, detail));
 }
 
 function validateSuccess(errors: ErrorList, spec: JobSpec | undefined, isTrue: IsTrue): void {
   if (!isTrue('SuccessCriteriaMet')) {
-    if (spec?.successPolicy === undefined || !isTrue('Complete')) return;
+    if (spec?.successPolicy === undefined || !isTrue('Complete')) {
+      return;
+    }
     addConditionsError(errors, 'cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True');
     return;
   }
   for (const other of ['Failed', 'FailureTarget']) {
-    if (isTrue(other)) addConditionsError(errors, `cannot set SuccessCriteriaMet=True and ${other}=true conditions`);
+    if (isTrue(other)) {
+      addConditionsError(errors, `cannot set SuccessCriteriaMet=True and ${other}=true conditions`);
+    }
   }
 }
 
@@ -159,7 +180,9 @@ function validateNoRegression(errors: ErrorList, next: Job, old: Job): void {
   const isDisabled = (type: string): boolean =>
     isConditionTrue(oldStatus.conditions, type) && !isConditionTrue(status.conditions, type);
   for (const type of ['Failed', 'Complete', 'FailureTarget']) {
-    if (isDisabled(type)) addConditionsError(errors, `cannot disable the terminal ${type}=True condition`);
+    if (isDisabled(type)) {
+      addConditionsError(errors, `cannot disable the terminal ${type}=True condition`);
+    }
   }
   if ((status.failed ?? 0) < (oldStatus.failed ?? 0)) {
     errors.push(invalid('status.failed', status.failed ?? 0, 'cannot decrease the failed counter'));

@@ -20,7 +20,9 @@ const immutableFields = [
 
 /** A Job's selector and template are immutable, and so are `immutableFields`. */
 export function validateJobUpdate(errors: ErrorList, next: Job, old: Job): void {
-  if (next.spec === undefined || old.spec === undefined) return;
+  if (next.spec === undefined || old.spec === undefined) {
+    return;
+  }
   validateCompletions(errors, next.spec, old.spec);
   validateImmutable(errors, specSchema.field('selector'), next.spec.selector, old.spec.selector, 'spec.selector');
   const templateSchema = specSchema.field('template');
@@ -30,13 +32,16 @@ export function validateJobUpdate(errors: ErrorList, next: Job, old: Job): void 
   } else {
     validateImmutable(errors, templateSchema, next.spec.template, old.spec.template, 'spec.template');
   }
-  for (const field of immutableFields)
+  for (const field of immutableFields) {
     validateImmutable(errors, specSchema.field(field), next.spec[field], old.spec[field], `spec.${field}`);
+  }
 }
 
 /** Only an Indexed Job may change `completions`, and only together with `parallelism`. */
 function validateCompletions(errors: ErrorList, next: JobSpec, old: JobSpec): void {
-  if (next.completions === old.completions) return;
+  if (next.completions === old.completions) {
+    return;
+  }
   if (next.completionMode !== 'Indexed') {
     validateImmutable(errors, specSchema.field('completions'), next.completions, old.completions, 'spec.completions');
   } else if (next.completions === undefined || next.completions !== next.parallelism) {

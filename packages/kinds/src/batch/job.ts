@@ -21,7 +21,9 @@ export const jobStrategy = defineStrategy<Job>({
   defaultDeletion: 'orphan',
   prepareForCreate: withGeneratedSelector,
   validateCreate: (errors, job) => {
-    if (job.spec !== undefined) validateGeneratedSelector(errors, job, job.spec);
+    if (job.spec !== undefined) {
+      validateGeneratedSelector(errors, job, job.spec);
+    }
     validateJob(errors, job);
   },
   validateChange: (errors, next, old) => {
@@ -51,12 +53,18 @@ export const jobStrategy = defineStrategy<Job>({
  */
 function withGeneratedSelector(job: Job): Job {
   const { metadata, spec } = job;
-  if (spec === undefined || spec.manualSelector === true) return job;
+  if (spec === undefined || spec.manualSelector === true) {
+    return job;
+  }
   const name = metadata?.name ?? '';
   const uid = metadata?.uid ?? '';
   const generated: Record<string, string> = {};
-  for (const label of nameLabels) generated[label] = name;
-  for (const label of uidLabels) generated[label] = uid;
+  for (const label of nameLabels) {
+    generated[label] = name;
+  }
+  for (const label of uidLabels) {
+    generated[label] = uid;
+  }
   const { template } = spec;
   const labels = { ...generated, ...template.metadata?.labels };
   // Defaulting gives a Job without labels the template's own map, as upstream does, so it gets the generated labels
@@ -81,10 +89,15 @@ function validateJob(errors: ErrorList, job: Job): void {
     return;
   }
   validateJobSpec(errors, spec, 'spec');
-  if (spec.selector === undefined) errors.push(required('spec.selector'));
-  else validateLabelSelector(errors, spec.selector, 'spec.selector');
+  if (spec.selector === undefined) {
+    errors.push(required('spec.selector'));
+  } else {
+    validateLabelSelector(errors, spec.selector, 'spec.selector');
+  }
   validateTemplateLabels(errors, spec.template, spec.selector, 'spec');
-  if (spec.completionMode !== 'Indexed' || !spec.completions) return;
+  if (spec.completionMode !== 'Indexed' || !spec.completions) {
+    return;
+  }
   const hostname = `${job.metadata?.name ?? ''}-${spec.completions - 1}`;
   if (dns1123Label(hostname).length > 0) {
     const detail = `will not able to create pod with invalid DNS label: ${hostname}`;
@@ -93,18 +106,25 @@ function validateJob(errors: ErrorList, job: Job): void {
 }
 
 function validateGeneratedSelector(errors: ErrorList, job: Job, spec: JobSpec): void {
-  if (spec.manualSelector === true || spec.selector === undefined) return;
+  if (spec.manualSelector === true || spec.selector === undefined) {
+    return;
+  }
   const uid = job.metadata?.uid ?? '';
   const name = job.metadata?.name ?? '';
-  if (uid === '') errors.push(required('metadata.uid'));
+  if (uid === '') {
+    errors.push(required('metadata.uid'));
+  }
   const labels = spec.template.metadata?.labels ?? {};
   const expected: Record<string, string> = {};
   const expectLabel = (label: string, value: string): void => {
     expected[label] = value;
     const actual = labels[label];
     const at = `spec.template.metadata.labels[${label}]`;
-    if (actual === undefined) errors.push(required(at, `must be '${value}'`));
-    else if (actual !== value) errors.push(invalid(at, labels, `must be '${value}'`));
+    if (actual === undefined) {
+      errors.push(required(at, `must be '${value}'`));
+    } else if (actual !== value) {
+      errors.push(invalid(at, labels, `must be '${value}'`));
+    }
   };
   for (const [index, label] of uidLabels.entries()) {
     expectLabel(label, uid);
@@ -118,23 +138,37 @@ function validateGeneratedSelector(errors: ErrorList, job: Job, spec: JobSpec): 
 
 function statusText(job: Job): string {
   const conditions = job.status?.conditions;
-  if (isConditionTrue(conditions, 'Complete')) return 'Complete';
-  if (isConditionTrue(conditions, 'Failed')) return 'Failed';
-  if (job.metadata?.deletionTimestamp !== undefined) return 'Terminating';
-  if (isConditionTrue(conditions, 'Suspended')) return 'Suspended';
-  if (isConditionTrue(conditions, 'FailureTarget')) return 'FailureTarget';
+  if (isConditionTrue(conditions, 'Complete')) {
+    return 'Complete';
+  }
+  if (isConditionTrue(conditions, 'Failed')) {
+    return 'Failed';
+  }
+  if (job.metadata?.deletionTimestamp !== undefined) {
+    return 'Terminating';
+  }
+  if (isConditionTrue(conditions, 'Suspended')) {
+    return 'Suspended';
+  }
+  if (isConditionTrue(conditions, 'FailureTarget')) {
+    return 'FailureTarget';
+  }
   return isConditionTrue(conditions, 'SuccessCriteriaMet') ? 'SuccessCriteriaMet' : 'Running';
 }
 
 function completionsText(job: Job): string {
   const succeeded = job.status?.succeeded ?? 0;
   const { completions, parallelism = 0 } = job.spec ?? {};
-  if (completions !== undefined) return `${succeeded}/${completions}`;
+  if (completions !== undefined) {
+    return `${succeeded}/${completions}`;
+  }
   return parallelism > 1 ? `${succeeded}/1 of ${parallelism}` : `${succeeded}/1`;
 }
 
 function durationText(job: Job, nowMs: number): string {
   const { completionTime, startTime } = job.status ?? {};
-  if (!startTime) return '';
+  if (!startTime) {
+    return '';
+  }
   return humanDuration((completionTime ? Date.parse(completionTime) : nowMs) - Date.parse(startTime));
 }

@@ -16,7 +16,9 @@ export function jobWarnings(
   const { completionMode, completions = 0, parallelism = 0 } = spec ?? {};
   const isLarge = completions > TRACKED_COMPLETIONS_MAX && parallelism > TRACKED_PARALLELISM_MAX;
   const isChanged = old === undefined || next.metadata?.generation !== old.metadata?.generation;
-  if (completionMode !== 'Indexed' || !isLarge || !isChanged) return forTemplate;
+  if (completionMode !== 'Indexed' || !isLarge || !isChanged) {
+    return forTemplate;
+  }
   const detail =
     'In Indexed Jobs with a number of completions higher than 10^5 and a parallelism higher than 10^4, Kubernetes might not be able to track completedIndexes when a big number of indexes fail';
   return [`${path}: ${detail}`, ...forTemplate];

@@ -82,9 +82,13 @@ function validateStatusChange(
   const { conditions = [] } = status;
   validateOutcomes(errors, conditions);
   validateConditions(errors, conditions, 'status.conditions');
-  if (errors.length > 0) return;
+  if (errors.length > 0) {
+    return;
+  }
   const expectStatus = (wanted: object | undefined, detail: string): void => {
-    if (!requestSchema.field('status').equal(status, wanted ?? {})) errors.push(invalidWithoutValue('status', detail));
+    if (!requestSchema.field('status').equal(status, wanted ?? {})) {
+      errors.push(invalidWithoutValue('status', detail));
+    }
   };
   const outcome = conditions[0]?.type;
   const oldConditions = old.status?.conditions ?? [];
@@ -116,6 +120,8 @@ function validateOutcomes(errors: ErrorList, conditions: readonly Condition[]): 
       errors.push(invalid(`${at}.type`, type, detail));
     }
     hasOutcome = true;
-    if (status !== 'True') errors.push(notSupported(`${at}.status`, status, ['True']));
+    if (status !== 'True') {
+      errors.push(notSupported(`${at}.status`, status, ['True']));
+    }
   }
 }

@@ -151,13 +151,21 @@ function withTimes(
 
 function validateSpec(errors: ErrorList, spec: CertificateSigningRequestSpec, check: CheckSignature): void {
   const problem = requestProblem(decoded(spec.request), check);
-  if (problem !== undefined) errors.push(invalid('spec.request', spec.request, problem));
+  if (problem !== undefined) {
+    errors.push(invalid('spec.request', spec.request, problem));
+  }
   const requested = spec.usages ?? [];
-  if (requested.length === 0) errors.push(required('spec.usages'));
+  if (requested.length === 0) {
+    errors.push(required('spec.usages'));
+  }
   for (const [index, usage] of requested.entries()) {
     const at = `spec.usages[${index}]`;
-    if (!usages.includes(usage)) errors.push(notSupported(at, usage, usages.toSorted()));
-    if (requested.indexOf(usage) < index) errors.push(duplicate(at, usage));
+    if (!usages.includes(usage)) {
+      errors.push(notSupported(at, usage, usages.toSorted()));
+    }
+    if (requested.indexOf(usage) < index) {
+      errors.push(duplicate(at, usage));
+    }
   }
   if (spec.signerName === LEGACY_SIGNER) {
     const detail = 'the legacy signerName is not allowed via this API version';
@@ -179,7 +187,9 @@ function validateConditions(errors: ErrorList, next: CertificateSigningRequest, 
     const at = `status.conditions[${index}]`;
     validateRequired(errors, type, `${at}.type`);
     validateOneOf(errors, status, trueOnly.includes(type) ? ['True'] : ['False', 'True', 'Unknown'], `${at}.status`);
-    if (seen.has(type)) errors.push(duplicate(`${at}.type`, type));
+    if (seen.has(type)) {
+      errors.push(duplicate(`${at}.type`, type));
+    }
     seen.add(type);
   }
   if (approvalConditions.every((type) => seen.has(type))) {
@@ -194,9 +204,13 @@ function validateConditions(errors: ErrorList, next: CertificateSigningRequest, 
 }
 
 function validateCertificate(errors: ErrorList, next: string, old: string): void {
-  if (next === old) return;
+  if (next === old) {
+    return;
+  }
   const problem = next === '' ? undefined : certificateProblem(decoded(next));
-  if (problem !== undefined) errors.push(invalid('status.certificate', '<certificate data>', problem));
+  if (problem !== undefined) {
+    errors.push(invalid('status.certificate', '<certificate data>', problem));
+  }
   if (old !== '') {
     errors.push(forbidden('status.certificate', 'updates may not modify existing certificate content'));
   }
@@ -205,9 +219,15 @@ function validateCertificate(errors: ErrorList, next: string, old: string): void
 function certificateProblem(pem: string): string | undefined {
   const blocks = decodePem(pem);
   for (const { type, hasHeaders, bytes } of blocks) {
-    if (type !== 'CERTIFICATE') return `only CERTIFICATE PEM blocks are allowed, found ${quote(type)}`;
-    if (hasHeaders) return 'no PEM block headers are permitted';
-    if (bytes.length === 0) return 'found CERTIFICATE PEM block containing 0 certificates';
+    if (type !== 'CERTIFICATE') {
+      return `only CERTIFICATE PEM blocks are allowed, found ${quote(type)}`;
+    }
+    if (hasHeaders) {
+      return 'no PEM block headers are permitted';
+    }
+    if (bytes.length === 0) {
+      return 'found CERTIFICATE PEM block containing 0 certificates';
+    }
     try {
       parseCertificate(bytes);
     } catch (error) {
@@ -238,7 +258,11 @@ function decoded(base64: string): string {
 function conditionText(request: CertificateSigningRequest): string {
   const types = new Set((request.status?.conditions ?? []).map(({ type }) => type));
   let state = types.has('Denied') ? 'Denied' : types.has('Approved') ? 'Approved' : 'Pending';
-  if (types.has('Failed')) state += ',Failed';
-  if (request.status?.certificate) state += ',Issued';
+  if (types.has('Failed')) {
+    state += ',Failed';
+  }
+  if (request.status?.certificate) {
+    state += ',Issued';
+  }
   return state;
 }

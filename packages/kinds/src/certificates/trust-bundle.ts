@@ -21,13 +21,19 @@ export const clusterTrustBundleStrategy = defineStrategy<ClusterTrustBundle>({
     const signer = spec?.signerName ?? '';
     const name = metadata?.name ?? '';
     const messages = name === '' ? [] : trustBundleName(name, signer);
-    for (const message of messages) errors.push(invalid('metadata.name', name, message));
-    if (signer !== '') validateSignerName(errors, signer, 'spec.signerName');
+    for (const message of messages) {
+      errors.push(invalid('metadata.name', name, message));
+    }
+    if (signer !== '') {
+      validateSignerName(errors, signer, 'spec.signerName');
+    }
   },
   validateCreate: (errors, { spec }) => validateTrustBundle(errors, spec?.trustBundle ?? '', 'spec.trustBundle'),
   validateChange: (errors, next, old) => {
     const bundle = next.spec.trustBundle ?? '';
-    if (bundle !== old.spec.trustBundle) validateTrustBundle(errors, bundle, 'spec.trustBundle');
+    if (bundle !== old.spec.trustBundle) {
+      validateTrustBundle(errors, bundle, 'spec.trustBundle');
+    }
     validateImmutable(
       errors,
       specSchema.field('signerName'),
@@ -51,19 +57,29 @@ export function validateTrustBundle(errors: ErrorList, bundle: string, path: str
     const message = blockProblem(block);
     return message === undefined ? [] : [`entry ${index} ${message}`];
   });
-  if (entries.length === 0) messages.push('at least one trust anchor must be provided');
+  if (entries.length === 0) {
+    messages.push('at least one trust anchor must be provided');
+  }
   if (messages.length === 0) {
     const bodies = Map.groupBy(entries.keys(), (index) => entries[index]?.bytes.join());
     for (const indices of bodies.values()) {
-      if (indices.length > 1) messages.push(`duplicate trust anchor (indices [${indices.join(' ')}])`);
+      if (indices.length > 1) {
+        messages.push(`duplicate trust anchor (indices [${indices.join(' ')}])`);
+      }
     }
   }
-  for (const message of messages) errors.push(invalid(path, '<value omitted>', message));
+  for (const message of messages) {
+    errors.push(invalid(path, '<value omitted>', message));
+  }
 }
 
 function blockProblem({ type, hasHeaders, bytes }: PemBlock): string | undefined {
-  if (type !== 'CERTIFICATE') return `has bad block type: ${type}`;
-  if (hasHeaders) return 'has PEM block headers';
+  if (type !== 'CERTIFICATE') {
+    return `has bad block type: ${type}`;
+  }
+  if (hasHeaders) {
+    return 'has PEM block headers';
+  }
   try {
     return parseCertificate(bytes).isAuthority ? undefined : 'does not have the CA bit set';
   } catch {

@@ -120,13 +120,17 @@ function annotation(key: string, values: readonly unknown[]): Record<string, str
 }
 
 function withAnnotations(metadata: ObjectMeta, annotations: Readonly<Record<string, string>>): ObjectMeta {
-  if (Object.keys(annotations).length === 0) return metadata;
+  if (Object.keys(annotations).length === 0) {
+    return metadata;
+  }
   return { ...metadata, annotations: { ...metadata.annotations, ...annotations } };
 }
 
 function withoutRoundTripAnnotations(metadata: ObjectMeta): ObjectMeta {
   const { annotations, ...rest } = metadata;
-  if (annotations === undefined) return metadata;
+  if (annotations === undefined) {
+    return metadata;
+  }
   const kept = Object.entries(annotations).filter(([key]) => !roundTripAnnotations.includes(key));
   return kept.length === 0 ? rest : { ...rest, annotations: Object.fromEntries(kept) };
 }
@@ -145,11 +149,15 @@ function readObject(text: string | undefined): Json | undefined {
 }
 
 function readJson(text: string | undefined): unknown {
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   try {
     return parseJson(text);
   } catch (error) {
-    if (error instanceof SyntaxError) return undefined;
+    if (error instanceof SyntaxError) {
+      return undefined;
+    }
     throw error;
   }
 }

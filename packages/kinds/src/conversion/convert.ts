@@ -20,7 +20,9 @@ type Convert = (object: ApiObject) => ApiObject;
 
 /** The conversion from one version to another; undefined if they are the same. */
 export function converterBetween(from: Versioned, to: Versioned): Convert | undefined {
-  if (from.group === to.group && from.version === to.version) return undefined;
+  if (from.group === to.group && from.version === to.version) {
+    return undefined;
+  }
   const apiVersion = groupVersion(to);
   // Versions without an entry have the same fields, and differ only in `apiVersion`.
   return (

@@ -59,7 +59,9 @@ function versionToV1(version: BetaVersion, common: BetaSpec): object {
 }
 
 function conversionToV1(conversion: BetaSpec['conversion']): object {
-  if (conversion?.strategy !== 'Webhook') return { strategy: 'None' };
+  if (conversion?.strategy !== 'Webhook') {
+    return { strategy: 'None' };
+  }
   const { strategy, webhookClientConfig: clientConfig, conversionReviewVersions = ['v1beta1'] } = conversion;
   return { strategy, webhook: { clientConfig, conversionReviewVersions } };
 }

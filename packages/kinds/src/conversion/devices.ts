@@ -62,7 +62,9 @@ function flattenRequest(request: Json): Json {
 /** A copy of `json` with `map` applied to each item of the list at `path`, if there is one. */
 function mapListAt<T extends object>(json: T, path: readonly string[], map: (json: Json) => Json): T {
   const [field, ...rest] = path;
-  if (field === undefined) return json;
+  if (field === undefined) {
+    return json;
+  }
   const value: unknown = (json as Json)[field];
   if (rest.length === 0) {
     return Array.isArray(value)

@@ -21,7 +21,9 @@ export const leaseStrategy = defineStrategy<Lease>({
       errors.push(invalid('spec.leaseDurationSeconds', seconds, 'must be greater than 0'));
     }
     validateNonNegative(errors, spec?.leaseTransitions, 'spec.leaseTransitions');
-    if (spec?.strategy !== undefined) validateLeaseStrategy(errors, spec.strategy);
+    if (spec?.strategy !== undefined) {
+      validateLeaseStrategy(errors, spec.strategy);
+    }
     if (spec?.preferredHolder && !spec.strategy) {
       errors.push(forbidden('spec.preferredHolder', 'may only be specified if `strategy` is defined'));
     }
@@ -44,7 +46,9 @@ export const leaseCandidateStrategy = defineStrategy<LeaseCandidate>({
         errors.push(invalid('spec.binaryVersion', spec?.binaryVersion, detail));
       }
     }
-    if (!validateRequired(errors, spec?.strategy, 'spec.strategy')) return;
+    if (!validateRequired(errors, spec?.strategy, 'spec.strategy')) {
+      return;
+    }
     if (spec?.strategy === OLDEST_VERSION && compareSemver(emulated, noVersion) === 0) {
       const detail = "must be specified when `strategy` is 'OldestEmulationVersion'";
       errors.push(required('spec.emulationVersion', detail));
@@ -67,8 +71,9 @@ export const leaseCandidateStrategy = defineStrategy<LeaseCandidate>({
 
 /** OldestEmulationVersion is the only strategy without a domain. Upstream's path repeats `strategy`. */
 function validateLeaseStrategy(errors: ErrorList, strategy: string): void {
-  if (strategy.includes('/')) validateQualifiedName(errors, strategy, 'spec.strategy.strategy');
-  else if (strategy !== OLDEST_VERSION) {
+  if (strategy.includes('/')) {
+    validateQualifiedName(errors, strategy, 'spec.strategy.strategy');
+  } else if (strategy !== OLDEST_VERSION) {
     errors.push(notSupported('spec.strategy.strategy', strategy, [OLDEST_VERSION]));
   }
 }
@@ -76,7 +81,9 @@ function validateLeaseStrategy(errors: ErrorList, strategy: string): void {
 /** Returns the version, or 0.0.0 if it is invalid. */
 function validateVersion(errors: ErrorList, version: string, path: string): Semver {
   const parsed = parseSemver(version);
-  if (typeof parsed !== 'string') return parsed;
+  if (typeof parsed !== 'string') {
+    return parsed;
+  }
   errors.push(invalid(path, version, 'must be a valid semantic version'));
   return noVersion;
 }

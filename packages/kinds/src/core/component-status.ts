@@ -8,7 +8,9 @@ export const componentStatusStrategy = defineStrategy<ComponentStatus>({
     nameColumn,
     text('Status', (component) => {
       const status = healthyCondition(component)?.status;
-      if (status === undefined) return 'Unknown';
+      if (status === undefined) {
+        return 'Unknown';
+      }
       return status === 'True' ? 'Healthy' : 'Unhealthy';
     }),
     text('Message', (component) => healthyCondition(component)?.message ?? ''),

@@ -46,7 +46,9 @@ export const secretStrategy = defineStrategy<Secret>({
 
 /** A TLS Secret whose pair cannot be used gets a warning but is stored. */
 function certificateWarnings({ data = {}, type }: Secret): readonly string[] {
-  if (type !== 'kubernetes.io/tls') return [];
+  if (type !== 'kubernetes.io/tls') {
+    return [];
+  }
   try {
     parseKeyPair(atob(data['tls.crt'] ?? ''), atob(data['tls.key'] ?? ''));
     return [];
@@ -68,7 +70,9 @@ function validateConfigMap(errors: ErrorList, map: ConfigMap): void {
     validateKey(errors, key, `binaryData[${key}]`);
     sizeBytes += sizeOfBase64(map.binaryData[key] ?? '');
   }
-  if (sizeBytes > DATA_SIZE_BYTES_MAX) errors.push(tooLong('', DATA_SIZE_BYTES_MAX));
+  if (sizeBytes > DATA_SIZE_BYTES_MAX) {
+    errors.push(tooLong('', DATA_SIZE_BYTES_MAX));
+  }
 }
 
 function validateSecret(errors: ErrorList, secret: Secret): void {
@@ -78,13 +82,17 @@ function validateSecret(errors: ErrorList, secret: Secret): void {
     validateKey(errors, key, `data[${key}]`);
     sizeBytes += sizeOfBase64(data[key] ?? '');
   }
-  if (sizeBytes > DATA_SIZE_BYTES_MAX) errors.push(tooLong('data', DATA_SIZE_BYTES_MAX));
+  if (sizeBytes > DATA_SIZE_BYTES_MAX) {
+    errors.push(tooLong('data', DATA_SIZE_BYTES_MAX));
+  }
   validateSecretType(errors, secret, data);
 }
 
 function validateSecretType(errors: ErrorList, secret: Secret, data: StringMap): void {
   const requireKey = (key: string): void => {
-    if (!Object.hasOwn(data, key)) errors.push(required(`data[${key}]`));
+    if (!Object.hasOwn(data, key)) {
+      errors.push(required(`data[${key}]`));
+    }
   };
   switch (secret.type) {
     case 'kubernetes.io/service-account-token':
@@ -99,12 +107,16 @@ function validateSecretType(errors: ErrorList, secret: Secret, data: StringMap):
       validateJsonEntry(errors, data, '.dockerconfigjson');
       break;
     case 'kubernetes.io/basic-auth':
-      if (Object.hasOwn(data, 'username') || Object.hasOwn(data, 'password')) break;
+      if (Object.hasOwn(data, 'username') || Object.hasOwn(data, 'password')) {
+        break;
+      }
       requireKey('username');
       requireKey('password');
       break;
     case 'kubernetes.io/ssh-auth':
-      if (!data['ssh-privatekey']) errors.push(required('data[ssh-privatekey]'));
+      if (!data['ssh-privatekey']) {
+        errors.push(required('data[ssh-privatekey]'));
+      }
       break;
     case 'kubernetes.io/tls':
       requireKey('tls.crt');
@@ -124,7 +136,9 @@ function validateJsonEntry(errors: ErrorList, data: StringMap, key: string): voi
   try {
     json = decodeBase64(value);
     const parsed: unknown = JSON.parse(json);
-    if (typeof parsed === 'object' && !Array.isArray(parsed)) return;
+    if (typeof parsed === 'object' && !Array.isArray(parsed)) {
+      return;
+    }
     errors.push(invalid(`data[${key}]`, '<secret contents redacted>', 'must be a JSON object'));
   } catch (error) {
     // The error has the parser's message but never the Secret's contents.
@@ -145,13 +159,19 @@ function validateImmutableData(
   old: ImmutableData,
   fields: readonly ('data' | 'binaryData')[],
 ): void {
-  if (old.immutable !== true) return;
-  if (next.immutable !== true) errors.push(forbidden('immutable', IMMUTABLE_MESSAGE));
+  if (old.immutable !== true) {
+    return;
+  }
+  if (next.immutable !== true) {
+    errors.push(forbidden('immutable', IMMUTABLE_MESSAGE));
+  }
   for (const field of fields) {
     // Upstream tells an empty map from none here, but a ConfigMap's `data` is an empty map by default.
     const hasDefault = field === 'data' && fields.includes('binaryData');
     const isSentEmpty = !hasDefault && next[field] === undefined && sentEmptyFields(next).includes(field);
-    if (isSentEmpty || !dataSchema.equal(next[field], old[field])) errors.push(forbidden(field, IMMUTABLE_MESSAGE));
+    if (isSentEmpty || !dataSchema.equal(next[field], old[field])) {
+      errors.push(forbidden(field, IMMUTABLE_MESSAGE));
+    }
   }
 }
 
@@ -161,8 +181,11 @@ function validateKey(errors: ErrorList, key: string, path: string): void {
 
 function sizeOfBase64(value: string): number {
   let padding = 0;
-  if (value.endsWith('==')) padding = 2;
-  else if (value.endsWith('=')) padding = 1;
+  if (value.endsWith('==')) {
+    padding = 2;
+  } else if (value.endsWith('=')) {
+    padding = 1;
+  }
   return Math.floor(((value.length - padding) * 3) / 4);
 }
 

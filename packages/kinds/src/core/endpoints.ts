@@ -25,7 +25,9 @@ export const endpointsStrategy = defineStrategy<Endpoints>({
 });
 
 function endpointsWarnings({ metadata, subsets }: Endpoints): readonly string[] {
-  if (metadata?.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller') return [];
+  if (metadata?.labels?.['endpoints.kubernetes.io/managed-by'] === 'endpoint-controller') {
+    return [];
+  }
   return (subsets ?? []).flatMap((subset, index) =>
     (['addresses', 'notReadyAddresses'] as const).flatMap((field) =>
       (subset[field] ?? []).flatMap(({ ip }, at) => ipWarnings(ip, `subsets[${index}].${field}[${at}].ip`)),
@@ -41,32 +43,49 @@ function validateEndpoints(errors: ErrorList, endpoints: Endpoints): void {
     if (addresses.length + notReady.length === 0) {
       errors.push(required(at, 'must specify `addresses` or `notReadyAddresses`'));
     }
-    for (const [i, address] of addresses.entries()) validateAddress(errors, address, `${at}.addresses[${i}]`);
-    for (const [i, address] of notReady.entries()) validateAddress(errors, address, `${at}.notReadyAddresses[${i}]`);
+    for (const [i, address] of addresses.entries()) {
+      validateAddress(errors, address, `${at}.addresses[${i}]`);
+    }
+    for (const [i, address] of notReady.entries()) {
+      validateAddress(errors, address, `${at}.notReadyAddresses[${i}]`);
+    }
     const ports = subset.ports ?? [];
     for (const [i, port] of ports.entries()) {
       const portAt = `${at}.ports[${i}]`;
-      if (port.name) validateDnsLabel(errors, port.name, `${portAt}.name`);
-      else if (ports.length > 1) errors.push(required(`${portAt}.name`));
+      if (port.name) {
+        validateDnsLabel(errors, port.name, `${portAt}.name`);
+      } else if (ports.length > 1) {
+        errors.push(required(`${portAt}.name`));
+      }
       validatePortNumber(errors, port.port, `${portAt}.port`);
       validateOneOf(errors, port.protocol, protocols, `${portAt}.protocol`);
-      if (port.appProtocol !== undefined) validateQualifiedName(errors, port.appProtocol, `${portAt}.appProtocol`);
+      if (port.appProtocol !== undefined) {
+        validateQualifiedName(errors, port.appProtocol, `${portAt}.appProtocol`);
+      }
     }
   }
 }
 
 function validateAddress(errors: ErrorList, address: EndpointAddress, path: string): void {
   validateIp(errors, address.ip, `${path}.ip`);
-  if (address.hostname) validateDnsLabel(errors, address.hostname, `${path}.hostname`);
-  if (address.nodeName !== undefined) validateDnsSubdomain(errors, address.nodeName, `${path}.nodeName`);
+  if (address.hostname) {
+    validateDnsLabel(errors, address.hostname, `${path}.hostname`);
+  }
+  if (address.nodeName !== undefined) {
+    validateDnsSubdomain(errors, address.nodeName, `${path}.nodeName`);
+  }
   validateNonSpecialIp(errors, address.ip, `${path}.ip`);
 }
 
 function endpointsText(endpoints: Endpoints): string {
   const subsets = endpoints.subsets ?? [];
-  if (subsets.length === 0) return NONE;
+  if (subsets.length === 0) {
+    return NONE;
+  }
   const shown = subsets.flatMap(({ addresses = [], ports = [] }) => {
-    if (ports.length === 0) return addresses.map(({ ip }) => ip);
+    if (ports.length === 0) {
+      return addresses.map(({ ip }) => ip);
+    }
     return ports.flatMap(({ port }) => addresses.map(({ ip }) => formatHostPort(ip, port)));
   });
   return shortList(shown, SHOWN_MAX);

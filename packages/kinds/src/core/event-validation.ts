@@ -31,14 +31,18 @@ export function validateEvent(errors: ErrorList, event: Event, reporterPath: str
     const involved = event.involvedObject?.namespace ?? '';
     errors.push(invalid('involvedObject.namespace', involved, 'does not match event.namespace'));
   }
-  if (event.eventTime) validateReportingFields(errors, event, reporterPath);
+  if (event.eventTime) {
+    validateReportingFields(errors, event, reporterPath);
+  }
   validateWith(errors, dns1123Subdomain, namespace, 'namespace');
 }
 
 /** An event is in the namespace of its object; one about a cluster-scoped object is in `default`. */
 function hasValidNamespace(event: Event, namespace: string): boolean {
   const involved = event.involvedObject?.namespace ?? '';
-  if (event.eventTime) return involved !== '' || namespace === 'default' || namespace === 'kube-system';
+  if (event.eventTime) {
+    return involved !== '' || namespace === 'default' || namespace === 'kube-system';
+  }
   return involved === '' ? namespace === '' || namespace === 'default' : namespace === involved;
 }
 
@@ -48,7 +52,9 @@ function validateReportingFields(errors: ErrorList, event: Event, reporterPath: 
   validateQualifiedName(errors, controller, reporterPath);
   for (const field of ['reportingInstance', 'action', 'reason', 'message'] as const) {
     const value = event[field] ?? '';
-    if (field !== 'message') validateRequired(errors, value, field);
+    if (field !== 'message') {
+      validateRequired(errors, value, field);
+    }
     if (utf8Length(value) > lengthsMax[field]) {
       errors.push(invalid(field, '', `can have at most ${lengthsMax[field]} characters`));
     }
@@ -57,7 +63,9 @@ function validateReportingFields(errors: ErrorList, event: Event, reporterPath: 
 
 export function validateStrictCreate(errors: ErrorList, event: Event): void {
   validateSeries(errors, event);
-  if (!event.eventTime) errors.push(required('eventTime'));
+  if (!event.eventTime) {
+    errors.push(required('eventTime'));
+  }
   if (event.type !== 'Normal' && event.type !== 'Warning') {
     errors.push(invalid('type', '', `has invalid value: ${event.type ?? ''}`));
   }
@@ -69,14 +77,19 @@ export function validateStrictCreate(errors: ErrorList, event: Event): void {
     source: component !== '' || host !== '',
   };
   for (const [field, isSet] of Object.entries(deprecatedFields)) {
-    if (isSet) errors.push(invalid(field, '', 'needs to be unset'));
+    if (isSet) {
+      errors.push(invalid(field, '', 'needs to be unset'));
+    }
   }
 }
 
 export function validateStrictUpdate(errors: ErrorList, next: Event, old: Event): void {
-  if (!eventSchema.field('series').equal(next.series, old.series)) validateSeries(errors, next);
-  for (const field of immutable)
+  if (!eventSchema.field('series').equal(next.series, old.series)) {
+    validateSeries(errors, next);
+  }
+  for (const field of immutable) {
     validateImmutable(errors, eventSchema.field(field), next[field] ?? '', old[field] ?? '', field);
+  }
   validateImmutable(errors, eventSchema.field('related'), next.related ?? null, old.related ?? null, 'related');
   validateImmutable(
     errors,
@@ -95,7 +108,13 @@ export function validateStrictUpdate(errors: ErrorList, next: Event, old: Event)
 }
 
 function validateSeries(errors: ErrorList, { series }: Event): void {
-  if (series === undefined) return;
-  if ((series.count ?? 0) < 2) errors.push(invalid('series.count', '', 'should be at least 2'));
-  if (!series.lastObservedTime) errors.push(required('series.lastObservedTime'));
+  if (series === undefined) {
+    return;
+  }
+  if ((series.count ?? 0) < 2) {
+    errors.push(invalid('series.count', '', 'should be at least 2'));
+  }
+  if (!series.lastObservedTime) {
+    errors.push(required('series.lastObservedTime'));
+  }
 }

@@ -66,7 +66,9 @@ function firstSeen(event: Event, nowMs: number): string {
 }
 
 function lastSeen(event: Event, nowMs: number): string {
-  if (event.series !== undefined) return since(event.series.lastObservedTime, nowMs);
+  if (event.series !== undefined) {
+    return since(event.series.lastObservedTime, nowMs);
+  }
   return event.lastTimestamp ? since(event.lastTimestamp, nowMs) : firstSeen(event, nowMs);
 }
 

@@ -24,7 +24,9 @@ export const limitRangeStrategy = defineStrategy<LimitRange>({
     for (const [index, item] of (range.spec?.limits ?? []).entries()) {
       const at = `spec.limits[${index}]`;
       validateType(errors, item.type, `${at}.type`);
-      if (seen.has(item.type)) errors.push(duplicate(`${at}.type`, item.type));
+      if (seen.has(item.type)) {
+        errors.push(duplicate(`${at}.type`, item.type));
+      }
       seen.add(item.type);
       validateItem(errors, item, at);
     }
@@ -32,7 +34,9 @@ export const limitRangeStrategy = defineStrategy<LimitRange>({
 });
 
 function validateType(errors: ErrorList, type: string, path: string): void {
-  if (!validateWith(errors, qualifiedName, type, path)) return;
+  if (!validateWith(errors, qualifiedName, type, path)) {
+    return;
+  }
   if (!type.includes('/') && !standardTypes.has(type)) {
     errors.push(invalid(path, type, 'must be a standard limit type or fully qualified'));
   }
@@ -43,8 +47,11 @@ function validateItem(errors: ErrorList, item: LimitRangeItem, path: string): vo
   const validateNames = (field: 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio'): void => {
     for (const name in item[field]) {
       const at = `${path}.${field}[${name}]`;
-      if (item.type === 'Pod' || item.type === 'Container') validateContainerResourceName(errors, name, at);
-      else validateResourceName(errors, name, at);
+      if (item.type === 'Pod' || item.type === 'Container') {
+        validateContainerResourceName(errors, name, at);
+      } else {
+        validateResourceName(errors, name, at);
+      }
       names.add(name);
     }
   };
@@ -52,7 +59,9 @@ function validateItem(errors: ErrorList, item: LimitRangeItem, path: string): vo
   validateNames('min');
   if (item.type === 'Pod') {
     for (const field of ['default', 'defaultRequest'] as const) {
-      if (Object.keys(item[field] ?? {}).length === 0) continue;
+      if (Object.keys(item[field] ?? {}).length === 0) {
+        continue;
+      }
       errors.push(forbidden(`${path}.${field}`, "may not be specified when `type` is 'Pod'"));
     }
   } else {
@@ -64,7 +73,9 @@ function validateItem(errors: ErrorList, item: LimitRangeItem, path: string): vo
     errors.push(required(`${path}.limits`, detail));
   }
   validateNames('maxLimitRequestRatio');
-  for (const name of names) validateOrder(errors, item, name, path);
+  for (const name of names) {
+    validateOrder(errors, item, name, path);
+  }
 }
 
 /** min ≤ defaultRequest ≤ default ≤ max, for each pair that is set. */
@@ -80,7 +91,9 @@ function validateOrder(errors: ErrorList, item: LimitRangeItem, name: string, pa
     value: string | undefined,
     labels: readonly [string, string],
   ): void => {
-    if (low === undefined || high === undefined || compareQuantities(low, high) <= 0) return;
+    if (low === undefined || high === undefined || compareQuantities(low, high) <= 0) {
+      return;
+    }
     errors.push(invalid(`${path}.${at}[${name}]`, value, `${labels[0]} ${low} is greater than ${labels[1]} ${high}`));
   };
   validatePair(min, max, 'min', min, ['min value', 'max value']);

@@ -31,7 +31,9 @@ export const namespaceStrategy = defineStrategy<Namespace>({
     return { ...withNameLabel(next), spec: { ...spec, ...pick(old.spec ?? {}, 'finalizers') } };
   },
   validateCreate: (errors, namespace) => {
-    for (const finalizer of namespace.spec?.finalizers ?? []) validateFinalizer(errors, finalizer, 'spec.finalizers');
+    for (const finalizer of namespace.spec?.finalizers ?? []) {
+      validateFinalizer(errors, finalizer, 'spec.finalizers');
+    }
   },
   validateStatus: (errors, next) => {
     const phase = next.status?.phase;
@@ -59,7 +61,9 @@ export const namespaceStrategy = defineStrategy<Namespace>({
 /** Every namespace has its name as a label, so that a namespace selector can select it by name. */
 function withNameLabel(namespace: Namespace): Namespace {
   const name = namespace.metadata?.name;
-  if (name === undefined || namespace.metadata?.labels?.[NAMESPACE_NAME_LABEL] === name) return namespace;
+  if (name === undefined || namespace.metadata?.labels?.[NAMESPACE_NAME_LABEL] === name) {
+    return namespace;
+  }
   const labels = { ...namespace.metadata?.labels, [NAMESPACE_NAME_LABEL]: name };
   return { ...namespace, metadata: { ...namespace.metadata, labels } };
 }

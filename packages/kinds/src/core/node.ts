@@ -84,8 +84,9 @@ function validateDeclaredFeatures(errors: ErrorList, names: readonly string[]): 
   for (const [index, name] of names.entries()) {
     const at = `status.declaredFeatures[${index}]`;
     const previous = names[index - 1];
-    if (previous === name) errors.push(duplicate(at, name));
-    else if (previous !== undefined && previous > name) {
+    if (previous === name) {
+      errors.push(duplicate(at, name));
+    } else if (previous !== undefined && previous > name) {
       errors.push(invalid(at, name, 'list must be sorted alphabetically'));
     }
     const subject = `invalid feature name ${JSON.stringify(name)}`;
@@ -99,8 +100,12 @@ function validateDeclaredFeatures(errors: ErrorList, names: readonly string[]): 
 
 function validatePodCidrs(errors: ErrorList, cidrs: readonly string[]): void {
   const path = 'spec.podCIDRs';
-  for (const [index, cidr] of cidrs.entries()) validateCidr(errors, cidr, `${path}[${index}]`);
-  if (cidrs.length < 2) return;
+  for (const [index, cidr] of cidrs.entries()) {
+    validateCidr(errors, cidr, `${path}[${index}]`);
+  }
+  if (cidrs.length < 2) {
+    return;
+  }
   const invalidIndex = cidrs.findIndex((cidr) => parseCidr(cidr) === undefined);
   if (invalidIndex !== -1) {
     const detail = `invalid CIDR[${invalidIndex}]: <nil> (invalid CIDR address: ${cidrs[invalidIndex]})`;
@@ -118,7 +123,9 @@ function validateNodeUpdate(errors: ErrorList, next: Node, old: Node): void {
   const addresses = new Set<string>();
   for (const [index, entry] of (next.status?.addresses ?? []).entries()) {
     const key = `${entry.type} ${entry.address}`;
-    if (addresses.has(key)) errors.push(duplicate(`status.addresses[${index}]`, entry));
+    if (addresses.has(key)) {
+      errors.push(duplicate(`status.addresses[${index}]`, entry));
+    }
     addresses.add(key);
   }
   validatePodCidrs(errors, next.spec?.podCIDRs ?? []);
@@ -147,8 +154,11 @@ function roles(node: Node): readonly string[] {
   const found = new Set<string>();
   const labels = node.metadata?.labels ?? {};
   for (const key in labels) {
-    if (key.startsWith(ROLE_PREFIX) && key.length > ROLE_PREFIX.length) found.add(key.slice(ROLE_PREFIX.length));
-    else if (key === 'kubernetes.io/role' && labels[key]) found.add(labels[key]);
+    if (key.startsWith(ROLE_PREFIX) && key.length > ROLE_PREFIX.length) {
+      found.add(key.slice(ROLE_PREFIX.length));
+    } else if (key === 'kubernetes.io/role' && labels[key]) {
+      found.add(labels[key]);
+    }
   }
   return [...found].sort();
 }

@@ -50,7 +50,9 @@ function validateController(errors: ErrorList, spec: ReplicationControllerSpec):
   const { template } = spec;
   validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   const isEmpty = Object.keys(selector).length === 0;
-  if (isEmpty) errors.push(required('spec.selector'));
+  if (isEmpty) {
+    errors.push(required('spec.selector'));
+  }
   validateNonNegative(errors, spec.replicas, 'spec.replicas');
   if (template === undefined) {
     errors.push(required('spec.template'));
@@ -62,7 +64,9 @@ function validateController(errors: ErrorList, spec: ReplicationControllerSpec):
   }
   validatePodTemplate(errors, template, 'spec.template');
   const policy = template.spec?.restartPolicy;
-  if (policy !== 'Always') errors.push(notSupported('spec.template.spec.restartPolicy', policy, ['Always']));
+  if (policy !== 'Always') {
+    errors.push(notSupported('spec.template.spec.restartPolicy', policy, ['Always']));
+  }
   if (template.spec?.activeDeadlineSeconds !== undefined) {
     const detail = 'activeDeadlineSeconds in ReplicationController is not Supported';
     errors.push(forbidden('spec.template.spec.activeDeadlineSeconds', detail));

@@ -41,7 +41,9 @@ export const resourceQuotaStrategy = defineStrategy<ResourceQuota>({
   validateObject: (errors, quota) => validateQuotaSpec(errors, quota.spec ?? {}),
   validateChange: (errors, next, old) => {
     const list = (quota: ResourceQuota): string => [...new Set(quota.spec?.scopes ?? [])].sort().join();
-    if (list(next) !== list(old)) errors.push(invalid('spec.scopes', next.spec?.scopes, FIELD_IS_IMMUTABLE));
+    if (list(next) !== list(old)) {
+      errors.push(invalid('spec.scopes', next.spec?.scopes, FIELD_IS_IMMUTABLE));
+    }
   },
   validateStatus: (errors, next) => {
     validateAmounts(errors, next.status?.hard, 'status.hard');
@@ -63,7 +65,9 @@ function requestWarnings(hard: StringMap): readonly string[] {
     const requestName = usesShortName ? resource : `requests.${resource}`;
     const request = hard[requestName];
     const limit = hard[`limits.${resource}`];
-    if (request === undefined || limit === undefined || compareQuantities(request, limit) <= 0) return [];
+    if (request === undefined || limit === undefined || compareQuantities(request, limit) <= 0) {
+      return [];
+    }
     return [`ResourceQuota ${requestName} (${request}) should be less than limits.${resource} (${limit})`];
   });
 }
@@ -73,20 +77,26 @@ function validateQuotaSpec(errors: ErrorList, spec: ResourceQuotaSpec): void {
   const names = Object.keys(spec.hard ?? {}).sort();
   const listed = spec.scopes ?? [];
   for (const scope of listed) {
-    if (!scopes.has(scope)) errors.push(invalid('spec.scopes', listed, 'unsupported scope'));
+    if (!scopes.has(scope)) {
+      errors.push(invalid('spec.scopes', listed, 'unsupported scope'));
+    }
     if (names.some((name) => isStandardQuotaResource(name) && !isScopeValidFor(scope, name))) {
       errors.push(invalid('spec.scopes', listed, 'unsupported scope applied to resource'));
     }
   }
   validateScopeConflicts(errors, listed, listed, 'spec.scopes');
-  if (spec.scopeSelector !== undefined) validateScopeSelector(errors, spec, names);
+  if (spec.scopeSelector !== undefined) {
+    validateScopeSelector(errors, spec, names);
+  }
 }
 
 function validateScopeSelector(errors: ErrorList, spec: ResourceQuotaSpec, names: readonly string[]): void {
   const path = 'spec.scopeSelector.matchExpressions';
   const expressions = spec.scopeSelector?.matchExpressions ?? [];
   for (const { operator, scopeName, values = [] } of expressions) {
-    if (!scopes.has(scopeName)) errors.push(invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
+    if (!scopes.has(scopeName)) {
+      errors.push(invalid(`${path}.scopeName`, scopeName, 'unsupported scope'));
+    }
     if (names.some((name) => isStandardQuotaResource(name) && !isScopeValidFor(scopeName, name))) {
       errors.push(invalid(path, spec.scopeSelector, 'unsupported scope applied to resource'));
     }
@@ -117,7 +127,9 @@ function validateScopeSelector(errors: ErrorList, spec: ResourceQuotaSpec, names
 
 function validateScopeConflicts(errors: ErrorList, used: readonly string[], value: unknown, path: string): void {
   for (const pair of conflictingScopes) {
-    if (pair.every((scope) => used.includes(scope))) errors.push(invalid(path, value, 'conflicting scopes'));
+    if (pair.every((scope) => used.includes(scope))) {
+      errors.push(invalid(path, value, 'conflicting scopes'));
+    }
   }
 }
 

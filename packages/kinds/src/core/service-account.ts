@@ -10,7 +10,9 @@ export const serviceAccountStrategy = defineStrategy<ServiceAccount>({
   prepareForUpdate: withSecretNamesOnly,
   warnings: (account, old) => {
     const isNew = old?.metadata?.annotations?.[MOUNTABLE_ANNOTATION] === undefined;
-    if (!isNew || account.metadata?.annotations?.[MOUNTABLE_ANNOTATION] === undefined) return [];
+    if (!isNew || account.metadata?.annotations?.[MOUNTABLE_ANNOTATION] === undefined) {
+      return [];
+    }
     const advice = 'deprecated in v1.32+; prefer separate namespaces to isolate access to mounted secrets';
     return [`metadata.annotations[${MOUNTABLE_ANNOTATION}]: ${advice}`];
   },
@@ -19,6 +21,8 @@ export const serviceAccountStrategy = defineStrategy<ServiceAccount>({
 
 /** Only the name of a Secret reference is kept. */
 function withSecretNamesOnly(account: ServiceAccount): ServiceAccount {
-  if (account.secrets === undefined) return account;
+  if (account.secrets === undefined) {
+    return account;
+  }
   return { ...account, secrets: account.secrets.map(({ name }) => (name === undefined ? {} : { name })) };
 }

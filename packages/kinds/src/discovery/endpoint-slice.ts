@@ -42,13 +42,16 @@ export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
   prepareForUpdate: (updated, old) => {
     const keepsEndpoints = sliceSchema.field('endpoints').equal(updated.endpoints, old.endpoints);
     const next = keepsEndpoints ? updated : withoutTopology(updated);
-    if (keepsEndpoints && metadataSchema.field('labels').equal(next.metadata?.labels, old.metadata?.labels))
+    if (keepsEndpoints && metadataSchema.field('labels').equal(next.metadata?.labels, old.metadata?.labels)) {
       return next;
+    }
     return { ...next, metadata: { ...next.metadata, generation: (old.metadata?.generation ?? 0) + 1 } };
   },
   validateChange: (errors, next, old) => {
     validateSlice(errors, next, old);
-    if (next.addressType !== old.addressType) errors.push(immutable('addressType'));
+    if (next.addressType !== old.addressType) {
+      errors.push(immutable('addressType'));
+    }
   },
   columns: [
     nameColumn,
@@ -61,7 +64,9 @@ export const endpointSliceStrategy = defineStrategy<EndpointSlice>({
 
 /** `deprecatedTopology` cannot be written through v1, which has `zone` and `nodeName` instead. */
 function withoutTopology(slice: EndpointSlice): EndpointSlice {
-  if (!slice.endpoints.some(({ deprecatedTopology }) => deprecatedTopology !== undefined)) return slice;
+  if (!slice.endpoints.some(({ deprecatedTopology }) => deprecatedTopology !== undefined)) {
+    return slice;
+  }
   return { ...slice, endpoints: slice.endpoints.map(({ deprecatedTopology: _topology, ...endpoint }) => endpoint) };
 }
 
@@ -69,9 +74,13 @@ function sliceWarnings(
   { addressType, endpoints, metadata }: EndpointSlice,
   old: EndpointSlice | undefined,
 ): readonly string[] {
-  if (addressType === 'FQDN') return old === undefined ? ['spec.addressType: FQDN endpoints are deprecated'] : [];
+  if (addressType === 'FQDN') {
+    return old === undefined ? ['spec.addressType: FQDN endpoints are deprecated'] : [];
+  }
   // The controller's slices are large and hold pod IPs, which the pods' own warnings cover.
-  if (controllers.includes(metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] ?? '')) return [];
+  if (controllers.includes(metadata?.labels?.['endpointslice.kubernetes.io/managed-by'] ?? '')) {
+    return [];
+  }
   return (endpoints ?? []).flatMap(({ addresses }, index) =>
     (addresses ?? []).flatMap((address, at) => ipWarnings(address, `endpoints[${index}].addresses[${at}]`)),
   );
@@ -80,13 +89,19 @@ function sliceWarnings(
 function validateSlice(errors: ErrorList, slice: EndpointSlice, old?: EndpointSlice): void {
   validateOneOf(errors, slice.addressType, addressTypes, 'addressType');
   const ports = slice.ports ?? [];
-  if (ports.length > PORTS_MAX) errors.push(tooMany('ports', ports.length, PORTS_MAX));
-  else validatePorts(errors, ports);
+  if (ports.length > PORTS_MAX) {
+    errors.push(tooMany('ports', ports.length, PORTS_MAX));
+  } else {
+    validatePorts(errors, ports);
+  }
   const endpoints = slice.endpoints ?? [];
   // Unchanged endpoints are not validated again, because they may predate a rule.
-  if (old !== undefined && sliceSchema.field('endpoints').equal(endpoints, old.endpoints)) return;
-  if (endpoints.length > ENDPOINTS_MAX) errors.push(tooMany('endpoints', endpoints.length, ENDPOINTS_MAX));
-  else {
+  if (old !== undefined && sliceSchema.field('endpoints').equal(endpoints, old.endpoints)) {
+    return;
+  }
+  if (endpoints.length > ENDPOINTS_MAX) {
+    errors.push(tooMany('endpoints', endpoints.length, ENDPOINTS_MAX));
+  } else {
     for (const [index, endpoint] of endpoints.entries()) {
       validateEndpoint(errors, endpoint, slice.addressType, `endpoints[${index}]`);
     }
@@ -96,11 +111,20 @@ function validateSlice(errors: ErrorList, slice: EndpointSlice, old?: EndpointSl
 function validateEndpoint(errors: ErrorList, endpoint: SliceEndpoint, type: string, path: string): void {
   const addresses = endpoint.addresses ?? [];
   const at = `${path}.addresses`;
-  if (addresses.length === 0) errors.push(declared(required(at)));
-  else if (addresses.length > ADDRESSES_MAX) errors.push(tooMany(at, addresses.length, ADDRESSES_MAX));
-  for (const [index, address] of addresses.entries()) validateAddress(errors, address, type, `${at}[${index}]`);
-  if (endpoint.nodeName !== undefined) validateDnsSubdomain(errors, endpoint.nodeName, `${path}.nodeName`);
-  if (endpoint.hostname !== undefined) validateDnsLabel(errors, endpoint.hostname, `${path}.hostname`);
+  if (addresses.length === 0) {
+    errors.push(declared(required(at)));
+  } else if (addresses.length > ADDRESSES_MAX) {
+    errors.push(tooMany(at, addresses.length, ADDRESSES_MAX));
+  }
+  for (const [index, address] of addresses.entries()) {
+    validateAddress(errors, address, type, `${at}[${index}]`);
+  }
+  if (endpoint.nodeName !== undefined) {
+    validateDnsSubdomain(errors, endpoint.nodeName, `${path}.nodeName`);
+  }
+  if (endpoint.hostname !== undefined) {
+    validateDnsLabel(errors, endpoint.hostname, `${path}.hostname`);
+  }
   validateHints(errors, endpoint.hints?.forZones ?? [], labelValue, `${path}.hints.forZones`);
   validateHints(errors, endpoint.hints?.forNodes ?? [], dns1123Subdomain, `${path}.hints.forNodes`);
 }
@@ -118,7 +142,9 @@ function validateHints(
   const names = new Set<string>();
   for (const [index, { name }] of hints.entries()) {
     const at = `${path}[${index}].name`;
-    if (names.has(name)) errors.push(duplicate(at, name));
+    if (names.has(name)) {
+      errors.push(duplicate(at, name));
+    }
     names.add(name);
     validateWith(errors, rule, name, at);
   }
@@ -129,8 +155,12 @@ function validateAddress(errors: ErrorList, address: string, type: string, path:
     validateDomain(errors, address, path);
     return;
   }
-  if (type !== 'IPv4' && type !== 'IPv6') return;
-  if (!validateIp(errors, address, path)) return;
+  if (type !== 'IPv4' && type !== 'IPv6') {
+    return;
+  }
+  if (!validateIp(errors, address, path)) {
+    return;
+  }
   const problem = type === 'IPv6' ? nonCanonicalIpMessage(address) : undefined;
   if (problem !== undefined) {
     errors.push(invalid(path, address, problem));
@@ -145,15 +175,21 @@ function validateAddress(errors: ErrorList, address: string, type: string, path:
 
 /** A fully qualified domain name, with or without a trailing dot. */
 function validateDomain(errors: ErrorList, address: string, path: string): void {
-  if (!validateRequired(errors, address, path)) return;
+  if (!validateRequired(errors, address, path)) {
+    return;
+  }
   const name = address.endsWith('.') ? address.slice(0, -1) : address;
-  if (!validateDnsSubdomain(errors, name, path)) return;
+  if (!validateDnsSubdomain(errors, name, path)) {
+    return;
+  }
   if (!name.includes('.')) {
     errors.push(invalid(path, name, 'should be a domain with at least two segments separated by dots'));
     return;
   }
   for (const label of name.split('.')) {
-    if (!validateDnsLabel(errors, label, path)) return;
+    if (!validateDnsLabel(errors, label, path)) {
+      return;
+    }
   }
 }
 
@@ -162,12 +198,21 @@ function validatePorts(errors: ErrorList, ports: readonly SlicePort[]): void {
   for (const [index, port] of ports.entries()) {
     const at = `ports[${index}]`;
     const name = port.name ?? '';
-    if (name !== '') validateDnsLabel(errors, name, `${at}.name`);
-    if (names.has(name)) errors.push(duplicate(`${at}.name`, name));
+    if (name !== '') {
+      validateDnsLabel(errors, name, `${at}.name`);
+    }
+    if (names.has(name)) {
+      errors.push(duplicate(`${at}.name`, name));
+    }
     names.add(name);
-    if (port.protocol === undefined) errors.push(required(`${at}.protocol`));
-    else validateSupported(errors, port.protocol, protocols, `${at}.protocol`);
-    if (port.appProtocol !== undefined) validateQualifiedName(errors, port.appProtocol, `${at}.appProtocol`);
+    if (port.protocol === undefined) {
+      errors.push(required(`${at}.protocol`));
+    } else {
+      validateSupported(errors, port.protocol, protocols, `${at}.protocol`);
+    }
+    if (port.appProtocol !== undefined) {
+      validateQualifiedName(errors, port.appProtocol, `${at}.appProtocol`);
+    }
   }
 }
 

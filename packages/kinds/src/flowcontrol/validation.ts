@@ -49,8 +49,12 @@ const POSITIVE = 'must be positive';
 export function validateFlowSchema(errors: ErrorList, spec: FlowSchemaSpec | undefined, name: string): void {
   const precedence = spec?.matchingPrecedence ?? 0;
   const at = 'spec.matchingPrecedence';
-  if (precedence <= 0) errors.push(invalid(at, precedence, 'must be a positive value'));
-  if (precedence > PRECEDENCE_MAX) errors.push(invalid(at, precedence, `must not be greater than ${PRECEDENCE_MAX}`));
+  if (precedence <= 0) {
+    errors.push(invalid(at, precedence, 'must be a positive value'));
+  }
+  if (precedence > PRECEDENCE_MAX) {
+    errors.push(invalid(at, precedence, `must not be greater than ${PRECEDENCE_MAX}`));
+  }
   if (precedence === 1 && name !== EXEMPT) {
     errors.push(invalid(at, precedence, "only the schema named 'exempt' may have matchingPrecedence 1"));
   }
@@ -63,7 +67,9 @@ export function validateFlowSchema(errors: ErrorList, spec: FlowSchemaSpec | und
   if (validateRequired(errors, level, levelAt, 'must reference a priority level')) {
     validateDnsSubdomain(errors, level, levelAt);
   }
-  for (const [index, rule] of (spec?.rules ?? []).entries()) validateRules(errors, rule, `spec.rules[${index}]`);
+  for (const [index, rule] of (spec?.rules ?? []).entries()) {
+    validateRules(errors, rule, `spec.rules[${index}]`);
+  }
   const mandatory = mandatorySchemas.find(({ metadata }) => metadata?.name === name);
   if (mandatory !== undefined && !flowSpecSchema.equal(spec, mandatory.spec)) {
     errors.push(invalid('spec', spec, `spec of '${name}' must equal the fixed value`));
@@ -79,21 +85,33 @@ export function validatePriorityLevel(
   if ((name === EXEMPT) !== (type === 'Exempt')) {
     errors.push(invalid('spec.type', type, "must be 'Exempt' if and only if `name` is 'exempt'"));
   }
-  if (type === 'Exempt') validateShares(errors, spec?.exempt ?? {}, 'spec.exempt');
-  else if (spec?.exempt !== undefined) errors.push(declared(forbidden('spec.exempt', '')));
+  if (type === 'Exempt') {
+    validateShares(errors, spec?.exempt ?? {}, 'spec.exempt');
+  } else if (spec?.exempt !== undefined) {
+    errors.push(declared(forbidden('spec.exempt', '')));
+  }
   if (type !== 'Limited') {
-    if (spec?.limited !== undefined) errors.push(declared(forbidden('spec.limited', '')));
-  } else if (spec?.limited === undefined) errors.push(declared(required('spec.limited')));
-  else validateLimited(errors, spec.limited, 'spec.limited');
+    if (spec?.limited !== undefined) {
+      errors.push(declared(forbidden('spec.limited', '')));
+    }
+  } else if (spec?.limited === undefined) {
+    errors.push(declared(required('spec.limited')));
+  } else {
+    validateLimited(errors, spec.limited, 'spec.limited');
+  }
   validateType(errors, type, ['Exempt', 'Limited'], 'spec.type');
   const mandatory = mandatoryLevels.find(({ metadata }) => metadata?.name === name)?.spec;
-  if (mandatory === undefined) return;
+  if (mandatory === undefined) {
+    return;
+  }
   // An administrator may change `spec.exempt` of the exempt level, and nothing else.
   const isSame =
     name === EXEMPT
       ? levelSpecSchema.equal({ ...spec, exempt: mandatory.exempt ?? {} }, mandatory)
       : levelSpecSchema.equal(spec, mandatory);
-  if (isSame) return;
+  if (isSame) {
+    return;
+  }
   const exception = name === EXEMPT ? " except the 'spec.exempt' field" : '';
   errors.push(invalid('spec', spec, `spec of '${name}'${exception} must equal the fixed value`));
 }
@@ -105,7 +123,9 @@ export function validateConditionTypes(
   const types = new Set<string>();
   for (const [index, { type = '' }] of (conditions ?? []).entries()) {
     const at = `status.conditions[${index}].type`;
-    if (types.has(type)) errors.push(duplicate(at, type));
+    if (types.has(type)) {
+      errors.push(duplicate(at, type));
+    }
     types.add(type);
     validateRequired(errors, type, at);
   }
@@ -161,14 +181,20 @@ function validateSubject(errors: ErrorList, subject: FlowSubject, path: string):
     }
   }
   for (const [field, kind] of subjectFields) {
-    if (field === kindField || subject[field] === undefined) continue;
+    if (field === kindField || subject[field] === undefined) {
+      continue;
+    }
     errors.push(forbidden(`${path}.${field}`, `${field} is forbidden when subject kind is not '${kind}'`));
   }
 }
 
 function validateVerbs(errors: ErrorList, used: readonly string[], path: string): void {
-  if (!validateWildcardList(errors, used, path, 'verbs must contain at least one value', 'verbs')) return;
-  if (!used.every((verb) => verbs.includes(verb))) errors.push(notSupported(path, used, verbs));
+  if (!validateWildcardList(errors, used, path, 'verbs must contain at least one value', 'verbs')) {
+    return;
+  }
+  if (!used.every((verb) => verbs.includes(verb))) {
+    errors.push(notSupported(path, used, verbs));
+  }
 }
 
 /** The list is not empty, and a '*' is its only entry. Returns whether it has entries to validate individually. */
@@ -179,8 +205,9 @@ function validateWildcardList(
   missing: string,
   plural: string,
 ): boolean {
-  if (list.length === 0) errors.push(required(path, missing));
-  else if (list.length > 1 && list.includes('*')) {
+  if (list.length === 0) {
+    errors.push(required(path, missing));
+  } else if (list.length > 1 && list.includes('*')) {
     errors.push(invalid(path, list, `if '*' is present, must not specify other ${plural}`));
   }
   return list.length > 0 && !list.includes('*');
@@ -193,10 +220,14 @@ function validateResourceRule(errors: ErrorList, rule: ResourcePolicyRule, path:
   const resources = 'resource rules must supply at least one resource';
   validateWildcardList(errors, rule.resources, `${path}.resources`, resources, 'resources');
   const { clusterScope = false, namespaces = [] } = rule;
-  if (namespaces.length === 0 && clusterScope) return;
+  if (namespaces.length === 0 && clusterScope) {
+    return;
+  }
   const at = `${path}.namespaces`;
   const missing = 'resource rules that are not cluster scoped must supply at least one namespace';
-  if (!validateWildcardList(errors, namespaces, at, missing, 'namespaces')) return;
+  if (!validateWildcardList(errors, namespaces, at, missing, 'namespaces')) {
+    return;
+  }
   for (const [index, namespace] of namespaces.entries()) {
     for (const message of dns1123Label(namespace)) {
       const detail = `each member of this list must be '*' or a DNS-1123 label; ${message}`;
@@ -209,18 +240,30 @@ function validateNonResourceRule(errors: ErrorList, rule: NonResourcePolicyRule,
   validateVerbs(errors, rule.verbs, `${path}.verbs`);
   const at = `${path}.nonResourceURLs`;
   const missing = 'nonResourceURLs must contain at least one value';
-  if (!validateWildcardList(errors, rule.nonResourceURLs, at, missing, 'non-resource URLs')) return;
+  if (!validateWildcardList(errors, rule.nonResourceURLs, at, missing, 'non-resource URLs')) {
+    return;
+  }
   for (const [index, url] of rule.nonResourceURLs.entries()) {
     const problem = urlProblem(url);
-    if (problem !== undefined) errors.push(invalid(`${at}[${index}]`, url, problem));
+    if (problem !== undefined) {
+      errors.push(invalid(`${at}[${index}]`, url, problem));
+    }
   }
 }
 
 function urlProblem(url: string): string | undefined {
-  if (url === '') return 'must not be empty';
-  if (!url.startsWith('/')) return 'must start with slash';
-  if (url.includes(' ')) return 'must not contain white-space';
-  if (url.includes('//')) return 'must not contain double slash';
+  if (url === '') {
+    return 'must not be empty';
+  }
+  if (!url.startsWith('/')) {
+    return 'must start with slash';
+  }
+  if (url.includes(' ')) {
+    return 'must not contain white-space';
+  }
+  if (url.includes('//')) {
+    return 'must not contain double slash';
+  }
   const star = url.indexOf('*');
   const isSuffix = star < 0 || (star === url.length - 1 && url.endsWith('/*'));
   return isSuffix ? undefined : 'wildcard can only do suffix matching';
@@ -252,27 +295,39 @@ function validateLimited(errors: ErrorList, limited: LimitedPriorityLevelConfigu
 function validateResponse(errors: ErrorList, { queuing, type }: LimitResponse, path: string): void {
   const at = `${path}.queuing`;
   if (type !== 'Queue') {
-    if (queuing !== undefined) errors.push(declared(forbidden(at, '')));
-  } else if (queuing === undefined) errors.push(declared(required(at)));
-  else validateQueuing(errors, queuing, at);
+    if (queuing !== undefined) {
+      errors.push(declared(forbidden(at, '')));
+    }
+  } else if (queuing === undefined) {
+    errors.push(declared(required(at)));
+  } else {
+    validateQueuing(errors, queuing, at);
+  }
   validateType(errors, type, ['Queue', 'Reject'], `${path}.type`);
 }
 
 function validateType(errors: ErrorList, type: string, types: readonly string[], path: string): void {
-  if (type === '') errors.push(declared(required(path)));
-  else validateSupported(errors, type, types, path);
+  if (type === '') {
+    errors.push(declared(required(path)));
+  } else {
+    validateSupported(errors, type, types, path);
+  }
 }
 
 function validateQueuing(errors: ErrorList, queuing: QueuingConfiguration, path: string): void {
   const { handSize = 0, queueLengthLimit = 0, queues = 0 } = queuing;
-  if (queueLengthLimit <= 0) errors.push(invalid(`${path}.queueLengthLimit`, queueLengthLimit, POSITIVE));
-  if (queues <= 0) errors.push(invalid(`${path}.queues`, queues, POSITIVE));
-  else if (queues > QUEUES_MAX) {
+  if (queueLengthLimit <= 0) {
+    errors.push(invalid(`${path}.queueLengthLimit`, queueLengthLimit, POSITIVE));
+  }
+  if (queues <= 0) {
+    errors.push(invalid(`${path}.queues`, queues, POSITIVE));
+  } else if (queues > QUEUES_MAX) {
     errors.push(invalid(`${path}.queues`, queues, `must not be greater than ${QUEUES_MAX}`));
   }
   const at = `${path}.handSize`;
-  if (handSize <= 0) errors.push(invalid(at, handSize, POSITIVE));
-  else if (handSize > queues) {
+  if (handSize <= 0) {
+    errors.push(invalid(at, handSize, POSITIVE));
+  } else if (handSize > queues) {
     errors.push(invalid(at, handSize, `should not be greater than queues (${queues})`));
   } else if (Math.ceil(Math.log2(queues) * handSize) > HASH_BITS) {
     const detail = `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${HASH_BITS}`;

@@ -26,11 +26,15 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
       errors.push(required('spec.parentRef'));
       return;
     }
-    if (parent.group) validateDnsSubdomain(errors, parent.group, 'spec.parentRef.group');
+    if (parent.group) {
+      validateDnsSubdomain(errors, parent.group, 'spec.parentRef.group');
+    }
     for (const field of ['resource', 'name', 'namespace'] as const) {
       const at = `spec.parentRef.${field}`;
       const isRequired = field === 'resource' || field === 'name';
-      if (isRequired && !validateRequired(errors, parent[field], at)) continue;
+      if (isRequired && !validateRequired(errors, parent[field], at)) {
+        continue;
+      }
       validateWith(errors, pathSegment, parent[field] ?? '', at);
     }
   },
@@ -47,7 +51,9 @@ export const ipAddressStrategy = defineStrategy<IPAddress>({
     nameColumn,
     text('ParentRef', ({ spec }) => {
       const parent = spec?.parentRef;
-      if (parent === undefined) return NONE;
+      if (parent === undefined) {
+        return NONE;
+      }
       const { group, name = '', namespace, resource: plural = '' } = parent;
       const resource = group ? `${plural}.${group}` : plural;
       const names = namespace ? `${namespace}/${name}` : name;
@@ -71,15 +77,21 @@ export const serviceCidrStrategy = defineStrategy<ServiceCIDR>({
       return;
     }
     for (const [index, cidr] of before.entries()) {
-      if (after[index] !== cidr) errors.push(invalid(`spec.cidrs[${index}]`, after[index], FIELD_IS_IMMUTABLE));
+      if (after[index] !== cidr) {
+        errors.push(invalid(`spec.cidrs[${index}]`, after[index], FIELD_IS_IMMUTABLE));
+      }
     }
-    if (isAdded) validateCidrs(errors, after);
+    if (isAdded) {
+      validateCidrs(errors, after);
+    }
   },
   columns: [nameColumn, text('CIDRs', ({ spec }) => (spec?.cidrs ?? []).join(',')), ageColumn],
 });
 
 function validateCidrs(errors: ErrorList, cidrs: readonly string[]): void {
-  if (cidrs.length === 0) errors.push(required('spec.cidrs', 'at least one CIDR required'));
+  if (cidrs.length === 0) {
+    errors.push(required('spec.cidrs', 'at least one CIDR required'));
+  }
   if (cidrs.length > 2) {
     errors.push(invalid('spec.cidrs', { cidrs }, 'may only hold up to 2 values'));
     return;
@@ -87,11 +99,17 @@ function validateCidrs(errors: ErrorList, cidrs: readonly string[]): void {
   for (const [index, cidr] of cidrs.entries()) {
     const at = `spec.cidrs[${index}]`;
     const problem = validateCidr(errors, cidr, at) ? nonCanonicalCidrMessage(cidr) : undefined;
-    if (problem !== undefined) errors.push(invalid(at, cidr, problem));
+    if (problem !== undefined) {
+      errors.push(invalid(at, cidr, problem));
+    }
   }
-  if (cidrs.length !== 2 || cidrs.some((cidr) => parseCidr(cidr) === undefined)) return;
+  if (cidrs.length !== 2 || cidrs.some((cidr) => parseCidr(cidr) === undefined)) {
+    return;
+  }
   const [first, second] = cidrs.map((cidr) => isIpv6(cidr.split('/')[0] ?? ''));
-  if (first !== second) return;
+  if (first !== second) {
+    return;
+  }
   const detail = 'may specify no more than one IP for each IP family, i.e 192.168.0.0/24 and 2001:db8::/64';
   errors.push(invalid('spec.cidrs', cidrs, detail));
 }

@@ -52,7 +52,9 @@ export const ingressStrategy = defineStrategy<Ingress>({
   warnings: ({ metadata, spec }, old) => {
     const hasOnlyAnnotation =
       metadata?.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined;
-    if (old !== undefined || !hasOnlyAnnotation) return [];
+    if (old !== undefined || !hasOnlyAnnotation) {
+      return [];
+    }
     return [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`];
   },
   statusWarnings: ({ status }) => ingressPointWarnings(status?.loadBalancer?.ingress),
@@ -89,7 +91,9 @@ export const ingressClassStrategy = defineStrategy<IngressClass>({
     },
     text('Controller', (ingressClass) => ingressClass.spec?.controller ?? ''),
     text('Parameters', ({ spec }) => {
-      if (spec?.parameters === undefined) return NONE;
+      if (spec?.parameters === undefined) {
+        return NONE;
+      }
       const { apiGroup, kind, name } = spec.parameters;
       return `${apiGroup === undefined ? kind : `${kind}.${apiGroup}`}/${name}`;
     }),
@@ -102,11 +106,19 @@ function validateIngressSpec(errors: ErrorList, spec: IngressSpec): void {
   if (rules.length === 0 && spec.defaultBackend === undefined) {
     errors.push(invalid('spec', spec.rules, 'either `defaultBackend` or `rules` must be specified'));
   }
-  if (spec.defaultBackend !== undefined) validateBackend(errors, spec.defaultBackend, 'spec.defaultBackend');
-  for (const [index, rule] of rules.entries()) validateRule(errors, rule, `spec.rules[${index}]`);
+  if (spec.defaultBackend !== undefined) {
+    validateBackend(errors, spec.defaultBackend, 'spec.defaultBackend');
+  }
+  for (const [index, rule] of rules.entries()) {
+    validateRule(errors, rule, `spec.rules[${index}]`);
+  }
   for (const [index, tls] of (spec.tls ?? []).entries()) {
-    for (const [at, host] of (tls.hosts ?? []).entries()) validateHost(errors, host, `spec.tls[${index}].hosts[${at}]`);
-    if (tls.secretName) validateDnsSubdomain(errors, tls.secretName, `spec.tls[${index}].secretName`);
+    for (const [at, host] of (tls.hosts ?? []).entries()) {
+      validateHost(errors, host, `spec.tls[${index}].hosts[${at}]`);
+    }
+    if (tls.secretName) {
+      validateDnsSubdomain(errors, tls.secretName, `spec.tls[${index}].secretName`);
+    }
   }
   if (spec.ingressClassName !== undefined) {
     validateDnsSubdomain(errors, spec.ingressClassName, 'spec.ingressClassName');
@@ -120,9 +132,15 @@ function validateRule(errors: ErrorList, rule: IngressRule, path: string): void 
     }
     validateHost(errors, rule.host, `${path}.host`);
   }
-  if (rule.http === undefined) return;
-  if (rule.http.paths.length === 0) errors.push(required(`${path}.http.paths`));
-  for (const [index, each] of rule.http.paths.entries()) validatePath(errors, each, `${path}.http.paths[${index}]`);
+  if (rule.http === undefined) {
+    return;
+  }
+  if (rule.http.paths.length === 0) {
+    errors.push(required(`${path}.http.paths`));
+  }
+  for (const [index, each] of rule.http.paths.entries()) {
+    validatePath(errors, each, `${path}.http.paths[${index}]`);
+  }
 }
 
 function validateHost(errors: ErrorList, host: string, path: string): void {
@@ -167,10 +185,15 @@ function validateBackend(errors: ErrorList, backend: IngressBackend, path: strin
       validateWith(errors, dns1123Label, service.name, `${path}.service.name`);
     }
     const { name, number } = service.port ?? {};
-    if (name && number) errors.push(invalid(path, '', 'cannot set both port name & port number'));
-    else if (name) validateWith(errors, portName, name, `${path}.service.port.name`);
-    else if (number) validatePortNumber(errors, number, `${path}.service.port.number`);
-    else errors.push(required(path, 'port name or number is required'));
+    if (name && number) {
+      errors.push(invalid(path, '', 'cannot set both port name & port number'));
+    } else if (name) {
+      validateWith(errors, portName, name, `${path}.service.port.name`);
+    } else if (number) {
+      validatePortNumber(errors, number, `${path}.service.port.number`);
+    } else {
+      errors.push(required(path, 'port name or number is required'));
+    }
   }
 }
 
@@ -179,9 +202,13 @@ function validateTypedReference(
   reference: { readonly apiGroup?: string; readonly kind: string; readonly name: string },
   path: string,
 ): void {
-  if (reference.apiGroup !== undefined) validateDnsSubdomain(errors, reference.apiGroup, `${path}.apiGroup`);
+  if (reference.apiGroup !== undefined) {
+    validateDnsSubdomain(errors, reference.apiGroup, `${path}.apiGroup`);
+  }
   for (const field of ['kind', 'name'] as const) {
-    if (!validateRequired(errors, reference[field], `${path}.${field}`)) continue;
+    if (!validateRequired(errors, reference[field], `${path}.${field}`)) {
+      continue;
+    }
     validateWith(errors, pathSegment, reference[field], `${path}.${field}`);
   }
 }
@@ -194,7 +221,9 @@ function validateIngressClass(errors: ErrorList, ingressClass: IngressClass): vo
   validateDomainPath(errors, controller, 'spec.controller');
   const parameters = ingressClass.spec?.parameters;
   const path = 'spec.parameters';
-  if (parameters === undefined) return;
+  if (parameters === undefined) {
+    return;
+  }
   validateTypedReference(errors, parameters, path);
   const { namespace, scope } = parameters;
   if (scope === undefined) {
@@ -205,7 +234,9 @@ function validateIngressClass(errors: ErrorList, ingressClass: IngressClass): vo
   if (scope === 'Namespace') {
     if (namespace === undefined) {
       errors.push(required(`${path}.namespace`, "`parameters.scope` is set to 'Namespace'"));
-    } else validateWith(errors, dns1123Label, namespace, `${path}.namespace`);
+    } else {
+      validateWith(errors, dns1123Label, namespace, `${path}.namespace`);
+    }
   } else if (scope === 'Cluster' && namespace !== undefined) {
     errors.push(forbidden(`${path}.namespace`, "`parameters.scope` is set to 'Cluster'"));
   }
@@ -215,8 +246,12 @@ function hostsText(ingress: Ingress): string {
   const rules = ingress.spec?.rules ?? [];
   const hosts: string[] = [];
   for (const { host } of rules) {
-    if (hosts.length === SHOWN_MAX) return `${hosts.join(',')} + ${rules.length - SHOWN_MAX} more...`;
-    if (host) hosts.push(host);
+    if (hosts.length === SHOWN_MAX) {
+      return `${hosts.join(',')} + ${rules.length - SHOWN_MAX} more...`;
+    }
+    if (host) {
+      hosts.push(host);
+    }
   }
   return hosts.join(',') || '*';
 }

@@ -47,7 +47,9 @@ function validateSpec(errors: ErrorList, spec: NetworkPolicySpec): void {
     return;
   }
   for (const [index, type] of types.entries()) {
-    if (!policyTypes.includes(type)) errors.push(notSupported(`spec.policyTypes[${index}]`, type, policyTypes));
+    if (!policyTypes.includes(type)) {
+      errors.push(notSupported(`spec.policyTypes[${index}]`, type, policyTypes));
+    }
   }
 }
 
@@ -58,15 +60,21 @@ function validateRule(
   path: string,
   peersField: string,
 ): void {
-  for (const [index, port] of ports.entries()) validatePort(errors, port, `${path}.ports[${index}]`);
-  for (const [index, peer] of peers.entries()) validatePeer(errors, peer, `${path}.${peersField}[${index}]`);
+  for (const [index, port] of ports.entries()) {
+    validatePort(errors, port, `${path}.ports[${index}]`);
+  }
+  for (const [index, peer] of peers.entries()) {
+    validatePeer(errors, peer, `${path}.${peersField}[${index}]`);
+  }
 }
 
 function validatePort(errors: ErrorList, { endPort, port, protocol }: NetworkPolicyPort, path: string): void {
   validateSupported(errors, protocol, protocols, `${path}.protocol`);
   if (typeof port === 'number') {
     validatePortNumber(errors, port, `${path}.port`);
-    if (endPort === undefined) return;
+    if (endPort === undefined) {
+      return;
+    }
     if (endPort < port) {
       errors.push(invalid(`${path}.endPort`, endPort, 'must be greater than or equal to `port`'));
     }
@@ -85,10 +93,13 @@ function validatePeer(errors: ErrorList, peer: NetworkPolicyPeer, path: string):
   const { ipBlock, namespaceSelector, podSelector } = peer;
   validateLabelSelector(errors, podSelector, `${path}.podSelector`);
   validateLabelSelector(errors, namespaceSelector, `${path}.namespaceSelector`);
-  if (ipBlock !== undefined) validateBlock(errors, ipBlock, `${path}.ipBlock`);
+  if (ipBlock !== undefined) {
+    validateBlock(errors, ipBlock, `${path}.ipBlock`);
+  }
   const count = [podSelector, namespaceSelector, ipBlock].filter((part) => part !== undefined).length;
-  if (count === 0) errors.push(required(path, 'must specify a peer'));
-  else if (count > 1 && ipBlock !== undefined) {
+  if (count === 0) {
+    errors.push(required(path, 'must specify a peer'));
+  } else if (count > 1 && ipBlock !== undefined) {
     errors.push(forbidden(path, 'may not specify both ipBlock and another peer'));
   }
 }
@@ -100,12 +111,16 @@ function validateBlock(errors: ErrorList, block: IPBlock, path: string): void {
   }
   validateCidr(errors, block.cidr, `${path}.cidr`);
   const cidr = parseCidr(block.cidr);
-  if (cidr === undefined) return;
+  if (cidr === undefined) {
+    return;
+  }
   for (const [index, except] of (block.except ?? []).entries()) {
     const at = `${path}.except[${index}]`;
     validateCidr(errors, except, at);
     const part = parseCidr(except);
-    if (part === undefined || isStrictSubset(cidr, part)) continue;
+    if (part === undefined || isStrictSubset(cidr, part)) {
+      continue;
+    }
     errors.push(invalid(at, except, 'must be a strict subset of `cidr`'));
   }
 }

@@ -14,8 +14,11 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
   allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, runtimeClass) => {
-    if (runtimeClass.handler) validateWith(errors, shortName, runtimeClass.handler, 'handler');
-    else errors.push(declared(required('handler')));
+    if (runtimeClass.handler) {
+      validateWith(errors, shortName, runtimeClass.handler, 'handler');
+    } else {
+      errors.push(declared(required('handler')));
+    }
     validateOverhead(errors, runtimeClass.overhead?.podFixed, 'overhead');
     validateLabels(errors, runtimeClass.scheduling?.nodeSelector, 'scheduling.nodeSelector');
     const { tolerations = [] } = runtimeClass.scheduling ?? {};
@@ -24,12 +27,16 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
     for (const [index, toleration] of tolerations.entries()) {
       const { key = '', operator = '', value = '', effect = '' } = toleration;
       const identity = JSON.stringify([key, operator, value, effect]);
-      if (seen.has(identity)) errors.push(duplicate(`scheduling.tolerations[${index}]`, toleration));
+      if (seen.has(identity)) {
+        errors.push(duplicate(`scheduling.tolerations[${index}]`, toleration));
+      }
       seen.add(identity);
     }
   },
   validateChange: (errors, next, old) => {
-    if (next.handler !== old.handler) errors.push(immutable('handler'));
+    if (next.handler !== old.handler) {
+      errors.push(immutable('handler'));
+    }
   },
   warnings: ({ scheduling }) =>
     Object.keys(scheduling?.nodeSelector ?? {}).flatMap((key) => {

@@ -21,7 +21,9 @@ export const disruptionBudgetStrategy = defineStrategy<PodDisruptionBudget>({
   generation: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {
-    if (spec === undefined) return;
+    if (spec === undefined) {
+      return;
+    }
     const { maxUnavailable, minAvailable } = spec;
     if (minAvailable !== undefined && maxUnavailable !== undefined) {
       errors.push(invalid('spec', spec, 'minAvailable and maxUnavailable cannot be both set'));
@@ -40,7 +42,9 @@ export const disruptionBudgetStrategy = defineStrategy<PodDisruptionBudget>({
   },
   validateStatus: (errors, { status }) => {
     validateConditions(errors, status?.conditions, 'status.conditions');
-    for (const counter of counters) validateNonNegative(errors, status?.[counter], `status.${counter}`);
+    for (const counter of counters) {
+      validateNonNegative(errors, status?.[counter], `status.${counter}`);
+    }
   },
   columns: [
     nameColumn,

@@ -28,12 +28,16 @@ export function validateRules(
   rules: readonly PolicyRule[] | undefined,
   isNamespaced: boolean,
 ): void {
-  for (const [index, rule] of (rules ?? []).entries()) validateRule(errors, rule, isNamespaced, `rules[${index}]`);
+  for (const [index, rule] of (rules ?? []).entries()) {
+    validateRule(errors, rule, isNamespaced, `rules[${index}]`);
+  }
 }
 
 export function validateClusterRole(errors: ErrorList, role: ClusterRole): void {
   validateRules(errors, role.rules, false);
-  if (role.aggregationRule === undefined) return;
+  if (role.aggregationRule === undefined) {
+    return;
+  }
   const selectors = role.aggregationRule.clusterRoleSelectors ?? [];
   const path = 'aggregationRule.clusterRoleSelectors';
   if (selectors.length === 0) {
@@ -41,7 +45,9 @@ export function validateClusterRole(errors: ErrorList, role: ClusterRole): void 
   }
   for (const [index, selector] of selectors.entries()) {
     validateLabelSelector(errors, selector, `${path}[${index}]`);
-    if (readSelector(selector) !== undefined) continue;
+    if (readSelector(selector) !== undefined) {
+      continue;
+    }
     errors.push(invalid(`${path}[${index}]`, selector, 'invalid label selector.'));
   }
 }
@@ -55,7 +61,9 @@ export function validateBinding(
   const { apiGroup, kind, name } = binding.roleRef;
   validateSupported(errors, apiGroup, [RBAC_GROUP], 'roleRef.apiGroup');
   validateSupported(errors, kind, roleKinds, 'roleRef.kind');
-  if (validateRequired(errors, name, 'roleRef.name')) validateWith(errors, pathSegment, name, 'roleRef.name');
+  if (validateRequired(errors, name, 'roleRef.name')) {
+    validateWith(errors, pathSegment, name, 'roleRef.name');
+  }
   const isNamespaced = roleKinds.includes('Role');
   for (const [index, subject] of (binding.subjects ?? []).entries()) {
     validateSubject(errors, subject, isNamespaced, `subjects[${index}]`);
@@ -66,12 +74,16 @@ export function validateBinding(
  * `roleRef` is immutable, so that permission to edit a binding's subjects is not permission to change what it grants.
  */
 export function validateRoleRefImmutable(errors: ErrorList, next: RoleRef, old: RoleRef): void {
-  if (!roleRefSchema.equal(next, old)) errors.push(immutable('roleRef'));
+  if (!roleRefSchema.equal(next, old)) {
+    errors.push(immutable('roleRef'));
+  }
 }
 
 function validateRule(errors: ErrorList, rule: PolicyRule, isNamespaced: boolean, path: string): void {
   const { apiGroups = [], nonResourceURLs = [], resourceNames = [], resources = [] } = rule;
-  if (rule.verbs.length === 0) errors.push(declared(required(`${path}.verbs`)));
+  if (rule.verbs.length === 0) {
+    errors.push(declared(required(`${path}.verbs`)));
+  }
   if (nonResourceURLs.length > 0) {
     const at = `${path}.nonResourceURLs`;
     if (isNamespaced) {
@@ -92,13 +104,21 @@ function validateRule(errors: ErrorList, rule: PolicyRule, isNamespaced: boolean
 }
 
 function validateSubject(errors: ErrorList, subject: Subject, isNamespaced: boolean, path: string): void {
-  if (subject.name === '') errors.push(declared(required(`${path}.name`)));
+  if (subject.name === '') {
+    errors.push(declared(required(`${path}.name`)));
+  }
   switch (subject.kind) {
     case 'ServiceAccount':
-      if (subject.name !== '') validateDnsSubdomain(errors, subject.name, `${path}.name`);
-      if (subject.apiGroup) errors.push(notSupported(`${path}.apiGroup`, subject.apiGroup, ['']));
+      if (subject.name !== '') {
+        validateDnsSubdomain(errors, subject.name, `${path}.name`);
+      }
+      if (subject.apiGroup) {
+        errors.push(notSupported(`${path}.apiGroup`, subject.apiGroup, ['']));
+      }
       // In a RoleBinding, the namespace defaults to the binding's own.
-      if (!isNamespaced) validateRequired(errors, subject.namespace, `${path}.namespace`);
+      if (!isNamespaced) {
+        validateRequired(errors, subject.namespace, `${path}.namespace`);
+      }
       break;
     case 'User':
     case 'Group':

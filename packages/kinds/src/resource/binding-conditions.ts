@@ -20,7 +20,9 @@ export function validateBindingConditions(errors: ErrorList, device: BindingCond
   validateList(errors, failures, CONDITIONS_MAX, failuresPath, validateQualifiedName);
   validateDuplicates(errors, conditions, conditionsPath);
   for (const [index, condition] of failures.entries()) {
-    if (failures.indexOf(condition) < index) errors.push(duplicate(`${failuresPath}[${index}]`, condition));
+    if (failures.indexOf(condition) < index) {
+      errors.push(duplicate(`${failuresPath}[${index}]`, condition));
+    }
     if (conditions.includes(condition)) {
       const detail = 'bindingFailureConditions must not overlap with bindingConditions';
       errors.push(invalid(`${failuresPath}[${index}]`, condition, detail));
@@ -36,6 +38,8 @@ export function validateBindingConditions(errors: ErrorList, device: BindingCond
 
 function validateDuplicates(errors: ErrorList, names: readonly string[], path: string): void {
   for (const [index, name] of names.entries()) {
-    if (names.indexOf(name) < index) errors.push(duplicate(`${path}[${index}]`, name));
+    if (names.indexOf(name) < index) {
+      errors.push(duplicate(`${path}[${index}]`, name));
+    }
   }
 }

@@ -10,7 +10,9 @@ const VALUES_MAX = 10;
 
 export function validateCapacity(errors: ErrorList, capacity: DeviceCapacity, isShared: boolean, path: string): void {
   const { requestPolicy: policy, value } = capacity;
-  if (policy === undefined) return;
+  if (policy === undefined) {
+    return;
+  }
   const at = `${path}.requestPolicy`;
   if (!isShared) {
     errors.push(forbidden(at, 'allowMultipleAllocations must be true'));
@@ -22,11 +24,17 @@ export function validateCapacity(errors: ErrorList, capacity: DeviceCapacity, is
       'exactly one policy can be specified, cannot specify "validValues" and "validRange" at the same time';
     errors.push(forbidden(at, detail));
   } else if (validValues.length > 0) {
-    if (defaultValue === undefined) errors.push(required(`${at}.default`, 'required when validValues is defined'));
-    else validateValues(errors, validValues, defaultValue, value, `${at}.validValues`);
+    if (defaultValue === undefined) {
+      errors.push(required(`${at}.default`, 'required when validValues is defined'));
+    } else {
+      validateValues(errors, validValues, defaultValue, value, `${at}.validValues`);
+    }
   } else if (validRange !== undefined) {
-    if (defaultValue === undefined) errors.push(required(`${at}.default`, 'required when validRange is defined'));
-    else validateRange(errors, validRange, defaultValue, value, `${at}.validRange`);
+    if (defaultValue === undefined) {
+      errors.push(required(`${at}.default`, 'required when validRange is defined'));
+    } else {
+      validateRange(errors, validRange, defaultValue, value, `${at}.validRange`);
+    }
   }
 }
 
@@ -54,7 +62,9 @@ function validateValues(
   }
   for (const [index, value] of values.entries()) {
     const isRepeated = values.slice(0, index).some((earlier) => compareQuantities(earlier, value) === 0);
-    if (isRepeated) errors.push(duplicate(`${path}[${index}]`, quantityNumber(value)));
+    if (isRepeated) {
+      errors.push(duplicate(`${path}[${index}]`, quantityNumber(value)));
+    }
   }
   if (!values.some((value) => compareQuantities(value, defaultValue) === 0)) {
     errors.push(invalid(path, defaultValue, 'default value is not valid according to the requestPolicy'));
@@ -71,21 +81,34 @@ function validateRange(errors: ErrorList, range: Range, defaultValue: string, to
     errors.push(invalid(`${path}.${field}`, value, detail));
   };
   const isLess = (left: string, right: string): boolean => compareQuantities(left, right) < 0;
-  if (isLess(total, min)) addError('min', min, `min is larger than capacity value: ${total}`);
-  if (isLess(defaultValue, min)) addError('default', defaultValue, `default is less than min: ${min}`);
-  if (max !== undefined) {
-    if (isLess(max, min)) addError('max', min, `min is larger than max: ${max}`);
-    if (isLess(total, max)) addError('max', max, `max is larger than capacity value: ${total}`);
-    if (isLess(max, defaultValue)) addError('default', defaultValue, `default is more than max: ${max}`);
+  if (isLess(total, min)) {
+    addError('min', min, `min is larger than capacity value: ${total}`);
   }
-  if (step === undefined) return;
+  if (isLess(defaultValue, min)) {
+    addError('default', defaultValue, `default is less than min: ${min}`);
+  }
+  if (max !== undefined) {
+    if (isLess(max, min)) {
+      addError('max', min, `min is larger than max: ${max}`);
+    }
+    if (isLess(total, max)) {
+      addError('max', max, `max is larger than capacity value: ${total}`);
+    }
+    if (isLess(max, defaultValue)) {
+      addError('default', defaultValue, `default is more than max: ${max}`);
+    }
+  }
+  if (step === undefined) {
+    return;
+  }
   if (!isPositiveQuantity(step)) {
     addError('step', step, 'must be greater than zero');
     return;
   }
   for (const value of max === undefined ? [defaultValue] : [defaultValue, max]) {
     const above = `${quantityNumber(value) - quantityNumber(min)}`;
-    if (!isMultipleOf(above, step))
+    if (!isMultipleOf(above, step)) {
       addError('step', value, `value is not a multiple of a given step (${step}) from (${min})`);
+    }
   }
 }

@@ -93,7 +93,9 @@ export function validateRequestReference(
     return;
   }
   validateDnsLabel(errors, request, path);
-  if (subrequest !== undefined) validateDnsLabel(errors, subrequest, path);
+  if (subrequest !== undefined) {
+    validateDnsLabel(errors, subrequest, path);
+  }
   const subrequests = names.get(request);
   if (subrequests === undefined || (subrequest !== undefined && !subrequests.has(subrequest))) {
     errors.push(invalid(path, reference, detail));
@@ -106,17 +108,24 @@ export function validateSelectors(
   path: string,
 ): void {
   validateList(errors, selectors, SELECTORS_MAX, path, (_errors, { cel }, at) => {
-    if (cel === undefined) errors.push(required(`${at}.cel`));
-    else if (utf8Length(cel.expression) > EXPRESSION_LENGTH_MAX) {
+    if (cel === undefined) {
+      errors.push(required(`${at}.cel`));
+    } else if (utf8Length(cel.expression) > EXPRESSION_LENGTH_MAX) {
       errors.push(tooLong(`${at}.cel.expression`, EXPRESSION_LENGTH_MAX));
-    } else validateSelector(errors, cel.expression, `${at}.cel.expression`);
+    } else {
+      validateSelector(errors, cel.expression, `${at}.cel.expression`);
+    }
   });
 }
 
 function validateSelector(errors: ErrorList, expression: string, path: string): void {
   const selector = compileDeviceSelector(expression);
-  if ('error' in selector) errors.push(invalid(path, expression, selector.error));
-  if ('isTooComplex' in selector) errors.push(forbidden(path, 'too complex, exceeds cost limit'));
+  if ('error' in selector) {
+    errors.push(invalid(path, expression, selector.error));
+  }
+  if ('isTooComplex' in selector) {
+    errors.push(forbidden(path, 'too complex, exceeds cost limit'));
+  }
 }
 
 export function validateConfiguration(errors: ErrorList, { opaque }: DeviceClassConfiguration, path: string): void {
@@ -130,9 +139,11 @@ export function validateConfiguration(errors: ErrorList, { opaque }: DeviceClass
 
 /** Opaque driver data: any JSON object of limited length. */
 export function validateRawObject(errors: ErrorList, value: unknown, path: string, lengthMax: number): void {
-  if (value === undefined || value === null) errors.push(required(path));
-  else if (utf8Length(JSON.stringify(value)) > lengthMax) errors.push(tooLong(path, lengthMax));
-  else if (typeof value !== 'object' || Array.isArray(value)) {
+  if (value === undefined || value === null) {
+    errors.push(required(path));
+  } else if (utf8Length(JSON.stringify(value)) > lengthMax) {
+    errors.push(tooLong(path, lengthMax));
+  } else if (typeof value !== 'object' || Array.isArray(value)) {
     errors.push(invalid(path, '<value omitted>', 'must be a valid JSON object'));
   }
 }
@@ -149,10 +160,14 @@ export function validateTolerations(
 
 function validateToleration(errors: ErrorList, toleration: DeviceToleration, path: string): void {
   const { effect, key = '', operator = '', value = '' } = toleration;
-  if (key !== '') validateQualifiedName(errors, key, `${path}.key`);
+  if (key !== '') {
+    validateQualifiedName(errors, key, `${path}.key`);
+  }
   switch (operator) {
     case 'Exists':
-      if (value !== '') errors.push(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'));
+      if (value !== '') {
+        errors.push(invalid(`${path}.value`, value, 'must be empty for operator `Exists`'));
+      }
       break;
     case 'Equal':
       validateWith(errors, labelValue, value, `${path}.value`);
@@ -162,7 +177,9 @@ function validateToleration(errors: ErrorList, toleration: DeviceToleration, pat
         errors.push(notSupported(`${path}.operator`, operator, ['Equal', 'Exists']));
       }
   }
-  if (effect) validateSupported(errors, effect, taintEffects, `${path}.effect`);
+  if (effect) {
+    validateSupported(errors, effect, taintEffects, `${path}.effect`);
+  }
 }
 
 function validateRequest(errors: ErrorList, request: DeviceRequest, path: string): void {
@@ -199,9 +216,13 @@ function validateAllocation(
   validateSelectors(errors, request.selectors, `${path}.selectors`);
   if (allocationMode === 'All') {
     const detail = "must not be specified when allocationMode is 'All'";
-    if (count !== 0) errors.push(invalid(`${path}.count`, count, detail));
+    if (count !== 0) {
+      errors.push(invalid(`${path}.count`, count, detail));
+    }
   } else if (allocationMode === 'ExactCount') {
-    if (count <= 0) errors.push(invalid(`${path}.count`, count, 'must be greater than zero'));
+    if (count <= 0) {
+      errors.push(invalid(`${path}.count`, count, 'must be greater than zero'));
+    }
   } else {
     errors.push(notSupported(`${path}.allocationMode`, allocationMode, ['All', 'ExactCount']));
   }
@@ -211,7 +232,9 @@ function validateAllocation(
 function validateConstraint(errors: ErrorList, constraint: DeviceConstraint, names: RequestNames, path: string): void {
   validateRequestReferences(errors, constraint.requests, names, `${path}.requests`);
   const { distinctAttribute, matchAttribute } = constraint;
-  if (matchAttribute !== undefined) validateFullAttributeName(errors, matchAttribute, `${path}.matchAttribute`);
+  if (matchAttribute !== undefined) {
+    validateFullAttributeName(errors, matchAttribute, `${path}.matchAttribute`);
+  }
   if (distinctAttribute !== undefined) {
     validateFullAttributeName(errors, distinctAttribute, `${path}.distinctAttribute`);
   } else if (matchAttribute === undefined) {

@@ -43,8 +43,9 @@ export function validateClaimStatus(errors: ErrorList, next: ResourceClaim, old:
   const { allocation, devices, reservedFor = [] } = next.status ?? {};
   const path = 'status.reservedFor';
   const validateConsumer = (_errors: ErrorList, consumer: (typeof reservedFor)[number], at: string): void => {
-    for (const field of ['resource', 'name', 'uid'] as const)
+    for (const field of ['resource', 'name', 'uid'] as const) {
       validateRequired(errors, consumer[field], `${at}.${field}`);
+    }
   };
   validateSet(errors, reservedFor, CONSUMERS_MAX, path, validateConsumer, ({ uid }) => uid);
   const allocated = new Set((allocation?.devices?.results ?? []).map(deviceId));
@@ -60,7 +61,9 @@ export function validateClaimStatus(errors: ErrorList, next: ResourceClaim, old:
       errors.push(forbidden(path, detail));
     }
   }
-  if (allocation === undefined) return;
+  if (allocation === undefined) {
+    return;
+  }
   if (old.status?.allocation !== undefined) {
     validateImmutable(errors, allocationSchema, allocation, old.status.allocation, 'status.allocation');
   } else {
@@ -71,7 +74,9 @@ export function validateClaimStatus(errors: ErrorList, next: ResourceClaim, old:
 /** A client that deallocates a claim need not know about `status.devices`. Upstream: dropDeallocatedStatusDevices. */
 export function withoutDeallocatedDevices(next: ResourceClaim, old: ResourceClaim): ResourceClaim {
   const { devices, ...status } = next.status ?? {};
-  if (devices === undefined) return next;
+  if (devices === undefined) {
+    return next;
+  }
   const idsOf = (claim: ResourceClaim) => new Set(claim.status?.allocation?.devices?.results?.map(deviceId));
   const before = idsOf(old);
   const after = idsOf(next);
@@ -116,14 +121,20 @@ function validateDeviceStatus(
   validateDnsLabel(errors, device.device, `${path}.device`);
   validateShareId(errors, device.shareID, `${path}.shareID`);
   const id = deviceId(device);
-  if (!allocated.has(id)) errors.push(invalid(path, id, 'must be an allocated device in the claim'));
+  if (!allocated.has(id)) {
+    errors.push(invalid(path, id, 'must be an allocated device in the claim'));
+  }
   const conditions = device.conditions ?? [];
   if (conditions.length > CONDITIONS_MAX) {
     errors.push(tooMany(`${path}.conditions`, conditions.length, CONDITIONS_MAX));
   }
   validateConditions(errors, conditions, `${path}.conditions`);
-  if (device.data !== undefined) validateRawObject(errors, device.data, `${path}.data`, DATA_LENGTH_MAX);
-  if (device.networkData !== undefined) validateNetworkData(errors, device.networkData, `${path}.networkData`);
+  if (device.data !== undefined) {
+    validateRawObject(errors, device.data, `${path}.data`, DATA_LENGTH_MAX);
+  }
+  if (device.networkData !== undefined) {
+    validateNetworkData(errors, device.networkData, `${path}.networkData`);
+  }
 }
 
 function validateNetworkData(errors: ErrorList, data: NetworkDeviceData, path: string): void {
@@ -134,7 +145,9 @@ function validateNetworkData(errors: ErrorList, data: NetworkDeviceData, path: s
     errors.push(tooLong(`${path}.hardwareAddress`, HARDWARE_ADDRESS_LENGTH_MAX));
   }
   const validate = (_errors: ErrorList, address: string, at: string): void => {
-    if (parseCidr(address) !== undefined) return;
+    if (parseCidr(address) !== undefined) {
+      return;
+    }
     const detail = 'must be a valid address in CIDR form, (e.g. 10.9.8.7/24 or 2001:db8::1/64)';
     errors.push(invalid(at, address, detail));
   };

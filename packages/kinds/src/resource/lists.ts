@@ -11,12 +11,16 @@ export function validateList<T>(
   path: string,
   validate: Validator<T>,
 ): boolean {
-  if (items === undefined) return true;
+  if (items === undefined) {
+    return true;
+  }
   if (items.length > itemsMax) {
     errors.push(tooMany(path, items.length, itemsMax));
     return false;
   }
-  for (const [index, item] of items.entries()) validate(errors, item, `${path}[${index}]`);
+  for (const [index, item] of items.entries()) {
+    validate(errors, item, `${path}[${index}]`);
+  }
   return true;
 }
 
@@ -33,7 +37,9 @@ export function validateSet<T>(
   keyOf: (item: T) => string,
   uniqueness?: 'declared',
 ): void {
-  if (!validateList(errors, items, itemsMax, path, validate)) return;
+  if (!validateList(errors, items, itemsMax, path, validate)) {
+    return;
+  }
   const keys = new Set<string>();
   for (const [index, item] of (items ?? []).entries()) {
     const key = keyOf(item);

@@ -16,9 +16,15 @@ const uuid = /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/;
 
 /** One or more DNS subdomains, separated by slashes. */
 export function validatePoolName(errors: ErrorList, name: string, path: string): void {
-  if (!validateRequired(errors, name, path)) return;
-  if (name.length > POOL_NAME_LENGTH_MAX) errors.push(tooLong(path, POOL_NAME_LENGTH_MAX));
-  for (const part of name.split('/')) validateDnsSubdomain(errors, part, path);
+  if (!validateRequired(errors, name, path)) {
+    return;
+  }
+  if (name.length > POOL_NAME_LENGTH_MAX) {
+    errors.push(tooLong(path, POOL_NAME_LENGTH_MAX));
+  }
+  for (const part of name.split('/')) {
+    validateDnsSubdomain(errors, part, path);
+  }
 }
 
 /**
@@ -33,22 +39,34 @@ export function validateAttributeName(
 ): void {
   const [first = '', second, ...more] = name.split('/');
   // Upstream accepts any name with more than one slash, by mistake.
-  if (more.length > 0) return;
+  if (more.length > 0) {
+    return;
+  }
   if (second === undefined) {
     validateIdentifier(errors, first, path);
   } else {
-    if (first === '') errors.push(invalid(path, '', 'the domain must not be empty'));
-    else validateDomain(errors, first, path);
-    if (second === '') errors.push(invalid(path, '', 'the name must not be empty'));
-    else validateIdentifier(errors, second, path);
+    if (first === '') {
+      errors.push(invalid(path, '', 'the domain must not be empty'));
+    } else {
+      validateDomain(errors, first, path);
+    }
+    if (second === '') {
+      errors.push(invalid(path, '', 'the name must not be empty'));
+    } else {
+      validateIdentifier(errors, second, path);
+    }
   }
 }
 
 export function validateFullAttributeName(errors: ErrorList, name: string, path: string): void {
   const countBefore = errors.length;
   validateAttributeName(errors, name, path, (_errors, domain) => {
-    if (domain.length > DOMAIN_LENGTH_MAX) errors.push(tooLong(path, DOMAIN_LENGTH_MAX));
-    for (const message of dns1123Subdomain(domain)) errors.push(invalid(path, domain, `prefix: ${message}`));
+    if (domain.length > DOMAIN_LENGTH_MAX) {
+      errors.push(tooLong(path, DOMAIN_LENGTH_MAX));
+    }
+    for (const message of dns1123Subdomain(domain)) {
+      errors.push(invalid(path, domain, `prefix: ${message}`));
+    }
   });
   if (!name.includes('/')) {
     errors.push(invalid(path, name, 'a fully qualified name must be a domain and a name separated by a slash'));
@@ -58,9 +76,14 @@ export function validateFullAttributeName(errors: ErrorList, name: string, path:
 
 export function extendedResourceName(name: string): readonly string[] {
   const messages: string[] = [];
-  if (!name.includes('/')) messages.push("a name must be a domain-prefixed path, such as 'example.com/my-prop'");
-  else if (name.includes('kubernetes.io/')) messages.push('must not have "kubernetes.io/" domain');
-  if (name.startsWith('requests.')) messages.push('must not have "requests." prefix');
+  if (!name.includes('/')) {
+    messages.push("a name must be a domain-prefixed path, such as 'example.com/my-prop'");
+  } else if (name.includes('kubernetes.io/')) {
+    messages.push('must not have "kubernetes.io/" domain');
+  }
+  if (name.startsWith('requests.')) {
+    messages.push('must not have "requests." prefix');
+  }
   // A quota names the resource with this prefix.
   return [...messages, ...qualifiedName(`requests.${name}`)];
 }
@@ -73,6 +96,10 @@ export function validateShareId(errors: ErrorList, id: string | undefined, path:
 }
 
 function validateIdentifier(errors: ErrorList, name: string, path: string): void {
-  if (name.length > IDENTIFIER_LENGTH_MAX) errors.push(tooLong(path, IDENTIFIER_LENGTH_MAX));
-  if (!identifier.test(name)) errors.push(invalid(path, name, invalidIdentifierMessage));
+  if (name.length > IDENTIFIER_LENGTH_MAX) {
+    errors.push(tooLong(path, IDENTIFIER_LENGTH_MAX));
+  }
+  if (!identifier.test(name)) {
+    errors.push(invalid(path, name, invalidIdentifierMessage));
+  }
 }

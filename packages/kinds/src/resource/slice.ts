@@ -60,7 +60,9 @@ export function validateSlice(errors: ErrorList, spec: ResourceSliceSpec, old?: 
   const devicesMax = isCostly ? COSTLY_DEVICES_MAX : DEVICES_MAX;
   validateSet(errors, devices, devicesMax, 'spec.devices', validate, ({ name }) => name);
   const validateCounterSet = (_errors: ErrorList, set: CounterSet, at: string): void => {
-    if (validateRequired(errors, set.name, `${at}.name`)) validateDnsLabel(errors, set.name, `${at}.name`);
+    if (validateRequired(errors, set.name, `${at}.name`)) {
+      validateDnsLabel(errors, set.name, `${at}.name`);
+    }
     validateCounters(errors, set.counters, `${at}.counters`);
   };
   validateSet(errors, sets, COUNTER_SETS_MAX, 'spec.sharedCounters', validateCounterSet, ({ name }) => name);
@@ -92,7 +94,9 @@ function validateNodeSelection(errors: ErrorList, spec: NodeSelection): void {
     'must be either unset or set to a non-empty string',
     'spec',
   );
-  if (setFields.length === 0) errors.push(required('spec', rule));
+  if (setFields.length === 0) {
+    errors.push(required('spec', rule));
+  }
   if (setFields.length > 1) {
     errors.push(invalid('spec', `{${setFields.join(', ')}}`, `${rule}, but multiple fields are set`));
   }
@@ -100,7 +104,9 @@ function validateNodeSelection(errors: ErrorList, spec: NodeSelection): void {
 
 function validateDeviceNodeSelection(errors: ErrorList, device: Device, isPerDevice: boolean, path: string): void {
   if (!isPerDevice) {
-    if (device.nodeName === undefined && device.nodeSelector === undefined && device.allNodes === undefined) return;
+    if (device.nodeName === undefined && device.nodeSelector === undefined && device.allNodes === undefined) {
+      return;
+    }
     const detail =
       '`nodeName`, `nodeSelector` and `allNodes` can only be set if `perDeviceNodeSelection` is set to true in the ResourceSlice spec';
     errors.push(invalid(path, null, detail));
@@ -109,8 +115,12 @@ function validateDeviceNodeSelection(errors: ErrorList, device: Device, isPerDev
   const rule =
     'exactly one of `nodeName`, `nodeSelector`, or `allNodes` is required when `perDeviceNodeSelection` is set to true in the ResourceSlice spec';
   const setFields = validateNodeSelectionFields(errors, device, 'must not be empty', path);
-  if (setFields.length === 0) errors.push(required(path, rule));
-  if (setFields.length > 1) errors.push(invalid(path, `{${setFields.join(', ')}}`, rule));
+  if (setFields.length === 0) {
+    errors.push(required(path, rule));
+  }
+  if (setFields.length > 1) {
+    errors.push(invalid(path, `{${setFields.join(', ')}}`, rule));
+  }
 }
 
 function validateNodeSelectionFields(
@@ -120,8 +130,9 @@ function validateNodeSelectionFields(
   path: string,
 ): readonly string[] {
   const setFields: string[] = [];
-  if (selection.nodeName === '') errors.push(invalid(`${path}.nodeName`, '', emptyNameMessage));
-  else if (selection.nodeName !== undefined) {
+  if (selection.nodeName === '') {
+    errors.push(invalid(`${path}.nodeName`, '', emptyNameMessage));
+  } else if (selection.nodeName !== undefined) {
     setFields.push('`nodeName`');
     validateDnsSubdomain(errors, selection.nodeName, `${path}.nodeName`);
   }
@@ -134,7 +145,9 @@ function validateNodeSelectionFields(
     }
   }
   for (const field of ['allNodes', 'perDeviceNodeSelection'] as const) {
-    if (selection[field] === true) setFields.push(`\`${field}\``);
+    if (selection[field] === true) {
+      setFields.push(`\`${field}\``);
+    }
     if (selection[field] === false) {
       errors.push(invalid(`${path}.${field}`, false, 'must be either unset or set to true'));
     }
@@ -186,17 +199,30 @@ function validateAttribute(errors: ErrorList, attribute: DeviceAttribute, path: 
       const detail = 'must be a string compatible with semver.org spec 2.0.0';
       errors.push(invalid(`${path}.version`, version, detail));
     }
-    if (version.length > ATTRIBUTE_LENGTH_MAX) errors.push(tooLong(`${path}.version`, ATTRIBUTE_LENGTH_MAX));
+    if (version.length > ATTRIBUTE_LENGTH_MAX) {
+      errors.push(tooLong(`${path}.version`, ATTRIBUTE_LENGTH_MAX));
+    }
   }
   const values = [attribute.bool, attribute.int, string, version].filter((value) => value !== undefined);
   const members = '`int`, `bool`, `string`, `version`, `ints`, `bools`, `strings`, `versions`';
-  if (values.length === 0) errors.push(declared(invalid(path, '', `must specify one of: ${members}`)));
-  if (values.length > 1) errors.push(declared(invalid(path, attribute, `must specify exactly one of: ${members}`)));
+  if (values.length === 0) {
+    errors.push(declared(invalid(path, '', `must specify one of: ${members}`)));
+  }
+  if (values.length > 1) {
+    errors.push(declared(invalid(path, attribute, `must specify exactly one of: ${members}`)));
+  }
 }
 
 function validateCounters(errors: ErrorList, counters: Readonly<Record<string, Counter>>, path: string): void {
   const names = Object.keys(counters ?? {});
-  if (names.length === 0) errors.push(required(path));
-  if (names.length > COUNTERS_MAX) errors.push(tooMany(path, names.length, COUNTERS_MAX));
-  else for (const name of names) validateDnsLabel(errors, name, path);
+  if (names.length === 0) {
+    errors.push(required(path));
+  }
+  if (names.length > COUNTERS_MAX) {
+    errors.push(tooMany(path, names.length, COUNTERS_MAX));
+  } else {
+    for (const name of names) {
+      validateDnsLabel(errors, name, path);
+    }
+  }
 }

@@ -36,7 +36,9 @@ export const deviceClassStrategy = defineStrategy<DeviceClass>({
     validateSelectors(errors, spec.selectors, 'spec.selectors');
     validateList(errors, spec.config, CONFIGS_MAX, 'spec.config', validateConfiguration);
     const name = spec.extendedResourceName;
-    if (name !== undefined) validateWith(errors, extendedResourceName, name, 'spec.extendedResourceName');
+    if (name !== undefined) {
+      validateWith(errors, extendedResourceName, name, 'spec.extendedResourceName');
+    }
   },
   columns: [nameColumn, ageColumn],
 });
@@ -45,7 +47,9 @@ export const resourceClaimStrategy = defineStrategy<ResourceClaim>({
   statusKeepsMetadata: true,
   validateCreate: (errors, { spec }) => validateDeviceClaim(errors, spec.devices, 'spec.devices'),
   validateChange: (errors, next, old) => {
-    if (!claimSpecSchema.equal(next.spec, old.spec)) errors.push(immutable('spec'));
+    if (!claimSpecSchema.equal(next.spec, old.spec)) {
+      errors.push(immutable('spec'));
+    }
   },
   prepareForStatus: withoutDeallocatedDevices,
   validateStatus: validateClaimStatus,
@@ -126,7 +130,9 @@ function withTaintTime(rule: DeviceTaintRule, { now }: StrategyContext): DeviceT
 }
 
 function withTaintTimes(slice: ResourceSlice, { now }: StrategyContext): ResourceSlice {
-  if (!slice.spec.devices?.some(({ taints }) => taints?.length)) return slice;
+  if (!slice.spec.devices?.some(({ taints }) => taints?.length)) {
+    return slice;
+  }
   const devices = slice.spec.devices.map((device) =>
     device.taints?.length ? { ...device, taints: device.taints.map((taint) => withTimeAdded(taint, now)) } : device,
   );
@@ -136,12 +142,18 @@ function withTaintTimes(slice: ResourceSlice, { now }: StrategyContext): Resourc
 function claimState(claim: ResourceClaim): string {
   const states: string[] = [];
   const isDeleted = claim.metadata?.deletionTimestamp !== undefined;
-  if (isDeleted) states.push('deleted');
+  if (isDeleted) {
+    states.push('deleted');
+  }
   if (claim.status?.allocation === undefined) {
-    if (!isDeleted) states.push('pending');
+    if (!isDeleted) {
+      states.push('pending');
+    }
   } else {
     states.push('allocated');
-    if ((claim.status.reservedFor ?? []).length > 0) states.push('reserved');
+    if ((claim.status.reservedFor ?? []).length > 0) {
+      states.push('reserved');
+    }
   }
   return states.join(',');
 }

@@ -9,16 +9,24 @@ import { validatePoolName } from './names.ts';
 
 export function validateTaint(errors: ErrorList, taint: DeviceTaint, path: string): void {
   validateQualifiedName(errors, taint.key, `${path}.key`);
-  if (taint.value) validateWith(errors, labelValue, taint.value, `${path}.value`);
+  if (taint.value) {
+    validateWith(errors, labelValue, taint.value, `${path}.value`);
+  }
   validateOneOf(errors, taint.effect, taintEffects, `${path}.effect`);
 }
 
 /** Validates the selector of a DeviceTaintRule. Each of its fields is optional. */
 export function validateTaintSelector(errors: ErrorList, selector: DeviceTaintSelector, path: string): void {
   const { device, driver, pool } = selector;
-  if (driver !== undefined) validateCsiDriverName(errors, driver, `${path}.driver`);
-  if (pool !== undefined) validatePoolName(errors, pool, `${path}.pool`);
-  if (device !== undefined) validateDnsLabel(errors, device, `${path}.device`);
+  if (driver !== undefined) {
+    validateCsiDriverName(errors, driver, `${path}.driver`);
+  }
+  if (pool !== undefined) {
+    validatePoolName(errors, pool, `${path}.pool`);
+  }
+  if (device !== undefined) {
+    validateDnsLabel(errors, device, `${path}.device`);
+  }
 }
 
 /** Defaults `timeAdded`, from which `tolerationSeconds` counts. */

@@ -30,7 +30,9 @@ export const priorityClassStrategy = defineStrategy<PriorityClass>({
   validateObject: validatePriorityClass,
   validationOnUpdate: 'change only',
   validateChange: (errors, next, old) => {
-    if (next.value !== old.value) errors.push(forbidden('value', 'may not be changed in an update.'));
+    if (next.value !== old.value) {
+      errors.push(forbidden('value', 'may not be changed in an update.'));
+    }
     validateImmutable(errors, policySchema, next.preemptionPolicy, old.preemptionPolicy, 'preemptionPolicy');
   },
   columns: [
@@ -54,14 +56,21 @@ function validatePriorityClass(errors: ErrorList, priorityClass: PriorityClass):
     const detail = `maximum allowed value of a user defined priority is ${USER_PRIORITY_MAX}`;
     errors.push(forbidden('value', detail));
   }
-  if (priorityClass.preemptionPolicy === '') errors.push(required('preemptionPolicy'));
-  else validateSupported(errors, priorityClass.preemptionPolicy, ['PreemptLowerPriority', 'Never'], 'preemptionPolicy');
+  if (priorityClass.preemptionPolicy === '') {
+    errors.push(required('preemptionPolicy'));
+  } else {
+    validateSupported(errors, priorityClass.preemptionPolicy, ['PreemptLowerPriority', 'Never'], 'preemptionPolicy');
+  }
 }
 
 function systemProblem(priorityClass: PriorityClass, name: string): string | undefined {
   const known = systemPriorityClasses.find(({ metadata }) => metadata?.name === name);
-  if (known === undefined) return `${name} is not a known system priority class`;
-  if (known.value !== priorityClass.value) return `value of ${name} PriorityClass must be ${known.value}`;
+  if (known === undefined) {
+    return `${name} is not a known system priority class`;
+  }
+  if (known.value !== priorityClass.value) {
+    return `value of ${name} PriorityClass must be ${known.value}`;
+  }
   return priorityClass.globalDefault === true ? `globalDefault of ${name} PriorityClass must be false` : undefined;
 }
 

@@ -34,7 +34,9 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
   generation: 'changes only',
   allowUnconditionalUpdate: false,
   validateObject: (errors, { spec }) => {
-    if (spec.attachRequired === undefined) errors.push(required('spec.attachedRequired'));
+    if (spec.attachRequired === undefined) {
+      errors.push(required('spec.attachedRequired'));
+    }
     validateSupported(errors, spec.fsGroupPolicy, ['File', 'None', 'ReadWriteOnceWithFSType'], 'spec.fsGroupPolicy');
     const audiences = new Set<string>();
     for (const [index, request] of (spec.tokenRequests ?? []).entries()) {
@@ -87,7 +89,9 @@ export const csiDriverStrategy = defineStrategy<CSIDriver>({
     const isNewlyRequested =
       (spec.tokenRequests ?? []).length > 0 &&
       !driverSchema.field('tokenRequests').equal(spec.tokenRequests, old?.spec.tokenRequests);
-    if (!isNewlyRequested || spec.serviceAccountTokenInSecrets !== undefined) return [];
+    if (!isNewlyRequested || spec.serviceAccountTokenInSecrets !== undefined) {
+      return [];
+    }
     const advice =
       'if supported by this CSI driver, set to true to prevent possible logging of tokens in volume attributes';
     return [`spec.serviceAccountTokenInSecrets is unset; ${advice}`];
@@ -116,12 +120,16 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
         errors.push(invalid(`${at}.nodeID`, driver.nodeID, `must be ${NODE_ID_LENGTH_MAX} characters or less`));
       }
       validateNonNegative(errors, driver.allocatable?.count, `${at}.allocatable.count`);
-      if (names.has(driver.name)) errors.push(duplicate(`${at}.name`, driver.name));
+      if (names.has(driver.name)) {
+        errors.push(duplicate(`${at}.name`, driver.name));
+      }
       names.add(driver.name);
       const keys = driver.topologyKeys ?? [];
       for (const [position, key] of keys.entries()) {
         validateRequired(errors, key, at);
-        if (keys.indexOf(key) < position) errors.push(duplicate(at, key));
+        if (keys.indexOf(key) < position) {
+          errors.push(duplicate(at, key));
+        }
         validateQualifiedName(errors, key, at);
       }
     }
@@ -129,11 +137,14 @@ export const csiNodeStrategy = defineStrategy<CSINode>({
   validateChange: (errors, next, old) => {
     for (const driver of old.spec.drivers ?? []) {
       const updated = (next.spec.drivers ?? []).find(({ name }) => name === driver.name);
-      if (updated === undefined) continue;
+      if (updated === undefined) {
+        continue;
+      }
       const { allocatable: _allocatable, ...immutable } = updated;
       const { allocatable: _oldAllocatable, ...oldImmutable } = driver;
-      if (!nodeDriverSchema.equal(immutable, oldImmutable))
+      if (!nodeDriverSchema.equal(immutable, oldImmutable)) {
         errors.push(invalid('spec.drivers', immutable, 'field is immutable'));
+      }
     }
   },
   columns: [nameColumn, count('Drivers', ({ spec }) => (spec.drivers ?? []).length), ageColumn],
@@ -172,11 +183,15 @@ function topologyWarnings({ nodeTopology }: CSIStorageCapacity): readonly string
   const warnings: string[] = [];
   for (const [index, { key }] of (nodeTopology?.matchExpressions ?? []).entries()) {
     const advice = nodeLabelWarning(key);
-    if (advice !== undefined) warnings.push(`nodeTopology.matchExpressions[${index}].key: ${key} is ${advice}`);
+    if (advice !== undefined) {
+      warnings.push(`nodeTopology.matchExpressions[${index}].key: ${key} is ${advice}`);
+    }
   }
   for (const key of Object.keys(nodeTopology?.matchLabels ?? {})) {
     const advice = nodeLabelWarning(key);
-    if (advice !== undefined) warnings.push(`nodeTopology.matchLabels.${key}: ${advice}`);
+    if (advice !== undefined) {
+      warnings.push(`nodeTopology.matchLabels.${key}: ${advice}`);
+    }
   }
   return warnings;
 }

@@ -51,7 +51,9 @@ export const storageClassStrategy = defineStrategy<StorageClass>({
   },
   validateChange: (errors, next, old) => {
     for (const field of ['provisioner', 'parameters', 'reclaimPolicy', 'volumeBindingMode'] as const) {
-      if (!classSchema.field(field).equal(next[field], old[field])) errors.push(immutable(field));
+      if (!classSchema.field(field).equal(next[field], old[field])) {
+        errors.push(immutable(field));
+      }
     }
   },
   warnings: ({ allowedTopologies = [] }) =>
@@ -105,7 +107,9 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
     const volume = spec.source.persistentVolumeName;
     validateAttachmentSource(errors, spec.source);
     validateDnsSubdomain(errors, spec.nodeName, 'spec.nodeName');
-    if (volume !== undefined) validateDnsSubdomain(errors, volume, 'spec.source.persistentVolumeName');
+    if (volume !== undefined) {
+      validateDnsSubdomain(errors, volume, 'spec.source.persistentVolumeName');
+    }
   },
   validateCreate: (errors, { spec }) => validateDeclaredDriverName(errors, spec.attacher, 'spec.attacher'),
   validateStatus: (errors, { status }) => {
@@ -123,7 +127,9 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
   },
   validateChange: (errors, next, old) => {
     validateCsiDriverName(errors, next.spec.attacher, 'spec.attacher');
-    if (!attachmentSchema.equal(next.spec, old.spec)) errors.push(immutable('spec'));
+    if (!attachmentSchema.equal(next.spec, old.spec)) {
+      errors.push(immutable('spec'));
+    }
   },
   columns: [
     nameColumn,
@@ -136,9 +142,13 @@ export const volumeAttachmentStrategy = defineStrategy<VolumeAttachment>({
 });
 
 function validateProvisioner(errors: ErrorList, name: string, path: string): void {
-  if (!validateRequired(errors, name, path)) return;
+  if (!validateRequired(errors, name, path)) {
+    return;
+  }
   const lower = name.toLowerCase();
-  for (const message of qualifiedName(lower)) errors.push(invalid(path, lower, message));
+  for (const message of qualifiedName(lower)) {
+    errors.push(invalid(path, lower, message));
+  }
 }
 
 function validateAttachmentSource(errors: ErrorList, source: VolumeAttachmentSource): void {
@@ -161,10 +171,14 @@ function validateParameters(errors: ErrorList, parameters: StorageClass['paramet
   }
   let sizeBytes = 0;
   for (const key of keys) {
-    if (key === '') errors.push(invalid(path, key, 'field can not be empty.'));
+    if (key === '') {
+      errors.push(invalid(path, key, 'field can not be empty.'));
+    }
     sizeBytes += utf8Length(key) + utf8Length(parameters?.[key] ?? '');
   }
-  if (sizeBytes > PARAMETERS_SIZE_BYTES_MAX) errors.push(tooLong(path, PARAMETERS_SIZE_BYTES_MAX));
+  if (sizeBytes > PARAMETERS_SIZE_BYTES_MAX) {
+    errors.push(tooLong(path, PARAMETERS_SIZE_BYTES_MAX));
+  }
 }
 
 function validateTopologies(errors: ErrorList, topologies: StorageClass['allowedTopologies'] = []): void {
@@ -173,17 +187,25 @@ function validateTopologies(errors: ErrorList, topologies: StorageClass['allowed
     const keys = new Set<string>();
     for (const [position, { key, values }] of (term.matchLabelExpressions ?? []).entries()) {
       const at = `${path}[${position}]`;
-      if (values.length === 0) errors.push(required(`${at}.values`));
+      if (values.length === 0) {
+        errors.push(required(`${at}.values`));
+      }
       for (const [i, value] of values.entries()) {
-        if (values.indexOf(value) < i) errors.push(duplicate(`${at}.values[${i}]`, value));
+        if (values.indexOf(value) < i) {
+          errors.push(duplicate(`${at}.values[${i}]`, value));
+        }
       }
       validateQualifiedName(errors, key, `${at}.key`);
-      if (keys.has(key)) errors.push(duplicate(`${at}.key`, key));
+      if (keys.has(key)) {
+        errors.push(duplicate(`${at}.key`, key));
+      }
       keys.add(key);
     }
     // An empty term counts as a duplicate too, as upstream.
     const isRepeated = topologies.slice(0, index).some((earlier) => sameTopology(earlier, term));
-    if (isRepeated || (term.matchLabelExpressions ?? []).length === 0) errors.push(duplicate(path, ''));
+    if (isRepeated || (term.matchLabelExpressions ?? []).length === 0) {
+      errors.push(duplicate(path, ''));
+    }
   }
 }
 

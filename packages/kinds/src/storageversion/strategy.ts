@@ -84,7 +84,9 @@ function validateMigrationStatus(errors: ErrorList, next: StorageVersionMigratio
   const refuse = (detail: string) => errors.push(invalid('status.conditions', conditions, detail));
   const hasSucceeded = isConditionTrue(conditions, 'Succeeded');
   const hasFailed = isConditionTrue(conditions, 'Failed');
-  if (hasSucceeded && hasFailed) refuse('Both success and failed conditions cannot be true at the same time');
+  if (hasSucceeded && hasFailed) {
+    refuse('Both success and failed conditions cannot be true at the same time');
+  }
   if (!hasSucceeded && isConditionTrue(old.status?.conditions, 'Succeeded')) {
     refuse('Success condition cannot be set to false once it is true');
   }

@@ -70,12 +70,16 @@ export function labelsText(labels: StringMap | undefined): string {
 }
 
 export function selectorText(selector: LabelSelector | undefined, empty: string = NONE): string {
-  if (selector === undefined) return empty;
+  if (selector === undefined) {
+    return empty;
+  }
   try {
     return formatLabelFilter(compileLabelSelector(selector)) || empty;
   } catch (error) {
     // An object stored under older validation rules must still be printed.
-    if (error instanceof SelectorError) return '<error>';
+    if (error instanceof SelectorError) {
+      return '<error>';
+    }
     throw error;
   }
 }
@@ -87,7 +91,9 @@ export function shortList(entries: readonly string[], shownMax: number, separato
 }
 
 export function trueFalse(value: boolean | undefined): string {
-  if (value === undefined) return UNSET;
+  if (value === undefined) {
+    return UNSET;
+  }
   return value ? 'True' : 'False';
 }
 

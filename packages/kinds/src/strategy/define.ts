@@ -79,9 +79,13 @@ export function defineStrategy<T extends ApiObject>({
     },
     validateUpdate: (next, old, context) => {
       const errors: ErrorList = [];
-      if (validationOnUpdate === 'object first') validateObject?.(errors, next, context);
+      if (validationOnUpdate === 'object first') {
+        validateObject?.(errors, next, context);
+      }
       validateChange?.(errors, next, old, context);
-      if (validationOnUpdate === 'change first') validateObject?.(errors, next, context);
+      if (validationOnUpdate === 'change first') {
+        validateObject?.(errors, next, context);
+      }
       return withDeclaredLast(errors);
     },
     subresources: Object.fromEntries(

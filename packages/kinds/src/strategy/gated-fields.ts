@@ -53,7 +53,9 @@ export class GatedFields {
       } else if (node.type === 'object' && !outer.includes(node)) {
         const definition = node.definition.slice(node.definition.lastIndexOf('.') + 1);
         // Upstream leaves the status of a StatefulSet's claim templates as it is.
-        if (definition === 'PersistentVolumeClaimStatus' && path.length > 1) return;
+        if (definition === 'PersistentVolumeClaimStatus' && path.length > 1) {
+          return;
+        }
         for (const field of node.fields.values()) {
           const gate = this.#disabled.get(`${definition}.${field.name}`);
           if (gate === undefined) {

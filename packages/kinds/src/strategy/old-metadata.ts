@@ -37,6 +37,8 @@ export function withAllOldMetadata<T extends ApiObject>(next: T, old: T): T {
  * so it holds after a status update that was sent without the spec too.
  */
 export function withDefaultLabels<T extends ApiObject>(next: T, labels: ObjectMeta['labels']): T {
-  if (labels === undefined || Object.keys(next.metadata?.labels ?? {}).length > 0) return next;
+  if (labels === undefined || Object.keys(next.metadata?.labels ?? {}).length > 0) {
+    return next;
+  }
   return { ...next, metadata: { ...next.metadata, labels } };
 }

@@ -11,7 +11,9 @@ type ValidateUpdate<T extends ApiObject> = UpdateStrategy<T>['validateUpdate'];
 export function withRatcheting<T extends ApiObject>(strategy: Strategy<T>): Strategy<T> {
   return withEachUpdate(strategy, (validateUpdate) => (next, old, context) => {
     const errors = validateUpdate(next, old, context);
-    if (errors.length === 0) return errors;
+    if (errors.length === 0) {
+      return errors;
+    }
     const stored = new Set(strategy.validate(old, context).map(fieldErrorText));
     return errors.filter((error) => !stored.has(fieldErrorText(error)));
   });
@@ -22,7 +24,9 @@ export function withStoredAddressesValid<T extends ApiObject>(strategy: Strategy
   const keyOf = (error: FieldError): string => fieldErrorText(error).replace(/\[\d+\]/g, '');
   return withEachUpdate(strategy, (validateUpdate) => (next, old, context) => {
     const errors = validateUpdate(next, old, context);
-    if (!errors.some(isAboutAmbiguousAddress)) return errors;
+    if (!errors.some(isAboutAmbiguousAddress)) {
+      return errors;
+    }
     const stored = new Set(validateUpdate(old, old, context).filter(isAboutAmbiguousAddress).map(keyOf));
     return errors.filter((error) => !stored.has(keyOf(error)));
   });

@@ -51,7 +51,9 @@ export function subresourceErrors<T extends ApiObject>(
   next: T,
 ): readonly string[] {
   const rules = strategy.subresources?.[subresource];
-  if (rules === undefined) throw new Error(`The strategy has no subresource ${subresource}`);
+  if (rules === undefined) {
+    throw new Error(`The strategy has no subresource ${subresource}`);
+  }
   return rules.validateUpdate(rules.prepareForUpdate(next, old, testContext), old, testContext).map(fieldErrorText);
 }
 

@@ -21,7 +21,9 @@ export function validateConditions(
   const types = new Set<string>();
   for (const [index, condition] of (conditions ?? []).entries()) {
     const at = `${path}[${index}]`;
-    if (types.has(condition.type)) errors.push(duplicate(`${at}.type`, condition.type));
+    if (types.has(condition.type)) {
+      errors.push(duplicate(`${at}.type`, condition.type));
+    }
     types.add(condition.type);
     validateCondition(errors, condition, at);
   }
@@ -34,10 +36,18 @@ function validateCondition(errors: ErrorList, condition: Condition, path: string
   if (generation < 0) {
     errors.push(invalid(`${path}.observedGeneration`, generation, 'must be greater than or equal to zero'));
   }
-  if (!condition.lastTransitionTime) errors.push(required(`${path}.lastTransitionTime`));
-  if (validateRequired(errors, condition.reason, `${path}.reason`)) {
-    if (!reason.test(condition.reason)) errors.push(invalid(`${path}.reason`, condition.reason, invalidReasonMessage));
-    if (condition.reason.length > REASON_LENGTH_MAX) errors.push(tooLong(`${path}.reason`, REASON_LENGTH_MAX));
+  if (!condition.lastTransitionTime) {
+    errors.push(required(`${path}.lastTransitionTime`));
   }
-  if (utf8Length(condition.message) > MESSAGE_LENGTH_MAX) errors.push(tooLong(`${path}.message`, MESSAGE_LENGTH_MAX));
+  if (validateRequired(errors, condition.reason, `${path}.reason`)) {
+    if (!reason.test(condition.reason)) {
+      errors.push(invalid(`${path}.reason`, condition.reason, invalidReasonMessage));
+    }
+    if (condition.reason.length > REASON_LENGTH_MAX) {
+      errors.push(tooLong(`${path}.reason`, REASON_LENGTH_MAX));
+    }
+  }
+  if (utf8Length(condition.message) > MESSAGE_LENGTH_MAX) {
+    errors.push(tooLong(`${path}.message`, MESSAGE_LENGTH_MAX));
+  }
 }

@@ -42,12 +42,21 @@ test.each([
 
 /** For each map below a node, a function that builds a value in which the map has the given keys. */
 function* mapsBelow(node, ancestors = []) {
-  if (node.type === 'map')
+  if (node.type === 'map') {
     yield (...keys) => Object.fromEntries(keys.map((key) => [key, emptyValue(node.values) ?? '']));
-  if (node.type === 'array') for (const build of mapsBelow(node.items, ancestors)) yield (...keys) => [build(...keys)];
-  if (node.type !== 'object' || ancestors.includes(node)) return;
+  }
+  if (node.type === 'array') {
+    for (const build of mapsBelow(node.items, ancestors)) {
+      yield (...keys) => [build(...keys)];
+    }
+  }
+  if (node.type !== 'object' || ancestors.includes(node)) {
+    return;
+  }
   for (const [name, field] of node.fields) {
-    for (const build of mapsBelow(field.node, [...ancestors, node])) yield (...keys) => ({ [name]: build(...keys) });
+    for (const build of mapsBelow(field.node, [...ancestors, node])) {
+      yield (...keys) => ({ [name]: build(...keys) });
+    }
   }
 }
 

@@ -30,7 +30,9 @@ const UNKNOWN: Place = { node: { type: 'any' }, isPointer: true };
 export function schemaOf<T extends ApiObject>({ group, version, kind }: Resource<T>): ValueSchema<T> {
   return new ValueSchema(() => {
     const node = facts.ofKind(group, version, kind);
-    if (node === undefined) throw new Error(`There is no schema of ${kind} in ${group}/${version}`);
+    if (node === undefined) {
+      throw new Error(`There is no schema of ${kind} in ${group}/${version}`);
+    }
     return { node, isPointer: true };
   });
 }
@@ -71,7 +73,9 @@ export class ValueSchema<T> {
     const lines: string[] = [];
     collectDifference(this.#place, left, right, '', lines);
     const shown = lines.slice(0, DIFFERENCE_LINES_MAX);
-    if (lines.length > shown.length) shown.push(`(and ${lines.length - shown.length} more)`);
+    if (lines.length > shown.length) {
+      shown.push(`(and ${lines.length - shown.length} more)`);
+    }
     return shown.join('\n');
   }
 }
@@ -81,24 +85,36 @@ export const metadataSchema: ValueSchema<ObjectMeta> = schemaOf(resources.pods).
 
 /** The place of a struct's field, of a map's values or of a list's items. */
 function placeWithin(node: SchemaNode, name: string): Place {
-  if (node.type === 'object') return placeOfField(node, name);
-  if (node.type === 'array') return { node: node.items, isPointer: false };
+  if (node.type === 'object') {
+    return placeOfField(node, name);
+  }
+  if (node.type === 'array') {
+    return { node: node.items, isPointer: false };
+  }
   // A key that a map lacks differs from a key with the zero value.
-  if (node.type === 'map') return { node: node.values, isPointer: true };
+  if (node.type === 'map') {
+    return { node: node.values, isPointer: true };
+  }
   return UNKNOWN;
 }
 
 function placeOfField(struct: ObjectNode, name: string): Place {
   const field = struct.fields.get(name);
-  if (field === undefined) return UNKNOWN;
+  if (field === undefined) {
+    return UNKNOWN;
+  }
   const { node } = field;
   const isCollection = node.type === 'array' || node.type === 'map';
   return { node, isPointer: !(isCollection || field.omitsZero || field.always || field.written) };
 }
 
 function equalAt({ node, isPointer }: Place, left: unknown, right: unknown): boolean {
-  if (left === right) return true;
-  if (isPointer) return equalValues(node, left ?? null, right ?? null);
+  if (left === right) {
+    return true;
+  }
+  if (isPointer) {
+    return equalValues(node, left ?? null, right ?? null);
+  }
   return equalValues(node, left ?? emptyValue(node), right ?? emptyValue(node));
 }
 
@@ -112,10 +128,14 @@ function equalValues(node: SchemaNode, left: unknown, right: unknown): boolean {
   }
   if ((node.type === 'object' || node.type === 'map') && isObject(left) && isObject(right)) {
     for (const key in left) {
-      if (!equalAt(placeWithin(node, key), left[key], ownValue(right, key))) return false;
+      if (!equalAt(placeWithin(node, key), left[key], ownValue(right, key))) {
+        return false;
+      }
     }
     for (const key in right) {
-      if (!Object.hasOwn(left, key) && !equalAt(placeWithin(node, key), undefined, right[key])) return false;
+      if (!Object.hasOwn(left, key) && !equalAt(placeWithin(node, key), undefined, right[key])) {
+        return false;
+      }
     }
     return true;
   }
@@ -123,7 +143,9 @@ function equalValues(node: SchemaNode, left: unknown, right: unknown): boolean {
 }
 
 function collectDifference(place: Place, left: unknown, right: unknown, path: string, lines: string[]): void {
-  if (equalAt(place, left, right)) return;
+  if (equalAt(place, left, right)) {
+    return;
+  }
   if (isObject(left) && isObject(right)) {
     for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
       const keyPath = path === '' ? key : `${path}.${key}`;
@@ -133,7 +155,9 @@ function collectDifference(place: Place, left: unknown, right: unknown, path: st
   }
   if (Array.isArray(left) && Array.isArray(right) && left.length === right.length) {
     const items = placeWithin(place.node, '');
-    for (let i = 0; i < left.length; i++) collectDifference(items, left[i], right[i], `${path}[${i}]`, lines);
+    for (let i = 0; i < left.length; i++) {
+      collectDifference(items, left[i], right[i], `${path}[${i}]`, lines);
+    }
     return;
   }
   lines.push(`${path === '' ? '(value)' : path}: ${formatValue(left)} -> ${formatValue(right)}`);

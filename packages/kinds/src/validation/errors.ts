@@ -29,7 +29,9 @@ export function withErrorLimit(validate: () => readonly FieldError[]): readonly 
   try {
     return validate();
   } catch (error) {
-    if (error instanceof TooManyErrors) return errors;
+    if (error instanceof TooManyErrors) {
+      return errors;
+    }
     throw error;
   } finally {
     running = undefined;
@@ -39,10 +41,14 @@ export function withErrorLimit(validate: () => readonly FieldError[]): readonly 
 function counted<Args extends unknown[]>(create: (...args: Args) => FieldError): (...args: Args) => FieldError {
   return (...args) => {
     const fieldError = create(...args);
-    if (running === undefined) return fieldError;
+    if (running === undefined) {
+      return fieldError;
+    }
     running.textLength += fieldError.field.length + fieldError.message.length;
     running.errors.push(fieldError);
-    if (running.errors.length >= PROBLEMS_MAX || running.textLength > PROBLEMS_LENGTH_MAX) throw new TooManyErrors();
+    if (running.errors.length >= PROBLEMS_MAX || running.textLength > PROBLEMS_LENGTH_MAX) {
+      throw new TooManyErrors();
+    }
     return fieldError;
   };
 }
@@ -64,7 +70,9 @@ export function declared(error: FieldError): FieldError {
 }
 
 export function withDeclaredLast(errors: ErrorList): ErrorList {
-  if (errors.length < 2) return errors;
+  if (errors.length < 2) {
+    return errors;
+  }
   return errors.toSorted((one, other) => Number(declaredErrors.has(one)) - Number(declaredErrors.has(other)));
 }
 

@@ -26,7 +26,9 @@ export const FIELD_IS_IMMUTABLE = 'field is immutable';
 /** Appends one error for each message that `rule` returns. */
 export function validateWith(errors: ErrorList, rule: NameRule, value: string, path: string): boolean {
   const messages = rule(value);
-  for (const message of messages) errors.push(invalid(path, value, message));
+  for (const message of messages) {
+    errors.push(invalid(path, value, message));
+  }
   return messages.length === 0;
 }
 
@@ -43,7 +45,9 @@ export function validateQualifiedName(errors: ErrorList, value: string, path: st
 }
 
 export function validateRequired(errors: ErrorList, value: string | undefined, path: string, detail = ''): boolean {
-  if (value !== undefined && value !== '') return true;
+  if (value !== undefined && value !== '') {
+    return true;
+  }
   errors.push(required(path, detail));
   return false;
 }
@@ -55,7 +59,9 @@ export function validateOneOf(
   allowed: readonly string[],
   path: string,
 ): boolean {
-  if (!validateRequired(errors, value, path)) return false;
+  if (!validateRequired(errors, value, path)) {
+    return false;
+  }
   return validateSupported(errors, value, allowed, path);
 }
 
@@ -66,13 +72,17 @@ export function validateSupported(
   allowed: readonly string[],
   path: string,
 ): boolean {
-  if (value === undefined || allowed.includes(value)) return true;
+  if (value === undefined || allowed.includes(value)) {
+    return true;
+  }
   errors.push(notSupported(path, value, allowed));
   return false;
 }
 
 export function validateNonNegative(errors: ErrorList, value: number | bigint | undefined, path: string): boolean {
-  if (value === undefined || value >= 0) return true;
+  if (value === undefined || value >= 0) {
+    return true;
+  }
   errors.push(invalid(path, value, NOT_NEGATIVE));
   return false;
 }
@@ -88,7 +98,9 @@ export function validateRange(
   high: number,
   path: string,
 ): boolean {
-  if (value === undefined || (value >= low && value <= high)) return true;
+  if (value === undefined || (value >= low && value <= high)) {
+    return true;
+  }
   errors.push(invalid(path, value, inclusiveRange(low, high)));
   return false;
 }
@@ -100,19 +112,25 @@ export function validateImmutable<T>(
   old: NoInfer<T> | null | undefined,
   path: string,
 ): boolean {
-  if (schema.equal(next, old)) return true;
+  if (schema.equal(next, old)) {
+    return true;
+  }
   errors.push(invalid(path, next, FIELD_IS_IMMUTABLE));
   return false;
 }
 
 export function validatePortNumber(errors: ErrorList, port: number, path: string): boolean {
   const messages = portNumber(port);
-  for (const message of messages) errors.push(invalid(path, port, message));
+  for (const message of messages) {
+    errors.push(invalid(path, port, message));
+  }
   return messages.length === 0;
 }
 
 export function validatePortNumberOrName(errors: ErrorList, port: number | string | undefined, path: string): boolean {
-  if (typeof port === 'string') return validateWith(errors, portName, port, path);
+  if (typeof port === 'string') {
+    return validateWith(errors, portName, port, path);
+  }
   return validatePortNumber(errors, port ?? 0, path);
 }
 
@@ -126,23 +144,31 @@ export function validateLabels(errors: ErrorList, labels: StringMap | undefined,
 export function validateAnnotations(errors: ErrorList, annotations: StringMap | undefined, path: string): void {
   let sizeBytes = 0;
   for (const key in annotations) {
-    for (const message of qualifiedName(key.toLowerCase())) errors.push(invalid(path, key, message));
+    for (const message of qualifiedName(key.toLowerCase())) {
+      errors.push(invalid(path, key, message));
+    }
     sizeBytes += utf8Length(key) + utf8Length(annotations[key] ?? '');
   }
-  if (sizeBytes > ANNOTATIONS_SIZE_BYTES_MAX) errors.push(tooLong(path, ANNOTATIONS_SIZE_BYTES_MAX));
+  if (sizeBytes > ANNOTATIONS_SIZE_BYTES_MAX) {
+    errors.push(tooLong(path, ANNOTATIONS_SIZE_BYTES_MAX));
+  }
 }
 
 /** The annotations that a pod passes to the signer of its certificate. */
 export function validateUserAnnotations(errors: ErrorList, annotations: StringMap | undefined, path: string): void {
   validateAnnotations(errors, annotations, path);
   for (const key in annotations) {
-    if (key.includes('/')) continue;
+    if (key.includes('/')) {
+      continue;
+    }
     errors.push(invalid(path, key.toLowerCase(), 'must be a domain-prefixed key (such as "acme.io/foo")'));
   }
 }
 
 export function validateLabelSelector(errors: ErrorList, selector: LabelSelector | undefined, path: string): void {
-  if (selector !== undefined) errors.push(...labelSelectorErrors(selector, path));
+  if (selector !== undefined) {
+    errors.push(...labelSelectorErrors(selector, path));
+  }
 }
 
 /** A selector with neither labels nor expressions matches everything, so most workloads reject it. */
@@ -152,19 +178,29 @@ export function isEmptySelector(selector: LabelSelector): boolean {
 
 /** An IntOrString: a non-negative count, or a percentage such as "50%". */
 export function validateCountOrPercent(errors: ErrorList, value: number | string | undefined, path: string): boolean {
-  if (value === undefined) return true;
-  if (typeof value === 'string') return validateWith(errors, percent, value, path);
+  if (value === undefined) {
+    return true;
+  }
+  if (typeof value === 'string') {
+    return validateWith(errors, percent, value, path);
+  }
   return validateNonNegative(errors, value, path);
 }
 
 export function validateAtMostAllPercent(errors: ErrorList, value: number | string | undefined, path: string): void {
-  if (typeof value !== 'string' || percent(value).length > 0) return;
-  if (Number.parseInt(value, 10) > 100) errors.push(invalid(path, value, 'must not be greater than 100%'));
+  if (typeof value !== 'string' || percent(value).length > 0) {
+    return;
+  }
+  if (Number.parseInt(value, 10) > 100) {
+    errors.push(invalid(path, value, 'must not be greater than 100%'));
+  }
 }
 
 /** The count, or the number before '%'; 0 if the value is neither. */
 export function countOrPercentNumber(value: number | string | undefined): number {
-  if (typeof value === 'number') return value;
+  if (typeof value === 'number') {
+    return value;
+  }
   return value === undefined || percent(value).length > 0 ? 0 : Number.parseInt(value, 10);
 }
 
@@ -176,5 +212,7 @@ export function validateNotDecremented(
   path: string,
 ): void {
   const decremented = old !== undefined && (next === undefined || next < old);
-  if (decremented) errors.push(invalid(path, next ?? 0, 'cannot be decremented'));
+  if (decremented) {
+    errors.push(invalid(path, next ?? 0, 'cannot be decremented'));
+  }
 }

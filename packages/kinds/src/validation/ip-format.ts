@@ -6,10 +6,14 @@ import { type Cidr, formatIp, isMapped, networkAddress, parseCidr, parseIp, unma
 /** No warning for a value that does not parse: validation reports that. */
 export function ipWarnings(value: string, path: string): readonly string[] {
   const bytes = parseIp(value);
-  if (bytes === undefined) return [];
+  if (bytes === undefined) {
+    return [];
+  }
   const unmapped = unmapIp(bytes);
   const canonical = formatIp(unmapped);
-  if (canonical === value) return [];
+  if (canonical === value) {
+    return [];
+  }
   if (unmapped.length === 4) {
     return [`${path}: non-standard IP address "${value}" is invalid: use "${canonical}"`];
   }
@@ -18,7 +22,9 @@ export function ipWarnings(value: string, path: string): readonly string[] {
 
 export function cidrWarnings(value: string, path: string): readonly string[] {
   const block = parseCidr(value);
-  if (block === undefined) return [];
+  if (block === undefined) {
+    return [];
+  }
   const { network, canonical, addressText } = cidrForms(block);
   const warnings: string[] = [];
   if (network !== addressText) {
@@ -28,7 +34,9 @@ export function cidrWarnings(value: string, path: string): readonly string[] {
   if (hasLeadingZeros(value) || isMapped(block.address)) {
     warnings.push(`${path}: non-standard CIDR value "${value}" is invalid: use "${canonical}"`);
   }
-  if (warnings.length > 0 || canonical === value) return warnings;
+  if (warnings.length > 0 || canonical === value) {
+    return warnings;
+  }
   return [`${path}: IPv6 CIDR value "${value}" should be in RFC 5952 canonical format ("${canonical}")`];
 }
 
@@ -40,13 +48,19 @@ const HOST_BITS = 'must not have bits set beyond the prefix length';
 
 /** Why programs could read an address in different ways (KEP-4858), or undefined. */
 export function ambiguousIpMessage(value: string, bytes: readonly number[]): string | undefined {
-  if (hasLeadingZeros(value)) return LEADING_ZEROS;
+  if (hasLeadingZeros(value)) {
+    return LEADING_ZEROS;
+  }
   return isMapped(bytes) ? MAPPED : undefined;
 }
 
 export function ambiguousCidrMessage(value: string, block: Cidr): string | undefined {
-  if (hasLeadingZeros(value)) return CIDR_LEADING_ZEROS;
-  if (isMapped(block.address)) return CIDR_MAPPED;
+  if (hasLeadingZeros(value)) {
+    return CIDR_LEADING_ZEROS;
+  }
+  if (isMapped(block.address)) {
+    return CIDR_MAPPED;
+  }
   const { network, addressText } = cidrForms(block);
   return network === addressText ? undefined : HOST_BITS;
 }
@@ -58,14 +72,18 @@ export function isAboutAmbiguousAddress({ message }: FieldError): boolean {
 /** For newer fields, which accept one spelling only: the error message, or undefined if the address is canonical. */
 export function nonCanonicalIpMessage(value: string): string | undefined {
   const bytes = parseIp(value);
-  if (bytes === undefined) return undefined;
+  if (bytes === undefined) {
+    return undefined;
+  }
   return ambiguousIpMessage(value, bytes) ?? canonicalFormMessage(value, formatIp(bytes));
 }
 
 /** As {@link nonCanonicalIpMessage}, for a CIDR. */
 export function nonCanonicalCidrMessage(value: string): string | undefined {
   const block = parseCidr(value);
-  if (block === undefined) return undefined;
+  if (block === undefined) {
+    return undefined;
+  }
   return ambiguousCidrMessage(value, block) ?? canonicalFormMessage(value, cidrForms(block).canonical);
 }
 

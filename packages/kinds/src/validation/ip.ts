@@ -9,14 +9,18 @@ const CIDR_MESSAGE = 'must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8:
 export function validateIp(errors: ErrorList, value: string, path: string): boolean {
   const bytes = parseIp(value);
   const problem = bytes === undefined ? IP_MESSAGE : ambiguousIpMessage(value, bytes);
-  if (problem !== undefined) errors.push(invalid(path, value, problem));
+  if (problem !== undefined) {
+    errors.push(invalid(path, value, problem));
+  }
   return problem === undefined;
 }
 
 export function validateCidr(errors: ErrorList, value: string, path: string): boolean {
   const block = parseCidr(value);
   const problem = block === undefined ? CIDR_MESSAGE : ambiguousCidrMessage(value, block);
-  if (problem !== undefined) errors.push(invalid(path, value, problem));
+  if (problem !== undefined) {
+    errors.push(invalid(path, value, problem));
+  }
   return problem === undefined;
 }
 
@@ -32,7 +36,9 @@ export function validateNonSpecialIp(errors: ErrorList, value: string, path: str
     errors.push(invalid(path, value, 'must be a valid IP address'));
     return;
   }
-  if (ip.every((byte) => byte === 0)) errors.push(invalid(path, value, `may not be unspecified (${value})`));
+  if (ip.every((byte) => byte === 0)) {
+    errors.push(invalid(path, value, `may not be unspecified (${value})`));
+  }
   if (ranges.loopback.some((range) => cidrContains(range, ip))) {
     errors.push(invalid(path, value, 'may not be in the loopback range (127.0.0.0/8, ::1/128)'));
   }
@@ -46,7 +52,9 @@ export function validateNonSpecialIp(errors: ErrorList, value: string, path: str
 
 function range(text: string): Cidr {
   const block = parseCidr(text);
-  if (block === undefined) throw new Error(`Cannot read the address range ${text}`);
+  if (block === undefined) {
+    throw new Error(`Cannot read the address range ${text}`);
+  }
   return block;
 }
 

@@ -33,7 +33,9 @@ const HTTP_HEADER_PATTERN = '[-A-Za-z0-9]+';
 const httpHeader = new RegExp(`^${HTTP_HEADER_PATTERN}$`);
 
 export function httpHeaderName(value: string): readonly string[] {
-  if (httpHeader.test(value)) return noMessages;
+  if (httpHeader.test(value)) {
+    return noMessages;
+  }
   return [
     `a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name', regex used for validation is '${HTTP_HEADER_PATTERN}')`,
   ];
@@ -44,7 +46,9 @@ const wildcard = new RegExp(`^${WILDCARD_PATTERN}$`);
 
 export function wildcardSubdomain(value: string): readonly string[] {
   const messages = value.length > 253 ? ['must be no more than 253 characters'] : [];
-  if (wildcard.test(value)) return messages;
+  if (wildcard.test(value)) {
+    return messages;
+  }
   return [
     ...messages,
     `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com', regex used for validation is '${WILDCARD_PATTERN}')`,
@@ -70,7 +74,9 @@ const caseless = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?
 /** A DNS subdomain that may have capital letters, as upstream's format `k8s-long-name-caseless` allows. */
 export function caselessSubdomain(value: string): readonly string[] {
   const messages = value.length > 253 ? ['must be no more than 253 bytes'] : [];
-  if (caseless.test(value)) return messages;
+  if (caseless.test(value)) {
+    return messages;
+  }
   return [
     ...messages,
     `an RFC 1123 subdomain must consist of alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'Example.com', regex used for validation is '${caseless.source.slice(1, -1)}')`,
@@ -84,7 +90,9 @@ const search = new RegExp(`^${searchPattern}$`);
 /** A DNS search domain: a subdomain whose labels may contain and begin with an underscore. */
 export function searchDomain(value: string): readonly string[] {
   const messages = value.length > 253 ? ['must be no more than 253 characters'] : [];
-  if (search.test(value)) return messages;
+  if (search.test(value)) {
+    return messages;
+  }
   return [
     ...messages,
     `a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '${searchPattern}')`,
@@ -106,11 +114,19 @@ const MEMOIZED_MAX = 4096;
 function memoized(rule: NameRule): NameRule {
   const known = new Set<string>();
   return (value) => {
-    if (known.has(value)) return noMessages;
+    if (known.has(value)) {
+      return noMessages;
+    }
     const messages = rule(value);
-    if (messages.length > 0) return messages;
-    if (known.size >= MEMOIZED_MAX) known.clear();
-    if (value.length <= 64) known.add(value);
+    if (messages.length > 0) {
+      return messages;
+    }
+    if (known.size >= MEMOIZED_MAX) {
+      known.clear();
+    }
+    if (value.length <= 64) {
+      known.add(value);
+    }
     return noMessages;
   };
 }

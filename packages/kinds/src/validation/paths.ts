@@ -3,12 +3,16 @@ import { type ErrorList, invalid } from './errors.ts';
 
 /** A relative path without '..', so it cannot leave its root. */
 export function validateDescendingPath(errors: ErrorList, value: string, path: string): void {
-  if (value.startsWith('/')) errors.push(invalid(path, value, 'must be a relative path'));
+  if (value.startsWith('/')) {
+    errors.push(invalid(path, value, 'must be a relative path'));
+  }
   validateNoBacksteps(errors, value, path);
 }
 
 export function validateNoBacksteps(errors: ErrorList, value: string, path: string): void {
-  if (hasBackstep(value)) errors.push(invalid(path, value, "must not contain '..'"));
+  if (hasBackstep(value)) {
+    errors.push(invalid(path, value, "must not contain '..'"));
+  }
 }
 
 export function hasBackstep(value: string): boolean {

@@ -49,7 +49,9 @@ function orElse<T>(compute: () => T, fallback: T): T {
   try {
     return compute();
   } catch (error) {
-    if (error instanceof QuantityFormatError) return fallback;
+    if (error instanceof QuantityFormatError) {
+      return fallback;
+    }
     throw error;
   }
 }

@@ -59,11 +59,15 @@ const statusFields = {
 /** @param kind 'ReplicaSet' for a ReplicationController too */
 export function validateReplicaCounts(errors: ErrorList, status: ReplicaCounts, kind: keyof typeof statusFields): void {
   const { counters, subsets, ready }: StatusFields = statusFields[kind];
-  for (const counter of counters) validateNonNegative(errors, status[counter], `status.${counter}`);
+  for (const counter of counters) {
+    validateNonNegative(errors, status[counter], `status.${counter}`);
+  }
   const replicas = status.replicas ?? 0;
   for (const subset of subsets) {
     const value = status[subset] ?? 0;
-    if (value > replicas) errors.push(invalid(`status.${subset}`, value, 'cannot be greater than status.replicas'));
+    if (value > replicas) {
+      errors.push(invalid(`status.${subset}`, value, 'cannot be greater than status.replicas'));
+    }
   }
   const available = status.availableReplicas ?? 0;
   if (available > (status.readyReplicas ?? 0)) {

@@ -67,8 +67,12 @@ function isStandardResource(name: string): boolean {
 }
 
 export function validateResourceName(errors: ErrorList, name: string, path: string): boolean {
-  if (containerResources.has(name)) return true;
-  if (!validateWith(errors, qualifiedName, name, path)) return false;
+  if (containerResources.has(name)) {
+    return true;
+  }
+  if (!validateWith(errors, qualifiedName, name, path)) {
+    return false;
+  }
   if (!name.includes('/') && !isStandardResource(name)) {
     errors.push(invalid(path, name, 'must be a standard resource type or fully qualified'));
     return false;
@@ -77,10 +81,14 @@ export function validateResourceName(errors: ErrorList, name: string, path: stri
 }
 
 export function validateContainerResourceName(errors: ErrorList, name: string, path: string): void {
-  if (containerResources.has(name)) return;
+  if (containerResources.has(name)) {
+    return;
+  }
   validateResourceName(errors, name, path);
   if (!name.includes('/')) {
-    if (!isHugePages(name)) errors.push(invalid(path, name, 'must be a standard resource for containers'));
+    if (!isHugePages(name)) {
+      errors.push(invalid(path, name, 'must be a standard resource for containers'));
+    }
   } else if (!isNativeResource(name) && !isExtendedResourceName(name)) {
     errors.push(invalid(path, name, "doesn't follow extended resource name standard"));
   }
@@ -95,7 +103,9 @@ export function validateQuotaResourceName(errors: ErrorList, name: string, path:
 
 /** A quantity is not negative, and is an integer for object counts and extended resources. */
 export function validateResourceQuantity(errors: ErrorList, name: string, quantity: string, path: string): void {
-  if (isNegativeQuantity(quantity)) errors.push(invalid(path, quantity, NOT_NEGATIVE));
+  if (isNegativeQuantity(quantity)) {
+    errors.push(invalid(path, quantity, NOT_NEGATIVE));
+  }
   if ((integerResources.has(name) || isExtendedResourceName(name)) && !isWholeQuantity(quantity)) {
     errors.push(invalid(path, quantity, 'must be an integer'));
   }

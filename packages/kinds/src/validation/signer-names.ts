@@ -11,7 +11,9 @@ const DOMAIN_LENGTH_MAX = 253;
 const SIGNER_NAME_LENGTH_MAX = 571;
 
 export function validateDomainPath(errors: ErrorList, value: string, path: string): void {
-  if (!validateRequired(errors, value, path)) return;
+  if (!validateRequired(errors, value, path)) {
+    return;
+  }
   const separator = value.indexOf('/');
   if (separator <= 0 || separator === value.length - 1) {
     errors.push(invalid(path, value, 'must be a domain-prefixed path (such as "acme.io/foo")'));
@@ -19,7 +21,9 @@ export function validateDomainPath(errors: ErrorList, value: string, path: strin
   }
   const host = value.slice(0, separator);
   const rest = value.slice(separator + 1);
-  for (const message of dns1123Subdomain(host)) errors.push(invalid(path, host, message));
+  for (const message of dns1123Subdomain(host)) {
+    errors.push(invalid(path, host, message));
+  }
   if (!wholePath.test(rest)) {
     errors.push(invalid(path, rest, `Invalid path (regex used for validation is '${PATH_PATTERN}')`));
   }
@@ -27,14 +31,18 @@ export function validateDomainPath(errors: ErrorList, value: string, path: strin
 
 /** Stricter than {@link validateDomainPath}: the domain has at least two labels, and there is exactly one slash. */
 export function validateSignerName(errors: ErrorList, value: string, path: string): void {
-  if (!validateRequired(errors, value, path)) return;
+  if (!validateRequired(errors, value, path)) {
+    return;
+  }
   const [domain = '', name, ...more] = value.split('/');
   if (name === undefined || more.length > 0) {
     const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
     errors.push(invalid(path, value, detail));
     return;
   }
-  if (domain.length > DOMAIN_LENGTH_MAX) errors.push(tooLong(path, DOMAIN_LENGTH_MAX));
+  if (domain.length > DOMAIN_LENGTH_MAX) {
+    errors.push(tooLong(path, DOMAIN_LENGTH_MAX));
+  }
   const labels = domain.split('.');
   validateFirstInvalidLabel(errors, labels, dns1123Label, domain, path);
   if (labels.length < 2) {
@@ -42,7 +50,9 @@ export function validateSignerName(errors: ErrorList, value: string, path: strin
     errors.push(invalid(path, domain, detail));
   }
   validateFirstInvalidLabel(errors, name.split('.'), dns1123Subdomain, name, path);
-  if (value.length > SIGNER_NAME_LENGTH_MAX) errors.push(tooLong(path, SIGNER_NAME_LENGTH_MAX));
+  if (value.length > SIGNER_NAME_LENGTH_MAX) {
+    errors.push(tooLong(path, SIGNER_NAME_LENGTH_MAX));
+  }
 }
 
 export const CERTIFICATE_SECONDS_MIN = 3600;
@@ -57,11 +67,15 @@ export function certificateSecondsMax(signerName: string): number {
 /** A ClusterTrustBundle with a signer is named `example.com:signer:suffix`; one without has no colon in its name. */
 export function trustBundleName(name: string, signerName = signerOfBundle(name)): readonly string[] {
   if (signerName === '') {
-    if (name.includes(':')) return ['ClusterTrustBundle without signer name must not have ":" in its name'];
+    if (name.includes(':')) {
+      return ['ClusterTrustBundle without signer name must not have ":" in its name'];
+    }
     return dns1123Subdomain(name);
   }
   const prefix = `${signerName.replaceAll('/', ':')}:`;
-  if (name.startsWith(prefix)) return dns1123Subdomain(name.slice(prefix.length));
+  if (name.startsWith(prefix)) {
+    return dns1123Subdomain(name.slice(prefix.length));
+  }
   return [`ClusterTrustBundle for signerName ${signerName} must be named with prefix ${prefix}`];
 }
 
@@ -79,7 +93,10 @@ function validateFirstInvalidLabel(
   path: string,
 ): void {
   const invalidLabel = labels.find((label) => rule(label).length > 0);
-  if (invalidLabel === undefined) return;
-  for (const message of rule(invalidLabel))
+  if (invalidLabel === undefined) {
+    return;
+  }
+  for (const message of rule(invalidLabel)) {
     errors.push(invalid(path, whole, `validating label "${invalidLabel}": ${message}`));
+  }
 }

@@ -25,9 +25,13 @@ const reviewVersions = ['v1', 'v1beta1'];
 
 export function validateWebhookClientConfig(errors: ErrorList, client: WebhookClientConfig, path: string): void {
   const { service, url } = client;
-  if (url !== undefined && service === undefined) validateUrl(errors, url, `${path}.url`);
-  else if (service !== undefined && url === undefined) validateWebhookService(errors, service, `${path}.service`);
-  else errors.push(required(path, 'exactly one of url or service is required'));
+  if (url !== undefined && service === undefined) {
+    validateUrl(errors, url, `${path}.url`);
+  } else if (service !== undefined && url === undefined) {
+    validateWebhookService(errors, service, `${path}.service`);
+  } else {
+    errors.push(required(path, 'exactly one of url or service is required'));
+  }
 }
 
 /** @param requireKnown whether at least one must be a review version that this server sends */
@@ -43,8 +47,13 @@ export function validateReviewVersions(
   }
   for (const [index, version] of versions.entries()) {
     const at = `${path}[${index}]`;
-    if (versions.indexOf(version) < index) errors.push(invalid(at, version, 'duplicate version'));
-    else for (const message of dns1035Label(version)) errors.push(invalid(at, version, message));
+    if (versions.indexOf(version) < index) {
+      errors.push(invalid(at, version, 'duplicate version'));
+    } else {
+      for (const message of dns1035Label(version)) {
+        errors.push(invalid(at, version, message));
+      }
+    }
   }
   if (requireKnown && !hasKnownReviewVersion(versions)) {
     errors.push(invalid(path, versions, `must include at least one of ${reviewVersions.join(', ')}`));
@@ -58,7 +67,9 @@ export function hasKnownReviewVersion(versions: readonly string[]): boolean {
 /** Joins all messages into one error, so that the value is not repeated. */
 export function validatePort(errors: ErrorList, port: number | undefined, path: string): void {
   const messages = portNumber(port ?? 0);
-  if (messages.length > 0) errors.push(invalid(path, port ?? 0, `port is not valid: ${messages.join(', ')}`));
+  if (messages.length > 0) {
+    errors.push(invalid(path, port ?? 0, `port is not valid: ${messages.join(', ')}`));
+  }
 }
 
 function validateUrl(errors: ErrorList, url: string, path: string): void {
@@ -71,10 +82,18 @@ function validateUrl(errors: ErrorList, url: string, path: string): void {
   if (scheme.toLowerCase() !== 'https') {
     errors.push(invalid(path, scheme.toLowerCase(), `'https' is the only allowed URL scheme${DESIRED_FORM}`));
   }
-  if (host === '') errors.push(invalid(path, host, `host must be specified${DESIRED_FORM}`));
-  if (user !== undefined) errors.push(invalid(path, user, 'user information is not permitted in the URL'));
-  if (fragment !== '') errors.push(invalid(path, fragment, 'fragments are not permitted in the URL'));
-  if (query !== '') errors.push(invalid(path, query, 'query parameters are not permitted in the URL'));
+  if (host === '') {
+    errors.push(invalid(path, host, `host must be specified${DESIRED_FORM}`));
+  }
+  if (user !== undefined) {
+    errors.push(invalid(path, user, 'user information is not permitted in the URL'));
+  }
+  if (fragment !== '') {
+    errors.push(invalid(path, fragment, 'fragments are not permitted in the URL'));
+  }
+  if (query !== '') {
+    errors.push(invalid(path, query, 'query parameters are not permitted in the URL'));
+  }
 }
 
 function validateWebhookService(errors: ErrorList, service: WebhookService, path: string): void {
@@ -82,20 +101,27 @@ function validateWebhookService(errors: ErrorList, service: WebhookService, path
   validateRequired(errors, service.namespace, `${path}.name`);
   validateRequired(errors, service.name, `${path}.namespace`);
   validatePort(errors, service.port, `${path}.port`);
-  if (service.path) validateUrlPath(errors, service.path, `${path}.path`);
+  if (service.path) {
+    validateUrlPath(errors, service.path, `${path}.path`);
+  }
 }
 
 function validateUrlPath(errors: ErrorList, urlPath: string, path: string): void {
-  if (urlPath === '/') return;
+  if (urlPath === '/') {
+    return;
+  }
   if (urlPath === '//') {
     errors.push(invalid(path, urlPath, 'segment[0] may not be empty'));
     return;
   }
-  if (!urlPath.startsWith('/')) errors.push(invalid(path, urlPath, "must start with a '/'"));
+  if (!urlPath.startsWith('/')) {
+    errors.push(invalid(path, urlPath, "must start with a '/'"));
+  }
   const segments = urlPath.slice(1).replace(/\/$/, '').split('/');
   for (const [index, segment] of segments.entries()) {
-    if (segment === '') errors.push(invalid(path, urlPath, `segment[${index}] may not be empty`));
-    else {
+    if (segment === '') {
+      errors.push(invalid(path, urlPath, `segment[${index}] may not be empty`));
+    } else {
       for (const message of dns1123Subdomain(segment)) {
         errors.push(invalid(path, urlPath, `segment[${index}]: ${message}`));
       }

@@ -49,7 +49,9 @@ export function normalizeArguments(args: readonly string[], program: Command): r
   const { command, names, flags, rest } = findCommand(args, program);
   const moved = [...names, ...flags, ...rest];
   const normalized: string[] = [];
-  while (moved.length > 0 && moved[0] !== '--') normalized.push(...takeArgument(moved, command));
+  while (moved.length > 0 && moved[0] !== '--') {
+    normalized.push(...takeArgument(moved, command));
+  }
   return [...normalized, ...moved];
 }
 
@@ -70,10 +72,13 @@ function findCommand(args: readonly string[], program: Command): CommandPath {
   while (at < args.length && command.commands.length > 0) {
     const arg = args[at] ?? '';
     const length = flagLength(arg, command);
-    if (length > 0) flags.push(...args.slice(at, at + length));
-    else {
+    if (length > 0) {
+      flags.push(...args.slice(at, at + length));
+    } else {
       const next = command.commands.find((child) => child.name() === arg || child.aliases().includes(arg));
-      if (next === undefined) break;
+      if (next === undefined) {
+        break;
+      }
       command = next;
       names.push(arg);
     }
@@ -84,11 +89,17 @@ function findCommand(args: readonly string[], program: Command): CommandPath {
 
 /** The number of arguments that a flag takes up, its value included; 0 if it is not a known flag. */
 function flagLength(arg: string, command: Command): number {
-  if (!/^-./.test(arg) || arg === '--') return 0;
+  if (!/^-./.test(arg) || arg === '--') {
+    return 0;
+  }
   const name = arg.startsWith('--') ? (arg.split('=')[0] ?? '') : arg.slice(0, 2);
-  if (globalSwitches.has(name)) return 1;
+  if (globalSwitches.has(name)) {
+    return 1;
+  }
   const option = findOption(command, name);
-  if (option === undefined && !globalFlags.has(name)) return 0;
+  if (option === undefined && !globalFlags.has(name)) {
+    return 0;
+  }
   const takesValue = option === undefined || option.required;
   return takesValue && arg === name ? 2 : 1;
 }
@@ -101,29 +112,42 @@ function takeArgument(args: string[], command: Command): readonly string[] {
   const arg = args.shift() ?? '';
   const [, name = '', value] = /^(-[A-Za-z]|--[a-z-]+)(?:=(.*))?$/s.exec(arg) ?? [];
   const option = findOption(command, name);
-  if (option?.optional === true) return [arg];
+  if (option?.optional === true) {
+    return [arg];
+  }
   if (option?.required === true) {
     const isBoolean = option.flags.endsWith('<boolean>');
-    if (value !== undefined && isBoolean) return [name, String(parseBoolean(name, value))];
-    if (value !== undefined) return name.startsWith('--') ? [arg] : [name, value];
+    if (value !== undefined && isBoolean) {
+      return [name, String(parseBoolean(name, value))];
+    }
+    if (value !== undefined) {
+      return name.startsWith('--') ? [arg] : [name, value];
+    }
     const choices = isBoolean ? ['true', 'false'] : (optionalValues[name] ?? []);
     const [implied] = choices;
-    if (implied !== undefined && !choices.includes(args[0] ?? '')) return [name, implied];
+    if (implied !== undefined && !choices.includes(args[0] ?? '')) {
+      return [name, implied];
+    }
     const next = args.shift();
     return next === undefined ? [name] : [name, next];
   }
   // A flag that is on by default is defined as its negation: `--overwrite=false` becomes `--no-overwrite`.
   const negation = findOption(command, (option?.long ?? name).replace('--', '--no-'));
-  if (option === undefined && negation === undefined) return [arg];
+  if (option === undefined && negation === undefined) {
+    return [arg];
+  }
   const isOn = value === undefined || parseBoolean(name, value);
-  if (isOn) return option === undefined ? [] : [name];
+  if (isOn) {
+    return option === undefined ? [] : [name];
+  }
   return negation === undefined ? [] : [negation.long ?? ''];
 }
 
 function parseBoolean(flag: string, text: string): boolean {
   const value = booleanOf(text);
-  if (value === undefined)
+  if (value === undefined) {
     throw new CommandError(`invalid argument "${text}" for "${flag}" flag: must be true or false`);
+  }
   return value;
 }
 

@@ -20,7 +20,9 @@ export class ErrorReporter implements Disposable {
     try {
       return await work();
     } catch (error) {
-      if (!isServerError(error) && !(error instanceof CommandError)) throw error;
+      if (!isServerError(error) && !(error instanceof CommandError)) {
+        throw error;
+      }
       const outcome = outcomeOf(this.#context);
       const what = typeof action === 'function' ? action() : action;
       this.#release('amongOthers');

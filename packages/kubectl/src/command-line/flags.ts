@@ -50,7 +50,9 @@ const rareConnectionFlags = [
 /** Adds flags that help does not show, unless the command has its own of that name. */
 export function withHidden(command: Command, ...flags: readonly string[]): Command {
   for (const option of flags.map((text) => new Option(text).hideHelp())) {
-    if (!command.options.some(({ long }) => long === option.long)) command.addOption(option);
+    if (!command.options.some(({ long }) => long === option.long)) {
+      command.addOption(option);
+    }
   }
   return command;
 }
@@ -78,7 +80,9 @@ export function withConnectionFlags(command: Command): Command {
 /** Joins --template with --output. */
 function checkTemplate(command: Command): void {
   const { output, template } = command.opts<{ output?: string; template?: string }>();
-  if (template === undefined && !/^(go-template|template|jsonpath)/.test(output ?? '')) return;
+  if (template === undefined && !/^(go-template|template|jsonpath)/.test(output ?? '')) {
+    return;
+  }
   const joined = template === undefined ? output : `${output ?? 'go-template'}=${template}`;
   command.setOptionValue('output', joined);
   checkOutput(joined);
@@ -92,7 +96,9 @@ function connectionFlagsLast<T extends Command | Option>(
 ): Map<string, T[]> {
   const groups = Map.groupBy(visible, groupOf);
   const last = groups.get(CONNECTION_GROUP);
-  if (last === undefined) return groups;
+  if (last === undefined) {
+    return groups;
+  }
   groups.delete(CONNECTION_GROUP);
   return groups.set(CONNECTION_GROUP, last);
 }
@@ -100,7 +106,9 @@ function connectionFlagsLast<T extends Command | Option>(
 /** Validates --output while parsing, so that nothing is written when the result could not be printed. */
 export function checkedOutput(text: string): string {
   // The template may follow in --template.
-  if (!/^(go-template|template|jsonpath)[a-z-]*$/.test(text)) checkOutput(text);
+  if (!/^(go-template|template|jsonpath)[a-z-]*$/.test(text)) {
+    checkOutput(text);
+  }
   return text;
 }
 
@@ -129,7 +137,9 @@ export function withFiles(command: Command): Command {
     .option('-k, --kustomize <directory>', 'a kustomization, built by an installed kustomize or kubectl')
     .hook('preAction', () => {
       const { filename = [], kustomize } = command.opts<FileFlags & { kustomize?: string }>();
-      if (kustomize !== undefined) command.setOptionValue('filename', [...filename, { kustomization: kustomize }]);
+      if (kustomize !== undefined) {
+        command.setOptionValue('filename', [...filename, { kustomization: kustomize }]);
+      }
     });
 }
 
@@ -187,8 +197,9 @@ export function withOverrides(command: Command): Command {
 /** Adds --record, which kubectl has deprecated and hides. */
 export function withRecord(command: Command): Command {
   return withHidden(command, '--record').hook('preAction', () => {
-    if (command.opts<{ record?: boolean }>().record === true)
+    if (command.opts<{ record?: boolean }>().record === true) {
       command.setOptionValue('changeCause', commandLine(command));
+    }
   });
 }
 

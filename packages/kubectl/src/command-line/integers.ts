@@ -1,7 +1,9 @@
 import { CommandError } from '../errors/command-error.ts';
 
 export function parseInteger(flag: string, text: string): number {
-  if (/^[+-]?\d+$/.test(text)) return Number(text);
+  if (/^[+-]?\d+$/.test(text)) {
+    return Number(text);
+  }
   throw new CommandError(`invalid argument "${text}" for "${flag}": not a whole number`);
 }
 

@@ -6,7 +6,9 @@ import { CommandError } from '../errors/command-error.ts';
  */
 export function splitPair(arg: string): readonly [string, string] {
   const equals = arg.indexOf('=');
-  if (equals < 1) throw new CommandError(`unexpected pair format: ${arg}, expected key=value`);
+  if (equals < 1) {
+    throw new CommandError(`unexpected pair format: ${arg}, expected key=value`);
+  }
   return [arg.slice(0, equals), arg.slice(equals + 1)];
 }
 

@@ -23,29 +23,45 @@ export const needsFiles = (text = ''): boolean =>
 
 /** @throws CommandError for an unknown format, listing the allowed ones */
 export function parseOutput(text: string | undefined, files: Files): OutputFormat {
-  if (text === undefined || !needsFiles(text)) return parsePlainOutput(text);
+  if (text === undefined || !needsFiles(text)) {
+    return parsePlainOutput(text);
+  }
   const [format, argument] = splitFormat(text);
   const content = format.endsWith('file') ? files.readFile(argument).toString('utf8') : argument;
-  if (format === 'jsonpath-file') return { kind: 'jsonpath', template: content };
-  if (format === 'custom-columns-file') return { kind: 'custom-columns', columns: parseColumnsFile(content) };
+  if (format === 'jsonpath-file') {
+    return { kind: 'jsonpath', template: content };
+  }
+  if (format === 'custom-columns-file') {
+    return { kind: 'custom-columns', columns: parseColumnsFile(content) };
+  }
   return { kind: 'go-template', fill: files.goTemplate(content) };
 }
 
 /** Validates the formats that need no files. */
 export function checkOutput(text: string | undefined): void {
-  if (!needsFiles(text)) parsePlainOutput(text);
+  if (!needsFiles(text)) {
+    parsePlainOutput(text);
+  }
 }
 
 function parsePlainOutput(text: string | undefined): OutputFormat {
-  if (text === undefined || text === '') return { kind: 'table', wide: false };
-  if (text === 'wide') return { kind: 'table', wide: true };
+  if (text === undefined || text === '') {
+    return { kind: 'table', wide: false };
+  }
+  if (text === 'wide') {
+    return { kind: 'table', wide: true };
+  }
   const kind = text.toLowerCase();
-  if (kind === 'json' || kind === 'yaml' || kind === 'kyaml' || kind === 'name') return { kind };
+  if (kind === 'json' || kind === 'yaml' || kind === 'kyaml' || kind === 'name') {
+    return { kind };
+  }
   const [format, argument] = splitFormat(text);
   switch (format) {
     case 'jsonpath':
     case 'jsonpath-as-json':
-      if (argument === '') throw new CommandError(NO_TEMPLATE);
+      if (argument === '') {
+        throw new CommandError(NO_TEMPLATE);
+      }
       return { kind: format, template: argument };
     case 'go-template':
     case 'template':
@@ -65,11 +81,14 @@ function splitFormat(text: string): readonly [format: string, argument: string] 
 }
 
 function parseColumns(text: string) {
-  if (text === '') throw new CommandError('custom-columns format specified but no custom columns given');
+  if (text === '') {
+    throw new CommandError('custom-columns format specified but no custom columns given');
+  }
   return text.split(',').map((column) => {
     const colon = column.indexOf(':');
-    if (colon === -1)
+    if (colon === -1) {
       throw new CommandError(`unexpected custom-columns spec: ${column}, expected <header>:<json-path-expr>`);
+    }
     return { heading: column.slice(0, colon), path: column.slice(colon + 1) };
   });
 }

@@ -38,26 +38,42 @@ class Server {
   }
 
   send(type, object) {
-    for (const stream of this.#streams) stream.enqueue(Buffer.from(`${JSON.stringify({ type, object })}\n`));
+    for (const stream of this.#streams) {
+      stream.enqueue(Buffer.from(`${JSON.stringify({ type, object })}\n`));
+    }
   }
 
   breakStreams() {
-    for (const stream of this.#streams) stream.error(broken);
+    for (const stream of this.#streams) {
+      stream.error(broken);
+    }
     this.#streams.clear();
   }
 
   async request({ method, path, signal }) {
-    if (/^\/apis?$/.test(path)) return json(discovery);
+    if (/^\/apis?$/.test(path)) {
+      return json(discovery);
+    }
     const isStream = /watch=true|follow=true/.test(path);
     const isList = /(pods|deployments|events)(\?|$)/.test(path);
     const verb = method !== 'GET' ? method : isStream ? 'watch' : isList ? 'list' : 'get';
     const answer = this.intercept(verb, path);
-    if (answer === 'nothing') await new Promise((_, reject) => signal?.addEventListener('abort', reject));
-    if (answer instanceof Error) throw answer;
-    if (answer !== undefined) return json(answer, answer.code);
-    if (isStream) return { status: 200, headers: {}, body: this.#stream(signal) };
+    if (answer === 'nothing') {
+      await new Promise((_, reject) => signal?.addEventListener('abort', reject));
+    }
+    if (answer instanceof Error) {
+      throw answer;
+    }
+    if (answer !== undefined) {
+      return json(answer, answer.code);
+    }
+    if (isStream) {
+      return { status: 200, headers: {}, body: this.#stream(signal) };
+    }
     const items = this.object === undefined ? [] : [this.object];
-    if (isList) return json({ metadata: { resourceVersion: String(this.#version) }, items });
+    if (isList) {
+      return json({ metadata: { resourceVersion: String(this.#version) }, items });
+    }
     return this.object === undefined ? json(failure(404, 'NotFound'), 404) : json(this.object);
   }
 
@@ -88,14 +104,20 @@ async function start(line: string, server = new Server()) {
   const machine = kubectl.simulatedMachine({}, 'https://server', () => server);
   const program = new Command().exitOverride();
   const context = { terminal, clock, signal: interruption.signal, machine };
-  for (const [name, define] of Object.entries(kubectl)) if (name.endsWith('Command')) define(program, context);
+  for (const [name, define] of Object.entries(kubectl)) {
+    if (name.endsWith('Command')) {
+      define(program, context);
+    }
+  }
   let hasEnded = false;
   const ended = program
     .parseAsync(kubectl.normalizeArguments(line.split(' '), program), { from: 'user' })
     .then(
       () => machine.outcome.exitCode ?? 0,
       (error) => {
-        if (!(error instanceof Exit)) terminal.err(kubectl.errorText(error));
+        if (!(error instanceof Exit)) {
+          terminal.err(kubectl.errorText(error));
+        }
         return error instanceof Exit ? error.code : 1;
       },
     )

@@ -86,8 +86,11 @@ async function run(line: string): Promise<typeof requests> {
     signal: new AbortController().signal,
   } as unknown as kubectl.Context;
   const program = new Command().exitOverride();
-  for (const [name, define] of Object.entries(kubectl))
-    if (name.endsWith('Command')) (define as typeof kubectl.getCommand)(program, context);
+  for (const [name, define] of Object.entries(kubectl)) {
+    if (name.endsWith('Command')) {
+      (define as typeof kubectl.getCommand)(program, context);
+    }
+  }
   await program.parseAsync(line.replace('FILE', join(folder, 'pod.json')).split(' '), { from: 'user' });
   return requests;
 }

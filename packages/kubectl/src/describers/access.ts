@@ -48,7 +48,9 @@ function compactRules(rules: readonly PolicyRule[]): readonly SimpleRule[] {
     for (const part of parts) {
       // kubectl merges no rules for URLs, and gives each of their verbs a row.
       if (part.urls.length > 0) {
-        for (const verb of rule.verbs) simple.set(String(simple.size), { ...part, verbs: [verb] });
+        for (const verb of rule.verbs) {
+          simple.set(String(simple.size), { ...part, verbs: [verb] });
+        }
         continue;
       }
       const key = JSON.stringify(part);
@@ -66,7 +68,9 @@ function sortKey({ group, type, urls, names, verbs }: SimpleRule): string {
 
 /** `deployments.apps/scale`. */
 function qualified(group: string, type: string): string {
-  if (group === '') return type;
+  if (group === '') {
+    return type;
+  }
   const [plural = '', ...subresource] = type.split('/');
   return [`${plural}.${group}`, ...subresource].join('/');
 }

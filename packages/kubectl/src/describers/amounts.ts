@@ -16,7 +16,9 @@ export function shareText(amount: string | undefined, allocatable: string | unde
 export function sumOf(lists: readonly Amounts[]): Amounts {
   const sum: Record<string, string> = {};
   for (const list of lists) {
-    for (const [name, amount] of Object.entries(list)) sum[name] = addQuantities(sum[name] ?? '0', amount);
+    for (const [name, amount] of Object.entries(list)) {
+      sum[name] = addQuantities(sum[name] ?? '0', amount);
+    }
   }
   return sum;
 }
@@ -31,7 +33,9 @@ export function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts
   let sidecars: Amounts = {};
   let peak: Amounts = {};
   for (const container of initContainers) {
-    if (isSidecar(container)) sidecars = sumOf([sidecars, amountsOf(container)]);
+    if (isSidecar(container)) {
+      sidecars = sumOf([sidecars, amountsOf(container)]);
+    }
     peak = largerOf(peak, isSidecar(container) ? sidecars : sumOf([sidecars, amountsOf(container)]));
   }
   const running = sumOf([sidecars, ...(spec?.containers ?? []).map(amountsOf)]);
@@ -45,7 +49,9 @@ function largerOf(a: Amounts, b: Amounts): Amounts {
   const larger: Record<string, string> = { ...a };
   for (const [name, amount] of Object.entries(b)) {
     const before = larger[name];
-    if (before === undefined || parseQuantity(before).nano < parseQuantity(amount).nano) larger[name] = amount;
+    if (before === undefined || parseQuantity(before).nano < parseQuantity(amount).nano) {
+      larger[name] = amount;
+    }
   }
   return larger;
 }

@@ -35,7 +35,9 @@ export const describeAutoscaler: Describer<HorizontalPodAutoscaler> = async (giv
   outline.field(`${target?.kind} pods`, replicas);
   const conditions = status?.conditions ?? [];
   const rows = conditions.map(({ type, status: value, reason = '', message = '' }) => [type, value, reason, message]);
-  if (rows.length > 0) outline.table('Conditions', ['Type', 'Status', 'Reason', 'Message'], rows);
+  if (rows.length > 0) {
+    outline.table('Conditions', ['Type', 'Status', 'Reason', 'Message'], rows);
+  }
 };
 
 function metricRow(metric: MetricSpec, status: MetricStatus | undefined): readonly string[] {
@@ -75,7 +77,9 @@ function valueRow(subject: string, field: ValueField, target: MetricTarget, curr
 }
 
 function resourceRow(subject: string, target: MetricTarget, current: Current): readonly string[] {
-  if (target.averageValue !== undefined) return [`${subject}:`, comparison('averageValue', target, current)];
+  if (target.averageValue !== undefined) {
+    return [`${subject}:`, comparison('averageValue', target, current)];
+  }
   const percent = current?.averageUtilization;
   const now = percent === undefined ? '<unknown>' : `${percent}% (${current?.averageValue ?? '<nil>'})`;
   const wanted = target.averageUtilization === undefined ? '<auto>' : `${target.averageUtilization}%`;
@@ -83,11 +87,17 @@ function resourceRow(subject: string, target: MetricTarget, current: Current): r
 }
 
 function describeRules(outline: Outline, label: string, rules: HPAScalingRules | undefined): void {
-  if (rules === undefined) return;
+  if (rules === undefined) {
+    return;
+  }
   const { stabilizationWindowSeconds: windowSeconds, selectPolicy = 'Max', policies = [] } = rules;
   outline.block(label, (inner) => {
-    if (windowSeconds !== undefined) inner.row(`Stabilization Window: ${windowSeconds} seconds`);
-    if (policies.length === 0) return;
+    if (windowSeconds !== undefined) {
+      inner.row(`Stabilization Window: ${windowSeconds} seconds`);
+    }
+    if (policies.length === 0) {
+      return;
+    }
     inner.row(`Select Policy: ${selectPolicy}`).row('Policies:');
     for (const { type, value, periodSeconds } of policies) {
       inner.inner().row(`- Type: ${type}`, `Value: ${value}`, `Period: ${periodSeconds} seconds`);

@@ -36,17 +36,23 @@ export const describeService: Describer<Service> = async (service, outline, { cl
     .field('Desired LoadBalancer IP', spec?.loadBalancerIP)
     .field('External Name', spec?.externalName);
   const ingress = (status?.loadBalancer?.ingress ?? []).map(({ ip, ipMode, hostname = '' }) => {
-    if (ip === undefined) return hostname;
+    if (ip === undefined) {
+      return hostname;
+    }
     return ipMode === undefined ? ip : `${ip} (${ipMode})`;
   });
-  if (ingress.length > 0) outline.field('LoadBalancer Ingress', ingress.join(', '));
+  if (ingress.length > 0) {
+    outline.field('LoadBalancer Ingress', ingress.join(', '));
+  }
   for (const port of spec?.ports ?? []) {
     const { name = '<unset>', protocol = 'TCP', nodePort } = port;
     outline
       .row('Port:', name, `${port.port}/${protocol}`)
       .field('TargetPort', `${port.targetPort ?? port.port}/${protocol}`)
       .field('AppProtocol', port.appProtocol);
-    if (nodePort !== undefined) outline.row('NodePort:', name, `${nodePort}/${protocol}`);
+    if (nodePort !== undefined) {
+      outline.row('NodePort:', name, `${nodePort}/${protocol}`);
+    }
     outline.field('Endpoints', endpointsText(slices instanceof StatusError ? [] : slices, port.name ?? ''));
   }
   outline
@@ -65,8 +71,11 @@ export const describeEndpointSlice: Describer<EndpointSlice> = (slice, outline) 
     port ?? '<unset>',
     protocol ?? 'TCP',
   ]);
-  if (ports.length === 0) outline.row('Ports: <unset>');
-  else outline.table('Ports', ['Name', 'Port', 'Protocol'], ports);
+  if (ports.length === 0) {
+    outline.row('Ports: <unset>');
+  } else {
+    outline.table('Ports', ['Name', 'Port', 'Protocol'], ports);
+  }
   const endpoints = slice.endpoints ?? [];
   if (endpoints.length === 0) {
     outline.row('Endpoints: <none>');
@@ -92,7 +101,9 @@ export const describeConfigMap: Describer<ConfigMap> = (configMap, outline) => {
   const { data, binaryData } = configMap;
   describeMetadata(outline, configMap);
   outline.row('').row('Data').row('====');
-  for (const [key, value] of sortedEntries(data)) outline.row(`${key}:`).row('----').row(value).row('');
+  for (const [key, value] of sortedEntries(data)) {
+    outline.row(`${key}:`).row('----').row(value).row('');
+  }
   outline.row('').row('BinaryData').row('====');
   for (const [key, value] of sortedEntries(binaryData)) {
     outline.row(`${key}: ${Buffer.from(value, 'base64').length} bytes`);
@@ -129,20 +140,25 @@ export const describeNamespace: Describer<Namespace> = async (namespace, outline
   describeTimedConditions(outline, namespace.status?.conditions);
   const quotas = await client.list(resources.resourcequotas, { namespace: name });
   outline.row('');
-  if (quotas.items.length === 0) outline.row('No resource quota.');
-  else outline.row('Resource Quotas');
+  if (quotas.items.length === 0) {
+    outline.row('No resource quota.');
+  } else {
+    outline.row('Resource Quotas');
+  }
   for (const quota of quotas.items) {
     const { metadata, status } = quota;
     const inner = outline.inner().field('Name', metadata?.name);
     describeScopes(inner, quota, '*');
     inner.row('Resource', 'Used', 'Hard').row('--------', '---', '---');
-    for (const [resource, hard] of sortedEntries(status?.hard))
+    for (const [resource, hard] of sortedEntries(status?.hard)) {
       inner.row(resource, status?.used?.[resource] ?? '0', hard);
+    }
   }
   const ranges = await client.list(resources.limitranges, { namespace: name });
   outline.row('');
-  if (ranges.items.length === 0) outline.row('No LimitRange resource.');
-  else {
+  if (ranges.items.length === 0) {
+    outline.row('No LimitRange resource.');
+  } else {
     outline.row('Resource Limits').inner(' ').rows(limitHeading, limitRows(ranges.items));
   }
 };

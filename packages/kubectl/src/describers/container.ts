@@ -26,7 +26,9 @@ export function describeContainers(
   statuses?: readonly ContainerStatus[],
 ): void {
   const isTemplate = pod === undefined;
-  if (containers === undefined || containers.length === 0) return;
+  if (containers === undefined || containers.length === 0) {
+    return;
+  }
   outline.row(`${label}:`);
   for (const container of containers) {
     const status = statuses?.find(({ name }) => name === container.name);
@@ -41,9 +43,13 @@ function describeContainer(
   status: ContainerStatus | undefined,
   pod: OwningPod,
 ): void {
-  if (status !== undefined) outline.field('Container ID', status.containerID ?? '');
+  if (status !== undefined) {
+    outline.field('Container ID', status.containerID ?? '');
+  }
   outline.field('Image', container.image ?? '');
-  if (status !== undefined) outline.field('Image ID', status.imageID);
+  if (status !== undefined) {
+    outline.field('Image ID', status.imageID);
+  }
   describePorts(outline, container);
   const seccomp = container.securityContext?.seccompProfile;
   outline.field('SeccompProfile', seccomp?.type).inner().field('LocalhostProfile', seccomp?.localhostProfile);
@@ -51,7 +57,9 @@ function describeContainer(
   describeCommandLine(outline, 'Args', container.args);
   if (status !== undefined) {
     describeState(outline, 'State', status.state);
-    if (status.lastState?.terminated !== undefined) describeState(outline, 'Last State', status.lastState);
+    if (status.lastState?.terminated !== undefined) {
+      describeState(outline, 'Last State', status.lastState);
+    }
     outline.field('Ready', status.ready ? 'True' : 'False').field('Restart Count', status.restartCount);
   }
   describeResources(outline, container.resources);
@@ -79,9 +87,13 @@ export function describeResources(outline: Outline, resources: ResourceRequireme
 }
 
 function describeCommandLine(outline: Outline, label: string, args: readonly string[] | undefined): void {
-  if (args === undefined || args.length === 0) return;
+  if (args === undefined || args.length === 0) {
+    return;
+  }
   outline.block(label, (inner) => {
-    for (const line of args.flatMap((arg) => arg.split('\n'))) inner.row(line);
+    for (const line of args.flatMap((arg) => arg.split('\n'))) {
+      inner.row(line);
+    }
   });
 }
 
@@ -99,7 +111,9 @@ function describeState(outline: Outline, label: string, state: ContainerState | 
       .field('Signal', signal)
       .field('Started', timeOrZeroText(startedAt))
       .field('Finished', timeOrZeroText(finishedAt));
-  } else outline.field(label, 'Waiting').inner().field('Reason', state?.waiting?.reason);
+  } else {
+    outline.field(label, 'Waiting').inner().field('Reason', state?.waiting?.reason);
+  }
 }
 
 export function describeAmounts(
@@ -108,14 +122,20 @@ export function describeAmounts(
   amounts: Readonly<Record<string, string>> | undefined,
 ): void {
   const entries = sortedEntries(amounts);
-  if (entries.length === 0) return;
+  if (entries.length === 0) {
+    return;
+  }
   outline.block(label, (inner) => {
-    for (const [name, amount] of entries) inner.field(name, amount);
+    for (const [name, amount] of entries) {
+      inner.field(name, amount);
+    }
   });
 }
 
 function probeText(probe: Probe | undefined): string | undefined {
-  if (probe === undefined) return undefined;
+  if (probe === undefined) {
+    return undefined;
+  }
   const { initialDelaySeconds = 0, timeoutSeconds = 1, periodSeconds = 10 } = probe;
   const { successThreshold = 1, failureThreshold = 3 } = probe;
   const times = `delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s successThreshold=${successThreshold} failureThreshold=${failureThreshold}`;
@@ -123,7 +143,9 @@ function probeText(probe: Probe | undefined): string | undefined {
 }
 
 function actionText({ httpGet, tcpSocket, exec, grpc }: Probe): string {
-  if (exec !== undefined) return `exec [${(exec.command ?? []).join(' ')}]`;
+  if (exec !== undefined) {
+    return `exec [${(exec.command ?? []).join(' ')}]`;
+  }
   if (httpGet !== undefined) {
     const { scheme = 'HTTP', host = '', port, path = '' } = httpGet;
     const address = `${host.includes(':') ? `[${host}]` : host}:${port}`;
@@ -131,7 +153,9 @@ function actionText({ httpGet, tcpSocket, exec, grpc }: Probe): string {
     const escaped = path.toWellFormed().replace(/[^\w$&+,/:;=@.~-]/gu, percentEncoded);
     return `http-get ${scheme.toLowerCase()}://${address}${/^[^/]/.test(path) ? '/' : ''}${escaped}`;
   }
-  if (tcpSocket !== undefined) return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port}`;
+  if (tcpSocket !== undefined) {
+    return `tcp-socket ${tcpSocket.host ?? ''}:${tcpSocket.port}`;
+  }
   return `grpc <pod>:${grpc?.port} ${grpc?.service ?? ''}`;
 }
 
@@ -156,7 +180,9 @@ function describeEnvironment(outline: Outline, container: Container, pod: Owning
     return;
   }
   outline.block('Environment', (inner) => {
-    for (const variable of container.env ?? []) describeVariable(inner, variable, container, pod);
+    for (const variable of container.env ?? []) {
+      describeVariable(inner, variable, container, pod);
+    }
   });
 }
 
@@ -170,7 +196,9 @@ function describeVariable(
   if (valueFrom === undefined) {
     const [first = '', ...more] = value.split('\n');
     outline.row(label, first);
-    for (const line of more) outline.row('', line);
+    for (const line of more) {
+      outline.row('', line);
+    }
   } else if (valueFrom.fieldRef !== undefined) {
     const { apiVersion = 'v1', fieldPath } = valueFrom.fieldRef;
     outline.row(label, `${fieldValue(pod, fieldPath)} (${apiVersion}:${fieldPath})`);
@@ -188,7 +216,9 @@ function describeVariable(
 
 /** kubectl resolves only the name and the namespace. */
 function fieldValue(pod: OwningPod, path: string): string {
-  if (path === 'metadata.name') return pod?.metadata?.name ?? '';
+  if (path === 'metadata.name') {
+    return pod?.metadata?.name ?? '';
+  }
   return path === 'metadata.namespace' ? (pod?.metadata?.namespace ?? '') : '';
 }
 
@@ -220,7 +250,9 @@ function describeMounts(outline: Outline, { volumeMounts = [] }: Container): voi
 }
 
 function describeDevices(outline: Outline, { volumeDevices = [], volumeMounts = [] }: Container): void {
-  if (volumeDevices.length === 0) return;
+  if (volumeDevices.length === 0) {
+    return;
+  }
   // kubectl repeats here that the container has no mounts.
   outline.row(volumeMounts.length === 0 ? 'Devices:\t<none>' : 'Devices:');
   for (const { devicePath, name } of volumeDevices.toSorted((a, b) => byBytes(a.devicePath, b.devicePath))) {

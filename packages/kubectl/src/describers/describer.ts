@@ -46,7 +46,9 @@ export function controllerText({ metadata }: ApiObject): string | undefined {
 
 /** The Conditions table of a workload. */
 export function describeConditions(outline: Outline, conditions: readonly AnyCondition[] | undefined): void {
-  if (conditions === undefined || conditions.length === 0) return;
+  if (conditions === undefined || conditions.length === 0) {
+    return;
+  }
   const rows = conditions.map(({ type, status, reason = '' }) => [`${type} `, status, reason]);
   outline.table('Conditions', ['Type', 'Status', 'Reason'], rows);
 }
@@ -60,7 +62,9 @@ export function describeTimedConditions(outline: Outline, conditions: readonly A
     reason,
     message,
   ]);
-  if (rows.length > 0) outline.table('Conditions', ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], rows);
+  if (rows.length > 0) {
+    outline.table('Conditions', ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], rows);
+  }
 }
 
 /** A map on one line: `a=1,b=2`. */
@@ -74,7 +78,9 @@ export function selectorOrNone(selector: LabelSelector | undefined): string {
 }
 
 export function booleanText(value: boolean | undefined): string {
-  if (value === undefined) return '<unset>';
+  if (value === undefined) {
+    return '<unset>';
+  }
   return value ? 'True' : 'False';
 }
 
@@ -86,7 +92,9 @@ export async function orRefusal<T>(request: Promise<T>): Promise<T | StatusError
   try {
     return await request;
   } catch (error) {
-    if (error instanceof StatusError && (error.reason === 'Forbidden' || error.reason === 'NotFound')) return error;
+    if (error instanceof StatusError && (error.reason === 'Forbidden' || error.reason === 'NotFound')) {
+      return error;
+    }
     throw error;
   }
 }

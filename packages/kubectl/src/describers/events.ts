@@ -35,20 +35,28 @@ async function listEvents(client: ApiClient, object: ApiObject): Promise<readonl
     const escaped = (value = ''): string => value.replace(/[\\,=]/g, '\\$&');
     const fieldSelector = fields.map(([key, value]) => `involvedObject.${key}=${escaped(value)}`).join(',');
     const list = await orRefusal(client.list(resources.events, { fieldSelector, ...(namespace && { namespace }) }));
-    if (!(list instanceof StatusError)) events.push(...list.items);
+    if (!(list instanceof StatusError)) {
+      events.push(...list.items);
+    }
   }
   return events;
 }
 
 /** A kubelet refers to its node by the name in place of the uid, and to a static pod by the uid of its manifest. */
 function uidsOf({ apiVersion, kind, metadata }: ApiObject): readonly (string | undefined)[] {
-  if (apiVersion === 'v1' && kind === 'Node') return [metadata?.uid, metadata?.name];
-  if (apiVersion === 'v1' && kind === 'Pod') return [metadata?.annotations?.[MIRROR] ?? metadata?.uid];
+  if (apiVersion === 'v1' && kind === 'Node') {
+    return [metadata?.uid, metadata?.name];
+  }
+  if (apiVersion === 'v1' && kind === 'Pod') {
+    return [metadata?.annotations?.[MIRROR] ?? metadata?.uid];
+  }
   return [metadata?.uid];
 }
 
 function ageText({ eventTime, firstTimestamp, lastTimestamp, series, count = 1 }: Event, nowMs: number): string {
   const first = since(eventTime ?? firstTimestamp, nowMs);
-  if (series) return `${since(series.lastObservedTime, nowMs)} (x${series.count} over ${first})`;
+  if (series) {
+    return `${since(series.lastObservedTime, nowMs)} (x${series.count} over ${first})`;
+  }
   return count > 1 ? `${since(lastTimestamp, nowMs)} (x${count} over ${first})` : first;
 }

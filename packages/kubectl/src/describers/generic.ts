@@ -23,23 +23,33 @@ export const describeGeneric: Describer = (object, outline) => {
 function describeFields(outline: Outline, fields: Readonly<Record<string, unknown>>, path: string): void {
   for (const [name, value] of sortedEntries(fields)) {
     const at = `${path}.${name}`;
-    if (skipped.has(at)) continue;
+    if (skipped.has(at)) {
+      continue;
+    }
     const label = labelOf(name);
     if (Array.isArray(value)) {
       outline.block(label, (inner) => {
         for (const item of value as readonly unknown[]) {
-          if (isObject(item)) describeFields(inner, item, at);
-          else inner.row(goText(item));
+          if (isObject(item)) {
+            describeFields(inner, item, at);
+          } else {
+            inner.row(goText(item));
+          }
         }
       });
-    } else if (isObject(value)) outline.block(label, (inner) => describeFields(inner, value, at));
-    else outline.field(label, goText(value));
+    } else if (isObject(value)) {
+      outline.block(label, (inner) => describeFields(inner, value, at));
+    } else {
+      outline.field(label, goText(value));
+    }
   }
 }
 
 /** `creationTimestamp` → `Creation Timestamp`. An abbreviation stays joined to the next word, as in `HTTPServer`. */
 export function labelOf(field: string): string {
-  if (/[^\p{L}-]/u.test(field)) return field;
+  if (/[^\p{L}-]/u.test(field)) {
+    return field;
+  }
   const parts = field.match(/\p{Lu}{3,}\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|-/gu) ?? [field];
   return parts
     .map((part) =>

@@ -40,10 +40,14 @@ const scopeMeanings: Readonly<Record<string, string>> = {
 
 export function describeScopes(outline: Outline, { spec }: ResourceQuota, bullet: string): void {
   const scopes = (spec?.scopes ?? []).toSorted();
-  if (scopes.length > 0) outline.field('Scopes', scopes.join(', '));
+  if (scopes.length > 0) {
+    outline.field('Scopes', scopes.join(', '));
+  }
   for (const scope of scopes) {
     const meaning = scopeMeanings[scope];
-    if (meaning !== undefined) outline.row(`${bullet} ${meaning}`);
+    if (meaning !== undefined) {
+      outline.row(`${bullet} ${meaning}`);
+    }
   }
 }
 

@@ -27,9 +27,11 @@ export const describeNetworkPolicy: Describer<NetworkPolicy> = (policy, outline)
     };
     for (const type of ['Ingress', 'Egress'] as const) {
       const { name } = directions[type];
-      if (policyTypes.includes(type))
+      if (policyTypes.includes(type)) {
         inner.block(`Allowing ${name} traffic`, (list) => describeRules(list, type, rules[type]));
-      else inner.row(`Not affecting ${name} traffic`);
+      } else {
+        inner.row(`Not affecting ${name} traffic`);
+      }
     }
     inner.row(`Policy Types: ${policyTypes.join(', ') || '<none>'}`);
   });
@@ -38,13 +40,25 @@ export const describeNetworkPolicy: Describer<NetworkPolicy> = (policy, outline)
 /** Each peer has a heading of its own: any one peer admits traffic, and the selectors of one peer must both match. */
 function describeRules(outline: Outline, type: keyof typeof directions, rules: readonly Rule[]): void {
   const { name, peerLabel, peerName } = directions[type];
-  if (rules.length === 0) outline.row(`<none> (Selected pods are isolated for ${name} connectivity)`);
+  if (rules.length === 0) {
+    outline.row(`<none> (Selected pods are isolated for ${name} connectivity)`);
+  }
   for (const [index, { ports = [], peers = [] }] of rules.entries()) {
-    if (index > 0) outline.row('----------');
-    if (ports.length === 0) outline.row('To Port: <any> (traffic allowed to all ports)');
-    for (const port of ports) outline.row(portText(port));
-    if (peers.length === 0) outline.row(`${peerLabel}: <any> (traffic not restricted by ${peerName})`);
-    for (const peer of peers) outline.block(peerLabel, (inner) => describePeer(inner, peer));
+    if (index > 0) {
+      outline.row('----------');
+    }
+    if (ports.length === 0) {
+      outline.row('To Port: <any> (traffic allowed to all ports)');
+    }
+    for (const port of ports) {
+      outline.row(portText(port));
+    }
+    if (peers.length === 0) {
+      outline.row(`${peerLabel}: <any> (traffic not restricted by ${peerName})`);
+    }
+    for (const peer of peers) {
+      outline.block(peerLabel, (inner) => describePeer(inner, peer));
+    }
   }
 }
 
@@ -53,9 +67,15 @@ function portText({ port = '<nil>', endPort, protocol = 'TCP' }: NetworkPolicyPo
 }
 
 function describePeer(outline: Outline, { namespaceSelector, podSelector, ipBlock }: NetworkPolicyPeer): void {
-  if (namespaceSelector !== undefined) outline.row(`NamespaceSelector: ${selectorOrNone(namespaceSelector)}`);
-  if (podSelector !== undefined) outline.row(`PodSelector: ${selectorOrNone(podSelector)}`);
-  if (ipBlock === undefined) return;
+  if (namespaceSelector !== undefined) {
+    outline.row(`NamespaceSelector: ${selectorOrNone(namespaceSelector)}`);
+  }
+  if (podSelector !== undefined) {
+    outline.row(`PodSelector: ${selectorOrNone(podSelector)}`);
+  }
+  if (ipBlock === undefined) {
+    return;
+  }
   outline.block('IPBlock', (inner) => {
     inner.row(`CIDR: ${ipBlock.cidr}`).row(`Except: ${(ipBlock.except ?? []).join(', ')}`);
   });

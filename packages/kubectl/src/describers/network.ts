@@ -59,7 +59,9 @@ export const describeIngress: Describer<Ingress> = async (ingress, outline, { cl
       table.inner().row('', `${path} `, await backendText(client, namespace, backend));
     }
   }
-  if (rules.length === 0) table.row('*', '*', defaultBackend);
+  if (rules.length === 0) {
+    table.row('*', '*', defaultBackend);
+  }
   outline.annotations('Annotations', metadata?.annotations);
 };
 
@@ -72,9 +74,13 @@ async function backendText(client: ApiClient, namespace: string, backend: Ingres
   const { name = '', number } = service.port ?? {};
   const text = `${service.name}:${number ?? name}`;
   const slices = await orRefusal(listSlices(client, namespace, service.name));
-  if (slices instanceof StatusError) return `${text} (<error: ${slices.message}>)`;
+  if (slices instanceof StatusError) {
+    return `${text} (<error: ${slices.message}>)`;
+  }
   const found = await orRefusal(client.get(resources.services, service.name, { namespace }));
-  if (found instanceof StatusError) return `${text} (<error: ${found.message}>)`;
+  if (found instanceof StatusError) {
+    return `${text} (<error: ${found.message}>)`;
+  }
   const port = found.spec?.ports?.findLast((each) =>
     number === undefined ? each.name === name : each.port === number,
   );
@@ -85,7 +91,9 @@ export const describeIngressClass: Describer<IngressClass> = (ingressClass, outl
   const { controller = '', parameters } = ingressClass.spec ?? {};
   outline.field('Name', ingressClass.metadata?.name);
   describeLabels(outline, ingressClass).field('Controller', controller);
-  if (parameters === undefined) return;
+  if (parameters === undefined) {
+    return;
+  }
   outline.block('Parameters', (inner) => {
     inner.field('APIGroup', parameters.apiGroup).field('Kind', parameters.kind).field('Name', parameters.name);
   });
@@ -95,14 +103,18 @@ export const describeServiceCidr: Describer<ServiceCIDR> = (range, outline) => {
   const conditions = range.status?.conditions ?? [];
   outline.field('Name', range.metadata?.name);
   describeLabels(outline, range).field('CIDRs', (range.spec?.cidrs ?? []).join(', '));
-  if (conditions.length > 0) describeTimedConditions(outline.row('Status:'), conditions);
+  if (conditions.length > 0) {
+    describeTimedConditions(outline.row('Status:'), conditions);
+  }
 };
 
 export const describeIpAddress: Describer<IPAddress> = (address, outline) => {
   outline.field('Name', address.metadata?.name);
   describeLabels(outline, address);
   const parent = address.spec?.parentRef;
-  if (parent === undefined) return;
+  if (parent === undefined) {
+    return;
+  }
   outline.block('Parent Reference', (inner) => {
     inner
       .field('Group', parent.group ?? '')

@@ -47,7 +47,9 @@ export const describeNode: Describer<Node> = async (node, outline, { client, now
     );
   }
   outline.block('Addresses', (inner) => {
-    for (const { type, address } of status?.addresses ?? []) inner.field(type, address);
+    for (const { type, address } of status?.addresses ?? []) {
+      inner.field(type, address);
+    }
   });
   describeAmounts(outline, 'Capacity', status?.capacity);
   describeAmounts(outline, 'Allocatable', status?.allocatable);

@@ -28,7 +28,9 @@ export class Outline {
 
   /** Writes `label: value`, or nothing if the value is undefined. */
   field(label: string, value: string | number | boolean | undefined): this {
-    if (value !== undefined) this.#lines.push(`${this.#indent}${label}:\t${value}`);
+    if (value !== undefined) {
+      this.#lines.push(`${this.#indent}${label}:\t${value}`);
+    }
     return this;
   }
 
@@ -51,7 +53,9 @@ export class Outline {
     const shown = sortedEntries(annotations).filter(([key]) => key !== LAST_APPLIED);
     const values = shown.flatMap(([key, value]) => {
       const text = value.replace(/\n$/, '');
-      if (key.length + text.length + 2 <= ANNOTATION_MAX && !text.includes('\n')) return [`${key}: ${text}`];
+      if (key.length + text.length + 2 <= ANNOTATION_MAX && !text.includes('\n')) {
+        return [`${key}: ${text}`];
+      }
       return [`${key}:`, ...text.split('\n').map((line) => `  ${shorten(line, ANNOTATION_MAX - 2)}`)];
     });
     return this.list(
@@ -75,7 +79,9 @@ export class Outline {
 
   /** Writes a table below its label, or `<none>` if there are no rows. */
   table(label: string, heading: readonly string[], rows: readonly (readonly (string | number)[])[]): this {
-    if (rows.length === 0) return this.field(label, '<none>');
+    if (rows.length === 0) {
+      return this.field(label, '<none>');
+    }
     return this.block(label, (inner) => {
       inner.rows(heading, rows);
     });
@@ -84,7 +90,9 @@ export class Outline {
   /** Writes a table without a label. */
   rows(heading: readonly string[], rows: readonly (readonly (string | number)[])[]): this {
     this.row(...heading).row(...heading.map((word) => '-'.repeat(word.length)));
-    for (const row of rows) this.row(...row);
+    for (const row of rows) {
+      this.row(...row);
+    }
     return this;
   }
 

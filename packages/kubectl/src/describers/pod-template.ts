@@ -14,7 +14,9 @@ export function describeTemplate(outline: Outline, template: PodTemplateSpec | u
     }
     const { metadata, spec } = template;
     inner.labels('Labels', metadata?.labels);
-    if (Object.keys(metadata?.annotations ?? {}).length > 0) inner.annotations('Annotations', metadata?.annotations);
+    if (Object.keys(metadata?.annotations ?? {}).length > 0) {
+      inner.annotations('Annotations', metadata?.annotations);
+    }
     inner.field('Service Account', spec?.serviceAccountName);
     describeContainers(inner, 'Init Containers', spec?.initContainers);
     describeContainers(inner, 'Containers', spec?.containers);
@@ -33,7 +35,9 @@ export function describeSpread(outline: Outline, constraints: readonly TopologyS
       const selector = labelSelector === undefined ? '' : ` for selector ${selectorOrNone(labelSelector)}`;
       return `${topologyKey}:${whenUnsatisfiable} when max skew ${maxSkew} is exceeded${selector}`;
     });
-  if (texts.length > 0) outline.list('Topology Spread Constraints', texts);
+  if (texts.length > 0) {
+    outline.list('Topology Spread Constraints', texts);
+  }
 }
 
 export function describeTolerations(outline: Outline, tolerations: readonly Toleration[] = []): void {
@@ -43,6 +47,8 @@ export function describeTolerations(outline: Outline, tolerations: readonly Tole
 
 function tolerationText({ key = '', operator, value = '', effect = '', tolerationSeconds }: Toleration): string {
   let text = `${key}${value === '' ? '' : `=${value}`}${effect === '' ? '' : `:${effect}`}`;
-  if (operator === 'Exists' && value === '') text += key !== '' || effect !== '' ? ' op=Exists' : 'op=Exists';
+  if (operator === 'Exists' && value === '') {
+    text += key !== '' || effect !== '' ? ' op=Exists' : 'op=Exists';
+  }
   return tolerationSeconds === undefined ? text : `${text} for ${tolerationSeconds}s`;
 }

@@ -25,13 +25,18 @@ export const describePod: Describer<Pod> = (pod, outline, { nowMs }) => {
     .field('LocalhostProfile', spec?.securityContext?.seccompProfile?.localhostProfile)
     .field('IP', status?.podIP ?? '');
   const ips = status?.podIPs ?? [];
-  if (ips.length === 0) outline.field('IPs', '<none>');
-  else {
+  if (ips.length === 0) {
+    outline.field('IPs', '<none>');
+  } else {
     outline.row('IPs:');
-    for (const { ip } of ips) outline.inner().field('IP', ip);
+    for (const { ip } of ips) {
+      outline.inner().field('IP', ip);
+    }
   }
   outline.field('Controlled By', controllerText(pod)).field('NominatedNodeName', status?.nominatedNodeName);
-  if (spec?.resources !== undefined) outline.block('Resources', (inner) => describeResources(inner, spec.resources));
+  if (spec?.resources !== undefined) {
+    outline.block('Resources', (inner) => describeResources(inner, spec.resources));
+  }
   describeContainers(outline, 'Init Containers', spec?.initContainers, pod, status?.initContainerStatuses);
   describeContainers(outline, 'Containers', spec?.containers, pod, status?.containerStatuses);
   describeContainers(
@@ -70,9 +75,13 @@ function describeReadiness(outline: Outline, { spec, status }: Pod): void {
       }
     });
   }
-  if (conditions.length === 0) return;
+  if (conditions.length === 0) {
+    return;
+  }
   outline.block('Conditions', (inner) => {
     inner.row('Type', 'Status');
-    for (const { type, status: value } of conditions) inner.row(`${type} `, `${value} `);
+    for (const { type, status: value } of conditions) {
+      inner.row(`${type} `, `${value} `);
+    }
   });
 }

@@ -16,11 +16,15 @@ export async function listSlices(
 
 /** The ready endpoints of a Service's port: the first few, and the number of others. */
 export function endpointsText(slices: readonly EndpointSlice[], portName: string): string {
-  if (slices.length === 0) return '<none>';
+  if (slices.length === 0) {
+    return '<none>';
+  }
   const all = slices.flatMap(({ ports, endpoints }) => {
     const ready = (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
     const addresses = ready.map(({ addresses: [first = ''] }) => first);
-    if (!ports?.length) return addresses;
+    if (!ports?.length) {
+      return addresses;
+    }
     const port = ports.find(({ name = '' }) => name === portName)?.port;
     return port === undefined ? [] : addresses.map((address) => formatHostPort(address, port));
   });

@@ -36,8 +36,12 @@ export const describeSigningRequest: Describer<CertificateSigningRequest> = (req
     .field('Common Name', subject.commonName)
     .field('Serial Number', subject.others?.get(SERIAL_NUMBER)?.at(-1) ?? '');
   listIfAny(inner, 'Organization', subject.organizations);
-  for (const [label, id] of Object.entries(otherAttributes)) listIfAny(inner, label, subject.others?.get(id));
-  if (Object.values(names).flat().length === 0) return;
+  for (const [label, id] of Object.entries(otherAttributes)) {
+    listIfAny(inner, label, subject.others?.get(id));
+  }
+  if (Object.values(names).flat().length === 0) {
+    return;
+  }
   outline.row('Subject Alternative Names:');
   listIfAny(inner, 'DNS Names', names.dnsNames);
   listIfAny(inner, 'Email Addresses', names.emailAddresses);
@@ -54,13 +58,19 @@ function parse(base64: string): CertificateRequest {
 }
 
 function listIfAny(outline: Outline, label: string, values: readonly string[] = []): void {
-  if (values.length > 0) outline.list(label, values);
+  if (values.length > 0) {
+    outline.list(label, values);
+  }
 }
 
 function statusText({ status }: CertificateSigningRequest): string {
   const types = (status?.conditions ?? []).map(({ type }) => type);
   const words = [['Denied', 'Approved'].find((type) => types.includes(type)) ?? 'Pending'];
-  if (types.includes('Failed')) words.push('Failed');
-  if (status?.certificate) words.push('Issued');
+  if (types.includes('Failed')) {
+    words.push('Failed');
+  }
+  if (status?.certificate) {
+    words.push('Issued');
+  }
   return words.join(',');
 }

@@ -46,7 +46,9 @@ export const describeClaim: Describer<PersistentVolumeClaim> = async (claim, out
   const users = items.filter((pod) => usesClaim(pod, claim)).map((pod) => pod.metadata.name);
   outline.list('Used By', users.sort());
   const conditions = status?.conditions ?? [];
-  if (conditions.length === 0) return;
+  if (conditions.length === 0) {
+    return;
+  }
   outline.block('Conditions', (inner) => {
     inner.row('Type', 'Status', 'LastProbeTime', 'LastTransitionTime', 'Reason', 'Message');
     inner.row('----', '------', '-----------------', '------------------', '------', '-------');
@@ -82,7 +84,9 @@ function describeClaimedStorage(outline: Outline, { spec, status }: PersistentVo
     .field('Access Modes', isBound ? modesText(status?.accessModes) : '')
     .field('VolumeMode', spec?.volumeMode);
   const source = spec?.dataSource;
-  if (source === undefined) return;
+  if (source === undefined) {
+    return;
+  }
   outline.block('DataSource', (inner) => {
     inner
       .field('APIGroup', source.apiGroup ?? undefined)
@@ -111,7 +115,9 @@ export const describeVolume: Describer<PersistentVolume> = (volume, outline, { n
     describeTerms(outline.inner(), 'Required Terms', requirements);
   }
   outline.field('Message', status?.message ?? '').row('Source:');
-  if (!describeSource(outline.inner('    '), spec, 'persistentVolume')) outline.inner().row('<unknown>');
+  if (!describeSource(outline.inner('    '), spec, 'persistentVolume')) {
+    outline.inner().row('<unknown>');
+  }
 };
 
 interface Requirement {
@@ -125,7 +131,9 @@ function describeTerms(outline: Outline, label: string, terms: readonly (readonl
   const text = ({ key, operator = 'In', values = [] }: Requirement): string =>
     `${key} ${operator.toLowerCase()}${values.length === 0 ? '' : ` [${values.join(', ')}]`}`;
   outline.field(label, terms.length === 0 ? '<none>' : '');
-  for (const [index, term] of terms.entries()) outline.inner().list(`Term ${index}`, term.map(text));
+  for (const [index, term] of terms.entries()) {
+    outline.inner().list(`Term ${index}`, term.map(text));
+  }
 }
 
 export const describeStorageClass: Describer<StorageClass> = (storageClass, outline) => {
@@ -138,14 +146,19 @@ export const describeStorageClass: Describer<StorageClass> = (storageClass, outl
     .field('Provisioner', storageClass.provisioner)
     .field('Parameters', pairsText(storageClass.parameters))
     .field('AllowVolumeExpansion', booleanText(storageClass.allowVolumeExpansion));
-  if (mountOptions.length === 0) outline.field('MountOptions', '<none>');
-  else {
+  if (mountOptions.length === 0) {
+    outline.field('MountOptions', '<none>');
+  } else {
     outline.block('MountOptions', (inner) => {
-      for (const option of mountOptions) inner.row(option);
+      for (const option of mountOptions) {
+        inner.row(option);
+      }
     });
   }
   outline.field('ReclaimPolicy', storageClass.reclaimPolicy).field('VolumeBindingMode', storageClass.volumeBindingMode);
-  if (allowedTopologies === undefined) return;
+  if (allowedTopologies === undefined) {
+    return;
+  }
   const terms = allowedTopologies.map(({ matchLabelExpressions = [] }) => matchLabelExpressions);
   describeTerms(outline, 'AllowedTopologies', terms);
 };
@@ -163,13 +176,19 @@ export const describeCsiNode: Describer<CSINode> = (node, outline) => {
   outline.field('Name', node.metadata?.name);
   describeLabels(outline, node).field('CreationTimestamp', timeText(node.metadata?.creationTimestamp)).row('Spec:');
   const drivers = node.spec.drivers ?? [];
-  if (drivers.length === 0) return;
+  if (drivers.length === 0) {
+    return;
+  }
   outline.inner().block('Drivers', (list) => {
     for (const { name, nodeID, allocatable, topologyKeys } of drivers) {
       list.block(name, (inner) => {
         inner.field('Node ID', nodeID);
-        if (allocatable?.count !== undefined) inner.row('Allocatables:').inner().field('Count', allocatable.count);
-        if (topologyKeys?.length) inner.field('Topology Keys', goText(topologyKeys));
+        if (allocatable?.count !== undefined) {
+          inner.row('Allocatables:').inner().field('Count', allocatable.count);
+        }
+        if (topologyKeys?.length) {
+          inner.field('Topology Keys', goText(topologyKeys));
+        }
       });
     }
   });

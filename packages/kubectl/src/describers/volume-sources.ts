@@ -226,26 +226,35 @@ const layouts: Layouts = {
 export function describeSource(outline: Outline, volume: Volume | PersistentVolumeSpec, holder: Holder): boolean {
   const sources = volume as Sources;
   const name = (Object.keys(layouts) as (keyof Sources)[]).find((each) => sources[each] !== undefined);
-  if (name === undefined) return false;
+  if (name === undefined) {
+    return false;
+  }
   const [type, fieldsOf] = layouts[name] as readonly [string, (source: unknown, holder: Holder) => Fields];
   outline.field('Type', type);
   for (const [label, value] of Object.entries(fieldsOf(sources[name], holder))) {
     // kubectl leaves out this label's colon.
-    if (label === 'ISCSIInterface') outline.row(label, String(value));
-    else outline.field(label, value);
+    if (label === 'ISCSIInterface') {
+      outline.row(label, String(value));
+    } else {
+      outline.field(label, value);
+    }
   }
   if (sources.csi !== undefined) {
     const attributes = sortedEntries(sources.csi.volumeAttributes);
     const [first, ...more] = attributes.map(([key, value]) => shorten(`${key}=${value}`, ATTRIBUTE_MAX));
     outline.field('VolumeAttributes', first === undefined ? '<none>' : `    ${first}`);
-    for (const line of more) outline.inner('    ').row('', `    ${line}`);
+    for (const line of more) {
+      outline.inner('    ').row('', `    ${line}`);
+    }
   }
   return true;
 }
 
 /** As Go prints the reference. */
 function secretText(reference: SecretReference | undefined, holder: Holder): string {
-  if (reference === undefined) return 'nil';
+  if (reference === undefined) {
+    return 'nil';
+  }
   const { name = '', namespace = '' } = reference;
   return holder === 'pod'
     ? `&LocalObjectReference{Name:${name},}`

@@ -13,15 +13,21 @@ export function describeVolumes(outline: Outline, volumes: readonly Volume[] | u
     const { name, projected, downwardAPI, ephemeral } = volume;
     outline.inner(isTemplate ? ' ' : '  ').row(`${name}:`);
     const inner = outline.inner(isTemplate ? '  ' : '    ');
-    if (projected !== undefined) describeProjected(inner, projected);
-    else if (downwardAPI !== undefined) describeDownwardApi(inner, downwardAPI);
-    else if (ephemeral !== undefined) {
+    if (projected !== undefined) {
+      describeProjected(inner, projected);
+    } else if (downwardAPI !== undefined) {
+      describeDownwardApi(inner, downwardAPI);
+    } else if (ephemeral !== undefined) {
       inner.field(
         'Type',
         'EphemeralVolume (an inline specification for a volume that gets created and deleted with the pod)',
       );
-      if (ephemeral.volumeClaimTemplate !== undefined) describeClaimTemplate(inner, ephemeral.volumeClaimTemplate);
-    } else if (!describeSource(inner, volume, 'pod')) outline.inner(isTemplate ? '' : '  ').row('<unknown>');
+      if (ephemeral.volumeClaimTemplate !== undefined) {
+        describeClaimTemplate(inner, ephemeral.volumeClaimTemplate);
+      }
+    } else if (!describeSource(inner, volume, 'pod')) {
+      outline.inner(isTemplate ? '' : '  ').row('<unknown>');
+    }
   }
 }
 
@@ -36,10 +42,11 @@ function describeDownwardApi(outline: Outline, { items = [] }: DownwardAPIVolume
 function describeProjected(outline: Outline, { sources = [] }: ProjectedVolumeSource): void {
   outline.field('Type', 'Projected (a volume that contains injected data from multiple sources)');
   for (const { secret, configMap, downwardAPI, serviceAccountToken } of sources) {
-    if (secret !== undefined)
+    if (secret !== undefined) {
       outline.field('SecretName', secret.name ?? '').field('Optional', secret.optional === true);
-    else if (downwardAPI !== undefined) outline.field('DownwardAPI', true);
-    else if (configMap !== undefined) {
+    } else if (downwardAPI !== undefined) {
+      outline.field('DownwardAPI', true);
+    } else if (configMap !== undefined) {
       outline.field('ConfigMapName', configMap.name ?? '').field('Optional', configMap.optional === true);
     } else if (serviceAccountToken !== undefined) {
       outline.field('TokenExpirationSeconds', serviceAccountToken.expirationSeconds ?? 3600);

@@ -63,7 +63,9 @@ export const describeDeployment: Describer<Deployment> = async (deployment, outl
     }),
   );
   const owned = sets instanceof StatusError ? [] : sets.items.filter((set) => isControlledBy(set, deployment));
-  if (owned.length === 0) return;
+  if (owned.length === 0) {
+    return;
+  }
   const byAge = owned.toSorted((a, b) =>
     byBytes(a.metadata.creationTimestamp ?? '', b.metadata.creationTimestamp ?? ''),
   );
@@ -143,8 +145,9 @@ export const describeStatefulSet: Describer<StatefulSet> = async (statefulSet, o
   outline.field('Pods Status', await podsStatus(client, metadata, spec?.selector));
   describeTemplate(outline, spec?.template);
   const claims = spec?.volumeClaimTemplates ?? [];
-  if (claims.length === 0) outline.field('Volume Claims', '<none>');
-  else {
+  if (claims.length === 0) {
+    outline.field('Volume Claims', '<none>');
+  } else {
     outline.block('Volume Claims', (inner) => {
       for (const claim of claims) {
         inner
@@ -175,12 +178,15 @@ export const describeJob: Describer<Job> = (job, outline) => {
   if (status?.startTime !== undefined && status.completionTime !== undefined) {
     outline.field('Duration', humanDuration(Date.parse(status.completionTime) - Date.parse(status.startTime)));
   }
-  if (spec?.activeDeadlineSeconds !== undefined)
+  if (spec?.activeDeadlineSeconds !== undefined) {
     outline.field('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
+  }
   const { active = 0, ready, succeeded = 0, failed = 0 } = status ?? {};
   const running = ready === undefined ? `${active} Active` : `${active} Active (${ready} Ready)`;
   outline.field('Pods Statuses', `${running} / ${succeeded} Succeeded / ${failed} Failed`);
-  if (spec?.completionMode === 'Indexed') outline.field('Completed Indexes', indexesText(status?.completedIndexes));
+  if (spec?.completionMode === 'Indexed') {
+    outline.field('Completed Indexes', indexesText(status?.completedIndexes));
+  }
   describeTemplate(outline, spec?.template);
 };
 
@@ -201,8 +207,9 @@ export const describeCronJob: Describer<CronJob> = (cronJob, outline) => {
     .field('Selector', job?.selector === undefined ? '<unset>' : selectorOrNone(job.selector))
     .field('Parallelism', job?.parallelism ?? '<unset>')
     .field('Completions', job?.completions ?? '<unset>');
-  if (job?.activeDeadlineSeconds !== undefined)
+  if (job?.activeDeadlineSeconds !== undefined) {
     outline.field('Active Deadline Seconds', `${job.activeDeadlineSeconds}s`);
+  }
   describeTemplate(outline, job?.template);
   outline
     .field('Last Schedule Time', timeText(status?.lastScheduleTime) ?? '<unset>')
@@ -221,7 +228,9 @@ async function podsStatus(
       labelSelector: selectorText(selector),
     }),
   );
-  if (pods instanceof StatusError) return `error in fetching pods: ${pods.message}`;
+  if (pods instanceof StatusError) {
+    return `error in fetching pods: ${pods.message}`;
+  }
   const owned = pods.items.filter((pod) => controllerOf(pod.metadata)?.uid === metadata?.uid);
   const count = (phase: string): number => owned.filter(({ status }) => status?.phase === phase).length;
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;

@@ -23,7 +23,9 @@ export function serverErrorText(error: ServerError, action?: string): string {
         ? (cause.message ?? '')
         : `${cause.field}: ${cause.message ?? ''}`,
     );
-    if (causes.length === 0) return `${subject} is invalid`;
+    if (causes.length === 0) {
+      return `${subject} is invalid`;
+    }
     return causes.length === 1
       ? `${subject} is invalid: ${causes[0]}`
       : `${subject} is invalid: \n${causes.map((cause) => `* ${cause}`).join('\n')}`;
@@ -35,14 +37,20 @@ export function serverErrorText(error: ServerError, action?: string): string {
 function standardText(error: ServerError, action: string | undefined): string {
   const { reason = '', message = error.message } = error.status ?? {};
   const text = action === undefined ? message : `error ${action}: ${message}`;
-  if (reason === 'Unauthorized') return `error: You must be logged in to the server (${text})`;
+  if (reason === 'Unauthorized') {
+    return `error: You must be logged in to the server (${text})`;
+  }
   return `Error from server${reason === '' || reason === 'Unknown' ? '' : ` (${reason})`}: ${text}`;
 }
 
 /** Formats any error of a command, in one or more lines. */
 export function errorText(error: unknown, action?: string): string {
-  if (isServerError(error)) return serverErrorText(error, action);
-  if (error instanceof CommandError) return error.text;
+  if (isServerError(error)) {
+    return serverErrorText(error, action);
+  }
+  if (error instanceof CommandError) {
+    return error.text;
+  }
   return `error: ${describeError(error)}`;
 }
 

@@ -39,7 +39,9 @@ export const isUnreachable = (error: unknown): boolean => hasCode(error, ...unre
 
 /** The Unix socket path of a failed connection. Only Docker engines are reached through Unix sockets. */
 export function unixSocketOf(error: unknown): string | undefined {
-  if (!(error instanceof Error && 'address' in error && 'syscall' in error)) return undefined;
+  if (!(error instanceof Error && 'address' in error && 'syscall' in error)) {
+    return undefined;
+  }
   const { address, syscall } = error;
   return syscall === 'connect' && typeof address === 'string' && address.startsWith('/') ? address : undefined;
 }

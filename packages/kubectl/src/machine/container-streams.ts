@@ -12,13 +12,21 @@ export const streamContainer: Interaction['streamContainer'] = async (session, r
   }
   const tty = isTerminal && request.stdin;
   const query = new URLSearchParams({ container: request.container, stdout: 'true', stderr: String(!tty) });
-  for (const arg of request.command) query.append('command', arg);
-  if (request.stdin) query.set('stdin', 'true');
-  if (tty) query.set('tty', 'true');
+  for (const arg of request.command) {
+    query.append('command', arg);
+  }
+  if (request.stdin) {
+    query.set('stdin', 'true');
+  }
+  if (tty) {
+    query.set('tty', 'true');
+  }
   const path = `${objectPath(resources.pods, name, namespace, request.kind)}?${query}`;
   const detachKeys = request.kind === 'attach' ? request.detachKeys || DEFAULT_DETACH_KEYS : undefined;
   const code = await runRemote(session, path, { stdin: request.stdin, tty, detachKeys });
-  if (request.kind === 'attach' && tty && !request.quiet) session.terminal.out(howToResume(request));
+  if (request.kind === 'attach' && tty && !request.quiet) {
+    session.terminal.out(howToResume(request));
+  }
   return code;
 };
 

@@ -8,8 +8,11 @@ import { download } from './download.ts';
 async function serve(): Promise<string> {
   const locations = { '/moved': 'http://files.test/web.yaml?v=1', '/loop': '/loop' };
   const server = createServer(({ url = '' }, response) => {
-    if (url in locations) response.writeHead(302, { location: locations[url] });
-    else if (url === '/missing') response.writeHead(404);
+    if (url in locations) {
+      response.writeHead(302, { location: locations[url] });
+    } else if (url === '/missing') {
+      response.writeHead(404);
+    }
     response.end(url);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

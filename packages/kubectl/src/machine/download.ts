@@ -18,8 +18,12 @@ export async function download(address: string, environment: Environment): Promi
     const { status, next, body } = await get(url, environment).catch((cause: unknown) => {
       throw new CommandError(`${failure}: ${describeError(cause)}`, { cause });
     });
-    if (status === 200) return body;
-    if (next === undefined) throw new CommandError(`${failure}, server reported ${status} ${STATUS_CODES[status]}`);
+    if (status === 200) {
+      return body;
+    }
+    if (next === undefined) {
+      throw new CommandError(`${failure}, server reported ${status} ${STATUS_CODES[status]}`);
+    }
     url = next;
   }
   throw new CommandError(`${failure}: stopped after ${REDIRECTS_MAX} redirects`);

@@ -16,8 +16,12 @@ export function openEditedFile({ environment }: Context, name: string): EditedFi
       writeFileSync(file, text, { mode: 0o600 });
       // Run through the shell, because $EDITOR may contain flags.
       const { status, error } = spawnSync('/bin/sh', ['-c', `${editor} "$0"`, file], { stdio: 'inherit' });
-      if (error !== undefined) throw new CommandError(`unable to launch the editor "${editor}"`, { cause: error });
-      if (status !== 0) throw new CommandError(`there was a problem with the editor "${editor}"`);
+      if (error !== undefined) {
+        throw new CommandError(`unable to launch the editor "${editor}"`, { cause: error });
+      }
+      if (status !== 0) {
+        throw new CommandError(`there was a problem with the editor "${editor}"`);
+      }
       return decodeText(readFileSync(file));
     },
     keep: () => file,

@@ -12,13 +12,16 @@ const NO_KUBECTL = 'Go templates need kubectl, which is not on the PATH: install
 export function buildKustomization(target: string): Buffer {
   const argument = target.startsWith('-') ? resolve(target) : target;
   const built = run('kustomize', ['build', argument]) ?? run('kubectl', ['kustomize', argument]);
-  if (built === undefined)
+  if (built === undefined) {
     throw new CommandError('-k needs kustomize or kubectl, and neither is on the PATH: install one');
+  }
   return built;
 }
 
 export function goTemplate(template: string): (document: object) => string {
-  if (findProgram('kubectl') === undefined) throw new CommandError(NO_KUBECTL);
+  if (findProgram('kubectl') === undefined) {
+    throw new CommandError(NO_KUBECTL);
+  }
   return (document) => fillGoTemplate(template, document);
 }
 
@@ -32,16 +35,22 @@ function fillGoTemplate(template: string, document: object): string {
     [...args, `--output=go-template=${template}`],
     JSON.stringify({ ...rest, listItems: items }),
   );
-  if (text === undefined) throw new CommandError(NO_KUBECTL);
+  if (text === undefined) {
+    throw new CommandError(NO_KUBECTL);
+  }
   return text.toString('utf8');
 }
 
 /** @returns undefined if the program is not installed */
 function run(program: string, args: readonly string[], input = ''): Buffer | undefined {
   const file = findProgram(program);
-  if (file === undefined) return undefined;
+  if (file === undefined) {
+    return undefined;
+  }
   const { error, status, stdout, stderr } = spawnSync(file, args, { input, maxBuffer: OUTPUT_BYTES_MAX });
-  if (status === 0) return stdout;
+  if (status === 0) {
+    return stdout;
+  }
   const message = stderr
     ?.toString('utf8')
     .trim()

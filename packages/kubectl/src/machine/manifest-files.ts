@@ -25,25 +25,37 @@ export async function readSource(
   recursive: boolean,
   environment: Context['environment'] = {},
 ): Promise<readonly (readonly [string, Source])[]> {
-  if (typeof path !== 'string') return [[path.kustomization, buildKustomization(path.kustomization)]];
-  if (path === '-') return [['STDIN', await buffer(process.stdin)]];
-  if (/^https?:\/\//.test(path)) return [[path, await download(path, environment)]];
+  if (typeof path !== 'string') {
+    return [[path.kustomization, buildKustomization(path.kustomization)]];
+  }
+  if (path === '-') {
+    return [['STDIN', await buffer(process.stdin)]];
+  }
+  if (/^https?:\/\//.test(path)) {
+    return [[path, await download(path, environment)]];
+  }
   const matches = existsSync(path) ? [] : globSync(path).sort();
   return (matches.length === 0 ? [path] : matches).flatMap((match) => readFiles(match, recursive));
 }
 
 function readFiles(path: string, recursive: boolean): readonly (readonly [string, Source])[] {
   const found = statSync(path, { throwIfNoEntry: false });
-  if (found === undefined) throw new CommandError(`the path "${path}" does not exist`);
+  if (found === undefined) {
+    throw new CommandError(`the path "${path}" does not exist`);
+  }
   try {
-    if (!found.isDirectory()) return [[path, readFileSync(path)]];
+    if (!found.isDirectory()) {
+      return [[path, readFileSync(path)]];
+    }
     const files = manifestsIn(path, recursive);
     if (files.length === 0) {
       throw new CommandError(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
     }
     return files.map((file) => [file, readFileSync(file)] as const);
   } catch (cause) {
-    if (cause instanceof CommandError) throw cause;
+    if (cause instanceof CommandError) {
+      throw cause;
+    }
     throw new CommandError(`the path "${path}" cannot be read: ${describeError(cause)}`, { cause });
   }
 }
@@ -54,7 +66,9 @@ function manifestsIn(folder: string, recursive: boolean): readonly string[] {
     .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))
     .flatMap((entry) => {
       const path = join(folder, entry.name);
-      if (entry.isDirectory()) return recursive ? manifestsIn(path, true) : [];
+      if (entry.isDirectory()) {
+        return recursive ? manifestsIn(path, true) : [];
+      }
       return EXTENSIONS.has(extname(entry.name)) ? [path] : [];
     });
 }

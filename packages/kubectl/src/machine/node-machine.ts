@@ -11,7 +11,9 @@ export const nodeMachine: Machine = {
   connect: async (context, flags) => (await import('./connect.ts')).connect(context, flags),
   readFile: readFlagFile,
   filesIn(path) {
-    if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return undefined;
+    if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) {
+      return undefined;
+    }
     const files = readdirSync(path, { withFileTypes: true }).filter((entry) => entry.isFile());
     return files.map(({ name }) => ({ name, path: join(path, name) }));
   },
@@ -19,7 +21,9 @@ export const nodeMachine: Machine = {
   readStdin: async () => (await import('node:stream/consumers')).buffer(process.stdin),
   async readLine() {
     const { createInterface } = await import('node:readline');
-    for await (const line of createInterface({ input: process.stdin })) return line;
+    for await (const line of createInterface({ input: process.stdin })) {
+      return line;
+    }
     return undefined;
   },
   goTemplate,

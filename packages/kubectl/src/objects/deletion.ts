@@ -27,8 +27,9 @@ export function deleteOptions(flags: DeletionFlags & { readonly now?: boolean })
     throw new CommandError(`invalid cascade value (${flags.cascade}). Must be "background", "foreground", or "orphan"`);
   }
   const gracePeriod = parseInteger('--grace-period', flags.gracePeriod);
-  if (flags.now === true && gracePeriod >= 0)
+  if (flags.now === true && gracePeriod >= 0) {
     throw new CommandError('--now and --grace-period cannot be specified together');
+  }
   const seconds = flags.now === true ? 1 : gracePeriod;
   // Zero requires --force. Without it, send 1, so that the kubelet still confirms the termination.
   const sent = seconds === 0 && flags.force !== true ? 1 : seconds;
@@ -60,10 +61,14 @@ export async function waitUntilGone(
   const isGone = (object: ApiObject | undefined): boolean =>
     object === undefined || (target.uid !== undefined && object.metadata?.uid !== target.uid);
   try {
-    if (isGone(await unlessNotFound(fetchTarget(session, target)))) return;
+    if (isGone(await unlessNotFound(fetchTarget(session, target)))) {
+      return;
+    }
   } catch (error) {
     // A user who may delete an object, but not read it, cannot wait.
-    if (isForbidden(error)) return;
+    if (isForbidden(error)) {
+      return;
+    }
     throw error;
   }
   await watchUntil(session, target, { untilMs, awaited: conditionOn(target) }, isGone);

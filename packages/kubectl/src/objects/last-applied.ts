@@ -18,8 +18,12 @@ export function withLastApplied(manifest: ApiObject): ApiObject {
 
 /** A null in an applied manifest deletes a field, so a new object is created without those fields. */
 export function withoutNullFields<T>(value: T): T {
-  if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value)) return value.map(withoutNullFields) as T;
+  if (typeof value !== 'object' || value === null) {
+    return value;
+  }
+  if (Array.isArray(value)) {
+    return value.map(withoutNullFields) as T;
+  }
   const fields = Object.entries(value).filter(([, field]) => field !== null);
   return Object.fromEntries(fields.map(([key, field]) => [key, withoutNullFields(field)])) as T;
 }
@@ -27,7 +31,9 @@ export function withoutNullFields<T>(value: T): T {
 /** The parsed annotation; undefined if the object was never applied. */
 export function lastAppliedOf(live: ApiObject): Readonly<Record<string, unknown>> | undefined {
   const text = live.metadata?.annotations?.[LAST_APPLIED];
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   try {
     return parseJson(text) as Readonly<Record<string, unknown>>;
   } catch (cause) {

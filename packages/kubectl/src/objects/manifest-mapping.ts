@@ -22,9 +22,13 @@ export interface MappedObject {
  */
 export async function mapManifest(session: Session, object: ApiObject, source?: string): Promise<MappedObject> {
   const resource = await session.discovery.ofObject(object, source);
-  if (session.isLocal) return { resource, namespace: undefined, object };
+  if (session.isLocal) {
+    return { resource, namespace: undefined, object };
+  }
   const { namespace: written, ...metadata } = object.metadata ?? {};
-  if (!resource.namespaced) return { resource, namespace: undefined, object: { ...object, metadata } };
+  if (!resource.namespaced) {
+    return { resource, namespace: undefined, object: { ...object, metadata } };
+  }
   const declared = written || undefined;
   if (session.namespaceGiven && declared !== undefined && declared !== session.namespace) {
     throw new CommandError(
@@ -50,7 +54,9 @@ export async function selectManifests(
   { machine, environment }: Context,
   flags: FileFlags & SelectorFlags,
 ): Promise<readonly Manifest[]> {
-  if (flags.filename === undefined) throw new CommandError('must specify one of -f and -k');
+  if (flags.filename === undefined) {
+    throw new CommandError('must specify one of -f and -k');
+  }
   const selector = parseSelector(flags.selector ?? '');
   const manifests = await loadManifests(machine, flags.filename, flags.recursive, environment);
   return manifests.filter(({ object }) => labelsMatch(selector, object.metadata?.labels));
@@ -65,7 +71,9 @@ export async function mapManifests(
   const all: (MappedObject & Manifest)[] = [];
   for (const { object, source } of manifests) {
     const mapped = await errors.attempt(() => mapManifest(session, object, source));
-    if (mapped !== undefined) all.push({ ...mapped, source });
+    if (mapped !== undefined) {
+      all.push({ ...mapped, source });
+    }
   }
   return all;
 }
@@ -74,13 +82,17 @@ export function parseSelector(text: string): LabelFilter {
   try {
     return parseLabelSelector(text);
   } catch (cause) {
-    if (!(cause instanceof SelectorError)) throw cause;
+    if (!(cause instanceof SelectorError)) {
+      throw cause;
+    }
     throw new CommandError(`the provided selector "${text}" is not valid: ${cause.message}`, { cause });
   }
 }
 
 export function nameOf({ metadata }: ApiObject): string {
-  if (metadata?.name) return metadata.name;
+  if (metadata?.name) {
+    return metadata.name;
+  }
   const prefix = metadata?.generateName;
   throw new CommandError(
     prefix === undefined

@@ -21,18 +21,23 @@ export async function loadManifests(
   recursive = false,
   environment: Context['environment'] = {},
 ): Promise<readonly Manifest[]> {
-  if (paths.some((path) => typeof path !== 'string') && (paths.length > 1 || recursive))
+  if (paths.some((path) => typeof path !== 'string') && (paths.length > 1 || recursive)) {
     throw new CommandError(
       paths.length > 1 ? 'only one of -f or -k can be specified' : "the -k flag can't be used with -f or -R",
     );
+  }
   const manifests: Manifest[] = [];
   const errors: CommandError[] = [];
   for (const path of paths) {
     for (const [source, content] of await files.readSource(path, recursive, environment)) {
       try {
-        for (const object of parseManifest(content, source)) manifests.push({ object, source });
+        for (const object of parseManifest(content, source)) {
+          manifests.push({ object, source });
+        }
       } catch (error) {
-        if (!(error instanceof CommandError)) throw error;
+        if (!(error instanceof CommandError)) {
+          throw error;
+        }
         errors.push(error);
       }
     }
@@ -40,7 +45,9 @@ export async function loadManifests(
   if (errors.length > 1) {
     throw new CommandError(errors.map(({ message }) => message).join('\n'), { plain: true });
   }
-  if (errors[0] !== undefined) throw errors[0];
+  if (errors[0] !== undefined) {
+    throw errors[0];
+  }
   return manifests;
 }
 
@@ -72,8 +79,9 @@ function flatten(document: unknown, source: string): readonly ApiObject[] {
   // kubectl treats any object with `items` as a list. The items of a typed list may omit apiVersion and kind.
   if (items !== null && !Array.isArray(items)) {
     const problem = metadataProblem(object.metadata);
-    if (problem !== undefined)
+    if (problem !== undefined) {
       throw new CommandError(`unable to decode "${source}": json: cannot unmarshal ${problem}`);
+    }
     return [object];
   }
   const isUntyped = (item: unknown): item is object =>

@@ -66,9 +66,15 @@ export function patchLocally<T extends ApiObject>(object: T, { type, body }: Pat
   const patch = body as Json;
   const schema = schemaOf(object);
   try {
-    if (type === 'json') return applyJsonPatch(original, patch) as T;
-    if (type === 'merge') return applyMergePatch(original, patch) as T;
-    if (schema !== undefined) return applyStrategicMerge(original, patch, patchMeta(schema)) as Json as T;
+    if (type === 'json') {
+      return applyJsonPatch(original, patch) as T;
+    }
+    if (type === 'merge') {
+      return applyMergePatch(original, patch) as T;
+    }
+    if (schema !== undefined) {
+      return applyStrategicMerge(original, patch, patchMeta(schema)) as Json as T;
+    }
   } catch (cause) {
     throw cause instanceof PatchError ? new CommandError(cause.message, { cause }) : cause;
   }
@@ -77,8 +83,9 @@ export function patchLocally<T extends ApiObject>(object: T, { type, body }: Pat
 
 export function parsePatch(flag: string, typeName: string, text: string): Patch {
   const type = typeName.toLowerCase();
-  if (type !== 'json' && type !== 'merge' && type !== 'strategic')
+  if (type !== 'json' && type !== 'merge' && type !== 'strategic') {
     throw new CommandError(`${flag} must be one of [json merge strategic], not "${typeName}"`);
+  }
   try {
     return { type, body: readDocuments(text)[0] ?? {} };
   } catch (cause) {
@@ -93,8 +100,12 @@ export function overridden<T extends ApiObject>(object: T, { overrides, override
 /** The object as kubectl has it in Go's types: with zero values such as `resources: {}`, and canonical quantities. */
 export function typed<T extends ApiObject>(object: T): T {
   const schema = schemaOf(object);
-  if (schema === undefined) return object;
+  if (schema === undefined) {
+    return object;
+  }
   const decoded = decodeObject(schema, privateCopy(object as ApiObject as Json), { fieldValidation: 'Ignore' });
-  if (decoded.error !== undefined) throw new CommandError(decoded.error);
+  if (decoded.error !== undefined) {
+    throw new CommandError(decoded.error);
+  }
   return decoded.object as T;
 }

@@ -24,21 +24,29 @@ export async function parseSelection(args: readonly string[], discovery: Discove
     throw new CommandError('You must specify the type of resource, for example: pods, deployment/web, all');
   }
   const slashed = args.filter((argument) => argument.includes('/'));
-  if (slashed.length === args.length) return Promise.all(args.map((argument) => parseTypeAndName(argument, discovery)));
+  if (slashed.length === args.length) {
+    return Promise.all(args.map((argument) => parseTypeAndName(argument, discovery)));
+  }
   if (slashed.length > 0) {
     throw new CommandError(
       `there is no need to specify a resource type as a separate argument when passing arguments in resource/name form (e.g. 'kubectl get resource/<resource_name>' instead of 'kubectl get resource resource/<resource_name>'`,
     );
   }
-  if (rest.includes('')) throw new CommandError('resource name may not be empty');
+  if (rest.includes('')) {
+    throw new CommandError('resource name may not be empty');
+  }
   const types = (await Promise.all([...new Set(first.split(','))].map((type) => expandType(type, discovery)))).flat();
-  if (rest.length === 0) return types.map((resource) => ({ resource }));
+  if (rest.length === 0) {
+    return types.map((resource) => ({ resource }));
+  }
   return types.flatMap((resource) => rest.map((name) => ({ resource, name })));
 }
 
 async function parseTypeAndName(argument: string, discovery: Discovery): Promise<Selection> {
   const [type = '', name = '', ...more] = argument.split('/');
-  if (more.length > 0) throw new CommandError('arguments in resource/name form may not have more than one slash');
+  if (more.length > 0) {
+    throw new CommandError('arguments in resource/name form may not have more than one slash');
+  }
   if (type === '' || name === '' || type.includes(',')) {
     throw new CommandError('arguments in resource/name form must have a single resource and name');
   }
@@ -63,14 +71,18 @@ export async function resolveSelections(
   flags: SelectionFlags,
 ): Promise<readonly Selection[]> {
   const hasSelector = Boolean(flags.selector || flags.fieldSelector);
-  if (flags.all === true && hasSelector) throw new CommandError('cannot set --all and a selector at the same time');
+  if (flags.all === true && hasSelector) {
+    throw new CommandError('cannot set --all and a selector at the same time');
+  }
   if (flags.filename !== undefined) {
     if (args.length > 0) {
       throw new CommandError(
         'when paths, URLs, or stdin is provided as input, you may not specify resource arguments as well',
       );
     }
-    if (flags.fieldSelector) throw new CommandError('--field-selector cannot be used with -f');
+    if (flags.fieldSelector) {
+      throw new CommandError('--field-selector cannot be used with -f');
+    }
     const mapped = await mapManifests(session, await selectManifests(session, flags));
     return mapped.map(({ resource, namespace, object }) => ({
       resource,
@@ -79,12 +91,16 @@ export async function resolveSelections(
       manifest: object,
     }));
   }
-  if (session.isLocal) throw new CommandError('you must specify resources by --filename when --local is set');
+  if (session.isLocal) {
+    throw new CommandError('you must specify resources by --filename when --local is set');
+  }
   const selections = await parseSelection(args, session.discovery);
   const named = selections.filter(({ name }) => name !== undefined);
-  if (named.length > 0 && (hasSelector || flags.all === true))
+  if (named.length > 0 && (hasSelector || flags.all === true)) {
     throw new CommandError('name cannot be provided when a selector is specified');
-  if (flags.allNamespaces === true && named.some(({ resource }) => resource.namespaced))
+  }
+  if (flags.allNamespaces === true && named.some(({ resource }) => resource.namespaced)) {
     throw new CommandError('a resource cannot be retrieved by name across all namespaces');
+  }
   return selections;
 }

@@ -37,24 +37,42 @@ export function strategicDiff(
     const before = ownValue(from, key);
     const isNested = (isObject(value) && isObject(before)) || (isList(value) && isList(before));
     if (isNested && field === undefined && meta?.refusal !== undefined) {
-      if (!jsonEqual(before, value)) throw new PatchError('unmergeable', meta.refusal(key));
+      if (!jsonEqual(before, value)) {
+        throw new PatchError('unmergeable', meta.refusal(key));
+      }
     } else if (isObject(value) && isObject(before) && field?.replace === true) {
-      if (wanted.changes) setOwn(patch, key, value);
+      if (wanted.changes) {
+        setOwn(patch, key, value);
+      }
     } else if (isObject(value) && isObject(before)) {
       const inner = strategicDiff(before, value, field?.meta, wanted, field?.retainKeys);
-      if (Object.keys(inner).length > 0) setOwn(patch, key, inner);
+      if (Object.keys(inner).length > 0) {
+        setOwn(patch, key, inner);
+      }
     } else if (isList(value) && isList(before) && field?.merge === true) {
       const { items, deleted, order } = diffList(before, value, field, wanted);
-      if (items.length > 0) setOwn(patch, key, items);
-      if (deleted.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = deleted;
-      if (order.length > 0) patch[`$setElementOrder/${key}`] = order;
+      if (items.length > 0) {
+        setOwn(patch, key, items);
+      }
+      if (deleted.length > 0) {
+        patch[`$deleteFromPrimitiveList/${key}`] = deleted;
+      }
+      if (order.length > 0) {
+        patch[`$setElementOrder/${key}`] = order;
+      }
     } else if (wanted.changes && (before === undefined || !jsonEqual(before, value))) {
       setOwn(patch, key, value);
     }
   }
   const removed = Object.keys(from).filter((key) => !Object.hasOwn(to, key));
-  if (wanted.deletions) for (const key of removed) setOwn(patch, key, null);
-  if (!retainsKeys) return patch;
+  if (wanted.deletions) {
+    for (const key of removed) {
+      setOwn(patch, key, null);
+    }
+  }
+  if (!retainsKeys) {
+    return patch;
+  }
   const retained = Object.keys(to).filter((key) => to[key] !== null);
   const differs = Object.keys(patch).length > 0 || removed.some((key) => from[key] !== null);
   return retained.length > 0 && differs ? { ...patch, $retainKeys: retained.sort(byBytes) } : patch;
@@ -69,7 +87,9 @@ interface ListPatch {
 }
 
 function diffList(from: readonly Json[], to: readonly Json[], field: MergeField, wanted: Wanted): ListPatch {
-  if (from.length === 0) return { items: wanted.changes ? to : [], deleted: [], order: [] };
+  if (from.length === 0) {
+    return { items: wanted.changes ? to : [], deleted: [], order: [] };
+  }
   return itemKind(from, to) === 'object' ? diffObjects(from, to, field, wanted) : diffScalars(from, to, wanted);
 }
 
@@ -82,7 +102,9 @@ function diffObjects(from: readonly Json[], to: readonly Json[], field: MergeFie
   const changed = [...Map.groupBy(to, idOf).values()].flatMap((same) =>
     same.toReversed().flatMap((item): readonly Json[] => {
       const before = unpaired.get(idOf(item))?.pop();
-      if (before === undefined) return wanted.changes ? [item] : [];
+      if (before === undefined) {
+        return wanted.changes ? [item] : [];
+      }
       const patch = strategicDiff(before as JsonObject, item as JsonObject, meta, wanted, retainKeys);
       return Object.keys(patch).length === 0 ? [] : [{ ...patch, ...reference(item) }];
     }),

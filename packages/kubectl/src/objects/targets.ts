@@ -41,7 +41,9 @@ export function forEachTarget(
 ): Promise<void> {
   return withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
-    for (const target of await resolveTargets(session, args, flags)) await errors.attempt(() => work(session, target));
+    for (const target of await resolveTargets(session, args, flags)) {
+      await errors.attempt(() => work(session, target));
+    }
   });
 }
 
@@ -52,12 +54,17 @@ export async function resolveTargets(
   flags: TargetsFlags,
 ): Promise<readonly Target[]> {
   const targets: Target[] = [];
-  if (args.length === 0 && flags.filename === undefined) throw new CommandError(NO_RESOURCE_MESSAGE);
+  if (args.length === 0 && flags.filename === undefined) {
+    throw new CommandError(NO_RESOURCE_MESSAGE);
+  }
   for (const { name, ...selection } of await resolveSelections(session, args, flags)) {
     const { resource } = selection;
     const namespace = resource.namespaced ? (selection.namespace ?? session.namespace) : undefined;
-    if (name !== undefined) targets.push({ ...selection, namespace, name });
-    else targets.push(...(await listTargets(session, resource, namespace, flags)));
+    if (name !== undefined) {
+      targets.push({ ...selection, namespace, name });
+    } else {
+      targets.push(...(await listTargets(session, resource, namespace, flags)));
+    }
   }
   return targets;
 }
@@ -86,7 +93,9 @@ async function listTargets(
 
 /** Gets the current object, with apiVersion and kind. */
 export function fetchTarget<T extends ApiObject = ApiObject>(session: Session, target: Target): Promise<T> {
-  if (session.isLocal) return Promise.resolve(target.manifest as T);
+  if (session.isLocal) {
+    return Promise.resolve(target.manifest as T);
+  }
   return session.client.get(target.resource, target.name, scopeOf(target.namespace)) as Promise<T>;
 }
 

@@ -41,7 +41,9 @@ function leaves(patch: JsonObject, isWanted: (value: Json) => boolean): JsonObje
   for (const [key, value = null] of Object.entries(patch)) {
     if (isObject(value) && Object.keys(value).length > 0) {
       const inner = leaves(value, isWanted);
-      if (Object.keys(inner).length > 0) setOwn(part, key, inner);
+      if (Object.keys(inner).length > 0) {
+        setOwn(part, key, inner);
+      }
     } else if (isWanted(value)) {
       setOwn(part, key, value);
     }

@@ -30,7 +30,9 @@ export function writeOptions(
 
 /** With --record, adds the annotation that `rollout history` shows. */
 export function recorded<T extends ApiObject>(object: T, { changeCause }: Pick<WriteFlags, 'changeCause'>): T {
-  if (changeCause === undefined) return object;
+  if (changeCause === undefined) {
+    return object;
+  }
   const annotations = { ...object.metadata?.annotations, [CHANGE_CAUSE]: changeCause };
   return { ...object, metadata: { ...object.metadata, annotations } };
 }
@@ -75,7 +77,9 @@ export async function createGenerated(
   const nulls = Object.entries(generated).filter(([, value]) => value === null);
   const plain = { ...typed(recorded(generated, flags)), ...Object.fromEntries(nulls) };
   const object = flags.saveConfig === true ? withLastApplied(plain) : plain;
-  if (flags.dryRun === 'client') return { resource, object };
+  if (flags.dryRun === 'client') {
+    return { resource, object };
+  }
   const namespace = resource.namespaced ? (object.metadata?.namespace ?? session.namespace) : undefined;
   return { resource, object: await session.client.create(resource, object, writeOptions(flags, namespace, manager)) };
 }
@@ -88,14 +92,19 @@ export async function sendRaw(
   { filename }: FileFlags,
 ): Promise<void> {
   const [file, ...more] = filename ?? [];
-  if (!path.startsWith('/')) throw new CommandError('--raw must be a valid URL path');
-  if (typeof file === 'object' || more.length > 0)
+  if (!path.startsWith('/')) {
+    throw new CommandError('--raw must be a valid URL path');
+  }
+  if (typeof file === 'object' || more.length > 0) {
     throw new CommandError('--raw can only use a single local file or stdin');
+  }
   let request: ApiRequest = { method, path, failsWhenBroken: true, signal: session.signal };
   if (file !== undefined) {
     const body = file === '-' ? await session.machine.readStdin() : session.machine.readFile(file);
     request = { ...request, body, headers: { 'content-type': 'application/json' } };
   }
   const response = await session.client.raw(request);
-  for await (const chunk of response.body) await session.terminal.write(chunk);
+  for await (const chunk of response.body) {
+    await session.terminal.write(chunk);
+  }
 }

@@ -24,9 +24,13 @@ export function chooseContainer(pod: Pod, requested: string | undefined, notify:
     return requested;
   }
   const preferred = pod.metadata?.annotations?.[DEFAULT_CONTAINER];
-  if (preferred !== undefined && all.includes(preferred)) return preferred;
+  if (preferred !== undefined && all.includes(preferred)) {
+    return preferred;
+  }
   const [first = ''] = all;
-  if (all.length > 1) notify(`Defaulted container "${first}" out of: ${annotatedNames(pod).join(', ')}`);
+  if (all.length > 1) {
+    notify(`Defaulted container "${first}" out of: ${annotatedNames(pod).join(', ')}`);
+  }
   return first;
 }
 

@@ -22,7 +22,9 @@ interface OwnerOfPods extends ApiObject {
 export async function podTarget(session: Session, args: readonly string[], flags: FileFlags = {}): Promise<Target> {
   const isPodName = args.length === 1 && args[0]?.includes('/') === false;
   const [target, ...more] = await resolveTargets(session, isPodName ? ['pods', ...args] : args, flags);
-  if (target === undefined || more.length > 0) throw new CommandError('expected exactly one pod, workload or service');
+  if (target === undefined || more.length > 0) {
+    throw new CommandError('expected exactly one pod, workload or service');
+  }
   return target;
 }
 
@@ -35,9 +37,13 @@ export async function podsOf(
 ): Promise<readonly [Pod, ...Pod[]]> {
   const { resource, name, namespace } = target;
   const object = await fetchTarget(session, target);
-  if (distinctKind(resource) === 'Pod') return [object as Pod];
+  if (distinctKind(resource) === 'Pod') {
+    return [object as Pod];
+  }
   const labelSelector = selectorText((object as OwnerOfPods).spec?.selector);
-  if (labelSelector === '') throw new CommandError(`${resource.resource}/${name} selects no pods`);
+  if (labelSelector === '') {
+    throw new CommandError(`${resource.resource}/${name} selects no pods`);
+  }
   const untilMs = deadlineAfter(session, podRunningTimeout);
   let pods: readonly Pod[] = [];
   await pollUntilDeadline(session, { everyMs: POLL_MS, untilMs }, async () => {
@@ -49,6 +55,8 @@ export async function podsOf(
 
 /** @param action for the message, such as `exec into` */
 export function requireNotTerminal(pod: Pod, action: string): Pod {
-  if (!isPodTerminal(pod)) return pod;
+  if (!isPodTerminal(pod)) {
+    return pod;
+  }
   throw new CommandError(`cannot ${action} a container in a completed pod; current phase is ${pod.status?.phase}`);
 }

@@ -12,9 +12,15 @@ const DELETE = 127;
 export function parseDetachKeys(text: string): readonly number[] {
   return text.split(',').map((key) => {
     const control = /^ctrl-.$/.test(key) ? CONTROL_KEYS.indexOf(key.slice(-1)) : -1;
-    if (control >= 0) return control;
-    if (key === 'DEL') return DELETE;
-    if (Buffer.byteLength(key) === 1) return key.charCodeAt(0);
+    if (control >= 0) {
+      return control;
+    }
+    if (key === 'DEL') {
+      return DELETE;
+    }
+    if (Buffer.byteLength(key) === 1) {
+      return key.charCodeAt(0);
+    }
     throw new CommandError(`could not bind detach keys: Unknown character: '${key}'`);
   });
 }
@@ -38,9 +44,15 @@ export async function* untilDetached(
         continue;
       }
       matched++;
-      if (matched === keys.length) break;
+      if (matched === keys.length) {
+        break;
+      }
     }
-    if (passed.length > 0) yield Buffer.from(passed);
-    if (matched === keys.length) return onDetach();
+    if (passed.length > 0) {
+      yield Buffer.from(passed);
+    }
+    if (matched === keys.length) {
+      return onDetach();
+    }
   }
 }

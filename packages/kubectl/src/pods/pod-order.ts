@@ -55,7 +55,9 @@ function byRanks(ranksOf: (pod: Pod) => readonly number[]): PodOrder {
     const others = ranksOf(b);
     for (const [index, rank] of ranksOf(a).entries()) {
       const difference = rank - (others[index] ?? 0);
-      if (difference !== 0) return difference;
+      if (difference !== 0) {
+        return difference;
+      }
     }
     return 0;
   };

@@ -53,12 +53,18 @@ export async function runRemote(session: Remote, path: string, options: RemoteOp
       path,
       { stdin, stdout: process.stdout, detached: detached.promise },
       (socket) => {
-        if (isRaw) process.stdin.setRawMode(true);
-        if (options.tty) forwardTerminalSize(socket);
+        if (isRaw) {
+          process.stdin.setRawMode(true);
+        }
+        if (options.tty) {
+          forwardTerminalSize(socket);
+        }
       },
     );
   } finally {
-    if (isRaw) process.stdin.setRawMode(false);
+    if (isRaw) {
+      process.stdin.setRawMode(false);
+    }
     process.stdin.destroy();
   }
 }
@@ -81,13 +87,19 @@ export async function runWithStreams(
     streams.detached?.then(resolve, reject);
     socket.on('open', () => {
       onOpen(socket);
-      if (streams.stdin !== undefined) pumpInput(socket, streams.stdin);
+      if (streams.stdin !== undefined) {
+        pumpInput(socket, streams.stdin);
+      }
     });
     socket.on('message', (data: Buffer) => {
       const payload = data.subarray(1);
-      if (data[0] === STDOUT) writeOutput(socket, payload, streams.stdout);
-      else if (data[0] === STDERR) writeOutput(socket, payload, process.stderr);
-      else if (data[0] === ERROR) code = exitCode(JSON.parse(payload.toString('utf8')) as Status, reject);
+      if (data[0] === STDOUT) {
+        writeOutput(socket, payload, streams.stdout);
+      } else if (data[0] === STDERR) {
+        writeOutput(socket, payload, process.stderr);
+      } else if (data[0] === ERROR) {
+        code = exitCode(JSON.parse(payload.toString('utf8')) as Status, reject);
+      }
     });
     socket.on('close', () =>
       code === undefined ? reject(new CommandError('the connection was lost before the command ended')) : resolve(code),
@@ -96,9 +108,13 @@ export async function runWithStreams(
 }
 
 function exitCode(status: Status, reject: (error: Error) => void): number | undefined {
-  if (status.status === 'Success') return 0;
+  if (status.status === 'Success') {
+    return 0;
+  }
   const cause = status.details?.causes?.find(({ reason }) => reason === 'ExitCode');
-  if (cause?.message !== undefined) return Number(cause.message);
+  if (cause?.message !== undefined) {
+    return Number(cause.message);
+  }
   const reason = status.reason === undefined ? '' : ` (${status.reason})`;
   reject(new CommandError(`Error from server${reason}: ${status.message ?? 'the command failed'}`, { plain: true }));
   return undefined;
@@ -107,14 +123,18 @@ function exitCode(status: Status, reject: (error: Error) => void): number | unde
 function pumpInput(socket: WebSocket, input: NodeJS.ReadableStream): void {
   sendInput(socket, STDIN, input);
   input.on('end', () => {
-    if (socket.protocol === V5 && socket.readyState === WebSocket.OPEN) socket.send(Buffer.of(CLOSE, STDIN));
+    if (socket.protocol === V5 && socket.readyState === WebSocket.OPEN) {
+      socket.send(Buffer.of(CLOSE, STDIN));
+    }
   });
 }
 
 function forwardTerminalSize(socket: WebSocket): void {
   const send = (): void => {
     const size = JSON.stringify({ Width: process.stdout.columns ?? 80, Height: process.stdout.rows ?? 24 });
-    if (socket.readyState === WebSocket.OPEN) socket.send(Buffer.concat([Buffer.of(RESIZE), Buffer.from(size)]));
+    if (socket.readyState === WebSocket.OPEN) {
+      socket.send(Buffer.concat([Buffer.of(RESIZE), Buffer.from(size)]));
+    }
   };
   send();
   process.stdout.on('resize', send);

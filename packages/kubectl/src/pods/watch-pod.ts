@@ -15,8 +15,9 @@ export async function watchPodUntil(
 ): Promise<Pod> {
   let last: Pod = {};
   await watchUntil<Pod>(session, { resource: resources.pods, namespace, name }, { untilMs }, (pod) => {
-    if (pod === undefined)
+    if (pod === undefined) {
       throw new CommandError(`Error from server (NotFound): pods "${name}" not found`, { plain: true });
+    }
     last = pod;
     return isDone(pod);
   });

@@ -17,17 +17,23 @@ export function openSocket(connection: ServerConnection, path: string, protocols
 /** Sends the input on one channel, with backpressure. */
 export function sendInput(socket: WebSocket, channel: number, input: NodeJS.ReadableStream): void {
   input.on('data', (chunk: Buffer) => {
-    if (socket.readyState !== WebSocket.OPEN) return;
+    if (socket.readyState !== WebSocket.OPEN) {
+      return;
+    }
     input.pause();
     socket.send(Buffer.concat([Buffer.of(channel), chunk]), () => {
-      if (socket.bufferedAmount < BUFFERED_BYTES_MAX) input.resume();
+      if (socket.bufferedAmount < BUFFERED_BYTES_MAX) {
+        input.resume();
+      }
     });
   });
 }
 
 /** Writes with backpressure: a slow reader pauses the socket. */
 export function writeOutput(socket: WebSocket, bytes: Buffer, stream: NodeJS.WritableStream): void {
-  if (stream.write(bytes)) return;
+  if (stream.write(bytes)) {
+    return;
+  }
   socket.pause();
   stream.once('drain', () => socket.resume());
 }

@@ -17,7 +17,9 @@ export class ColumnAligner {
     const rows = batch.map((row) => row.map(escapeControls));
     for (const row of rows) {
       row.forEach((cell, index) => {
-        if (index === row.length - 1) return;
+        if (index === row.length - 1) {
+          return;
+        }
         this.#widths[index] = Math.max(this.#widths[index] ?? COLUMN_MIN, cell.length + PADDING);
       });
     }

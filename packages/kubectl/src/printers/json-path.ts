@@ -65,13 +65,19 @@ function resultsOf(parts: readonly Part[], object: unknown): readonly (readonly 
 
 /** Takes actions up to the `{end}` of the range at this depth, or all that are left. */
 function nest(actions: Iterator<JsonPath, undefined>, depth: number): { parts: readonly Part[]; hasEnd: boolean } {
-  if (depth > RANGE_DEPTH_MAX) throw new JsonPathError(`ranges are nested more than ${RANGE_DEPTH_MAX} deep`);
+  if (depth > RANGE_DEPTH_MAX) {
+    throw new JsonPathError(`ranges are nested more than ${RANGE_DEPTH_MAX} deep`);
+  }
   const parts: Part[] = [];
   for (let action = actions.next().value; action !== undefined; action = actions.next().value) {
     const [first, ...path] = action;
     const keyword = first?.kind === 'identifier' ? first.name : undefined;
-    if (keyword === 'end' && depth === 0) throw new JsonPathError('not in range, nothing to end');
-    if (keyword === 'end') return { parts, hasEnd: true };
+    if (keyword === 'end' && depth === 0) {
+      throw new JsonPathError('not in range, nothing to end');
+    }
+    if (keyword === 'end') {
+      return { parts, hasEnd: true };
+    }
     if (keyword !== 'range') {
       parts.push({ path: action });
       continue;
@@ -79,7 +85,9 @@ function nest(actions: Iterator<JsonPath, undefined>, depth: number): { parts: r
     const { parts: body, hasEnd } = nest(actions, depth + 1);
     parts.push({ path, body });
     // After a range without its end, kubectl evaluates the body once more, against the value outside the range.
-    if (!hasEnd) parts.push(...body.slice(body.findLastIndex((part) => part.body !== undefined) + 1));
+    if (!hasEnd) {
+      parts.push(...body.slice(body.findLastIndex((part) => part.body !== undefined) + 1));
+    }
   }
   return { parts, hasEnd: false };
 }

@@ -9,7 +9,9 @@ export function sortBy<T>(items: T[], path: string, objectOf: (item: T) => unkno
   items.sort((a, b) => {
     const left = values.get(a);
     const right = values.get(b);
-    if (left === undefined || right === undefined) return Number(left !== undefined) - Number(right !== undefined);
+    if (left === undefined || right === undefined) {
+      return Number(left !== undefined) - Number(right !== undefined);
+    }
     const order = compare(left, right);
     return order !== 0 ? order : byBytes(objectKey(objectOf(a) as ApiObject), objectKey(objectOf(b) as ApiObject));
   });
@@ -18,7 +20,9 @@ export function sortBy<T>(items: T[], path: string, objectOf: (item: T) => unkno
 const quantity = /^[+-]?\d+(\.\d+)?([numkMGTPE]|[KMGTPE]i)?$/;
 
 function compare(left: unknown, right: unknown): number {
-  if (isJsonNumber(left) && isJsonNumber(right)) return byNumericValue(left, right);
+  if (isJsonNumber(left) && isJsonNumber(right)) {
+    return byNumericValue(left, right);
+  }
   const leftText = valueText(left);
   const rightText = valueText(right);
   if (quantity.test(leftText) && quantity.test(rightText)) {

@@ -41,6 +41,8 @@ export function labelsText(labels: Readonly<Record<string, string>> | undefined)
 }
 
 function cellText(cell: unknown): string {
-  if (cell === null || cell === undefined) return '';
+  if (cell === null || cell === undefined) {
+    return '';
+  }
   return (typeof cell === 'object' ? JSON.stringify(cell) : String(cell)).replaceAll('\n', '\\n');
 }

@@ -30,7 +30,9 @@ export function alignTabs(text: string, { minWidth, padding }: TabOptions): stri
       }
       for (let line = start; line < end; line++) {
         const row = widths[line];
-        if (row !== undefined) row[column] = width;
+        if (row !== undefined) {
+          row[column] = width;
+        }
       }
       start = end;
     }

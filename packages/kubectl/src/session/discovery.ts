@@ -60,7 +60,9 @@ export class Discovery {
    */
   async requireComplete(): Promise<void> {
     await this.all();
-    if (this.#stale.length === 0) return;
+    if (this.#stale.length === 0) {
+      return;
+    }
     const failures = this.#stale.map((name) => `${name}: stale GroupVersion discovery: ${name}`).sort();
     throw new CommandError(`unable to retrieve the complete list of server APIs: ${failures.join(', ')}`);
   }
@@ -72,7 +74,9 @@ export class Discovery {
   async find(name: string): Promise<DiscoveredResource> {
     const lowerCase = name.toLowerCase();
     const found = (await this.all()).find((resource) => names(resource).includes(lowerCase));
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
     const [resource, ...group] = name.split('.');
     const where = group.join('.') === '' ? '' : ` in group "${group.join('.')}"`;
     throw new CommandError(`the server doesn't have a resource type "${resource}"${where}`);

@@ -54,7 +54,9 @@ export class ExecPluginTransport implements Transport {
       this.#expiresMs = Number.POSITIVE_INFINITY;
       this.#current = this.#run().then(
         ({ token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp }) => {
-          if (expirationTimestamp) this.#expiresMs = Date.parse(expirationTimestamp);
+          if (expirationTimestamp) {
+            this.#expiresMs = Date.parse(expirationTimestamp);
+          }
           const given = { token: token || undefined, cert: cert || undefined, key: key || undefined };
           return { ...this.#base, ...withoutUndefined(given) };
         },
@@ -79,7 +81,9 @@ export class ExecPluginTransport implements Transport {
     }
     const authorization = token === undefined ? {} : { authorization: `Bearer ${token}` };
     const response = await newest.transport.request({ ...request, headers: { ...authorization, ...request.headers } });
-    if (response.status === 401 && this.#current === used) this.#current = undefined;
+    if (response.status === 401 && this.#current === used) {
+      this.#current = undefined;
+    }
     return response;
   };
 
@@ -90,14 +94,21 @@ export class ExecPluginTransport implements Transport {
 
 function checkConfig({ apiVersion = '', command, interactiveMode, args, env }: ExecConfig): void {
   const invalid = (text: string) => new CommandError(`invalid configuration: ${text}`);
-  if (typeof command !== 'string' || command === '')
+  if (typeof command !== 'string' || command === '') {
     throw invalid('command must be specified to use exec authentication plugin');
-  if (!API_VERSIONS.includes(apiVersion)) throw new CommandError(`exec plugin: invalid apiVersion "${apiVersion}"`);
-  if (interactiveMode === undefined && apiVersion.endsWith('/v1'))
+  }
+  if (!API_VERSIONS.includes(apiVersion)) {
+    throw new CommandError(`exec plugin: invalid apiVersion "${apiVersion}"`);
+  }
+  if (interactiveMode === undefined && apiVersion.endsWith('/v1')) {
     throw invalid('interactiveMode must be specified to use exec authentication plugin');
-  if (interactiveMode !== undefined && !['Never', 'IfAvailable', 'Always'].includes(interactiveMode))
+  }
+  if (interactiveMode !== undefined && !['Never', 'IfAvailable', 'Always'].includes(interactiveMode)) {
     throw invalid(`invalid interactiveMode: "${interactiveMode}"`);
-  if (!Array.isArray(args ?? []) || !Array.isArray(env ?? [])) throw invalid('args and env of exec must be lists');
+  }
+  if (!Array.isArray(args ?? []) || !Array.isArray(env ?? [])) {
+    throw invalid('args and env of exec must be lists');
+  }
 }
 
 async function runPlugin({ environment, signal }: Context, connection: ServerConnection, plugin: Plugin) {
@@ -111,15 +122,17 @@ async function runPlugin({ environment, signal }: Context, connection: ServerCon
     provideClusterInfo,
   }: ExecConfig = plugin.exec;
   const interactive = interactiveMode !== 'Never' && process.stdin.isTTY === true;
-  if (interactiveMode === 'Always' && !interactive)
+  if (interactiveMode === 'Always' && !interactive) {
     throw new Error('exec plugin cannot support interactive mode: standard input is not a terminal');
+  }
   const cluster = provideClusterInfo === true ? clusterInfo(connection, plugin) : undefined;
   const info = JSON.stringify({ kind: 'ExecCredential', apiVersion, spec: { cluster, interactive } });
   const variables = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
   const program = command.includes('/') ? resolve(plugin.folder, command) : command;
   const file = findProgram(program, { ...environment, ...variables });
-  if (file === undefined)
+  if (file === undefined) {
     throw new Error(`exec: executable ${command} not found${installHint ? `\n\n${installHint}` : ''}`);
+  }
   const child = spawn(file, args ?? [], {
     env: { ...environment, ...variables, KUBERNETES_EXEC_INFO: info },
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
@@ -132,7 +145,9 @@ async function runPlugin({ environment, signal }: Context, connection: ServerCon
     child.kill();
     throw cause;
   });
-  if (code !== 0) throw new Error(`exec: executable ${command} failed with exit code ${code ?? -1}`);
+  if (code !== 0) {
+    throw new Error(`exec: executable ${command} failed with exit code ${code ?? -1}`);
+  }
   return parseCredential(output, apiVersion);
 }
 
@@ -160,16 +175,26 @@ function parseCredential(output: Buffer, expectedVersion: string | undefined) {
     throw new Error('decoding stdout: the output is neither JSON nor YAML');
   }
   const { apiVersion, status } = credential;
-  if (apiVersion === undefined) throw new Error('decoding stdout: the output is not an ExecCredential');
-  if (apiVersion !== expectedVersion)
+  if (apiVersion === undefined) {
+    throw new Error('decoding stdout: the output is not an ExecCredential');
+  }
+  if (apiVersion !== expectedVersion) {
     throw new Error(
       `exec plugin is configured to use API version ${expectedVersion}, plugin returned version ${apiVersion}`,
     );
-  if (!status) throw new Error("exec plugin didn't return a status field");
+  }
+  if (!status) {
+    throw new Error("exec plugin didn't return a status field");
+  }
   const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = status;
-  if (!token && !cert && !key) throw new Error("exec plugin didn't return a token or cert/key pair");
-  if (!cert !== !key) throw new Error('exec plugin returned only certificate or key, not both');
-  if (expirationTimestamp && Number.isNaN(Date.parse(expirationTimestamp)))
+  if (!token && !cert && !key) {
+    throw new Error("exec plugin didn't return a token or cert/key pair");
+  }
+  if (!cert !== !key) {
+    throw new Error('exec plugin returned only certificate or key, not both');
+  }
+  if (expirationTimestamp && Number.isNaN(Date.parse(expirationTimestamp))) {
     throw new Error('decoding stdout: expirationTimestamp is not a time');
+  }
   return status;
 }

@@ -8,8 +8,9 @@ export type RequestHeaders = NonNullable<ServerConnection['headers']>;
 /** The headers of --as, --as-group and --as-uid. */
 export function impersonation({ as, asGroup = [], asUid }: ConnectionFlags): RequestHeaders {
   if (as === undefined) {
-    if (asGroup.length > 0 || asUid)
+    if (asGroup.length > 0 || asUid) {
       throw new CommandError('requesting uid or groups without impersonating a user: add --as');
+    }
     return {};
   }
   return {

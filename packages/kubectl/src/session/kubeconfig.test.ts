@@ -14,7 +14,9 @@ import { withSession } from './session.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'wherry-kubeconfig-'));
 const server = createServer({ keepAliveTimeout: 0 }, ({ url, headers }, response) => {
-  if (url.startsWith('/silent')) return;
+  if (url.startsWith('/silent')) {
+    return;
+  }
   response.writeHead(url === '/expired' ? 401 : 200).end(headers.authorization);
 });
 beforeAll(() => once(server.listen(0, '127.0.0.1'), 'listening'));

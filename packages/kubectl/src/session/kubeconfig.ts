@@ -68,8 +68,9 @@ export function readKubeconfigFile(path: string): KubeconfigFile {
     throw new CommandError(`error loading config file "${path}": ${messageOf(cause)}`, { cause });
   }
   const isEntries = (value: unknown) => Array.isArray(value) && value.every(isObject);
-  if (!isObject(file) || !SECTIONS.every((section) => isEntries(file[section] ?? [])))
+  if (!isObject(file) || !SECTIONS.every((section) => isEntries(file[section] ?? []))) {
     throw new CommandError(`error loading config file "${path}": clusters, users and contexts must be lists`);
+  }
   return file as KubeconfigFile;
 }
 

@@ -30,9 +30,15 @@ export async function pollUntilDeadline(
   isDone: () => Promise<boolean>,
 ): Promise<void> {
   const done = await pollUntil(clock, poll.everyMs, signal, async () => {
-    if (await isDone()) return true;
-    if (clock.monotonicMs() < poll.untilMs) return false;
+    if (await isDone()) {
+      return true;
+    }
+    if (clock.monotonicMs() < poll.untilMs) {
+      return false;
+    }
     throw timeoutError(poll);
   });
-  if (!done) signal.throwIfAborted();
+  if (!done) {
+    signal.throwIfAborted();
+  }
 }

@@ -10,7 +10,9 @@ import { CommandError } from '../errors/command-error.ts';
 /** Limits each request, its body included, and tells the server the limit. A watch just ends. Zero is no limit. */
 export function withRequestTimeout(inner: Transport, text: string, clock: Clock): Transport {
   const timeoutMs = Math.min(Math.ceil(durationMs('--request-timeout', text)), 2 ** 31 - 1);
-  if (timeoutMs <= 0) return inner;
+  if (timeoutMs <= 0) {
+    return inner;
+  }
   const exceeded = (during: string) =>
     new CommandError(
       `Unable to connect to the server: context deadline exceeded (Client.Timeout exceeded while ${during})`,
@@ -32,8 +34,12 @@ export function withRequestTimeout(inner: Transport, text: string, clock: Clock)
         try {
           yield* response.body;
         } catch (error) {
-          if (!deadline.aborted) throw error;
-          if (!/[?&]watch=/.test(path)) throw exceeded('reading body');
+          if (!deadline.aborted) {
+            throw error;
+          }
+          if (!/[?&]watch=/.test(path)) {
+            throw exceeded('reading body');
+          }
         } finally {
           timer.cancel();
           timers.delete(timer);
@@ -42,7 +48,9 @@ export function withRequestTimeout(inner: Transport, text: string, clock: Clock)
       return { ...response, body: body() };
     },
     close() {
-      for (const timer of timers) timer.cancel();
+      for (const timer of timers) {
+        timer.cancel();
+      }
       return inner.close();
     },
   };
@@ -62,9 +70,13 @@ export function withRequestLog(
   { connection, statusText }: Connection,
   text: string,
 ): Transport {
-  if (!/^\d+$/.test(text)) throw new CommandError(`invalid argument "${text}" for "-v, --v" flag: must be a number`);
+  if (!/^\d+$/.test(text)) {
+    throw new CommandError(`invalid argument "${text}" for "-v, --v" flag: must be a number`);
+  }
   const level = Number(text);
-  if (level < 6) return inner;
+  if (level < 6) {
+    return inner;
+  }
   const bodyBytesMax = level === 8 ? 1024 : level === 9 ? 10_240 : Number.POSITIVE_INFINITY;
   const log = (message: string): void => {
     const time = new Date(clock.now()).toISOString();
@@ -84,9 +96,12 @@ export function withRequestLog(
         log(`"${title}" body=<\n\t${CREDENTIAL_PATH.test(percentDecode(request.path)) ? '<masked>' : shown}\n >`);
       };
       const authorization = connection.token === undefined ? {} : { authorization: '' };
-      if (level >= 8 && request.body !== undefined) logBody('Request Body', request.body);
-      if (level >= 7)
+      if (level >= 8 && request.body !== undefined) {
+        logBody('Request Body', request.body);
+      }
+      if (level >= 7) {
         log(`"Request" ${target}${headerLines({ ...connection.headers, ...authorization, ...request.headers })}`);
+      }
       const startMs = clock.monotonicMs();
       const logResponse = (status: string, headers = ''): void =>
         log(

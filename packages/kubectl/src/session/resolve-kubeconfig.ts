@@ -58,10 +58,15 @@ export function resolveKubeconfig(context: Place, flags: ConnectionFlags): Resol
   const userName = (typeof flags.user === 'string' && flags.user) || selected?.context?.user;
   const clusterEntry = file.clusters?.find(({ name }) => name === clusterName)?.cluster;
   const userEntry = file.users?.find(({ name }) => name === userName);
-  if (flags.cluster && clusterEntry === undefined) throw new CommandError(`cluster "${clusterName}" does not exist`);
-  if (userName === flags.user && userName && userEntry === undefined)
+  if (flags.cluster && clusterEntry === undefined) {
+    throw new CommandError(`cluster "${clusterName}" does not exist`);
+  }
+  if (userName === flags.user && userName && userEntry === undefined) {
     throw new CommandError(`auth info "${userName}" does not exist`);
-  if (!flags.server) context.checkKubeconfig?.(pathOf('clusters', clusterName));
+  }
+  if (!flags.server) {
+    context.checkKubeconfig?.(pathOf('clusters', clusterName));
+  }
   const folder = dirname(pathOf('users', userName));
   const cluster = {
     ...withPathsFrom(dirname(pathOf('clusters', clusterName)), clusterEntry ?? {}),

@@ -33,8 +33,12 @@ export async function withSession<T>(
   work: (session: Session) => Promise<T>,
 ): Promise<T> {
   // Nothing may be written if the result could not be printed.
-  if (needsFiles(flags.output)) parseOutput(flags.output, context.machine);
-  if (flags.local === true) return work(localSession(context, flags));
+  if (needsFiles(flags.output)) {
+    parseOutput(flags.output, context.machine);
+  }
+  if (flags.local === true) {
+    return work(localSession(context, flags));
+  }
   const connected = await context.machine.connect(context, flags);
   const { connection, authenticate } = connected;
   let transport = withRetries(connected.transport, context.clock);
@@ -46,7 +50,9 @@ export async function withSession<T>(
   }
   const warn = (warning: string): void => {
     context.terminal.err(`Warning: ${warning}`);
-    if (flags.warningsAsErrors === true) outcomeOf(context).exitCode = 1;
+    if (flags.warningsAsErrors === true) {
+      outcomeOf(context).exitCode = 1;
+    }
   };
   const client = new ApiClient(withWarnings(withDefaultSignal(transport, context.signal), warn));
   try {
@@ -96,12 +102,16 @@ function withWarnings(inner: Transport, warn: (text: string) => void): Transport
   return {
     async request(request) {
       const response = await inner.request(request).catch((cause: unknown) => {
-        if (request.signal?.aborted === true || isUnreachable(cause) || cause instanceof CommandError) throw cause;
+        if (request.signal?.aborted === true || isUnreachable(cause) || cause instanceof CommandError) {
+          throw cause;
+        }
         // For example an untrusted certificate, or a server without TLS.
         throw new CommandError(`Unable to connect to the server: ${describeError(cause)}`, { cause, plain: true });
       });
       for (const warning of parseWarnings(response.headers['warning'])) {
-        if (!reported.has(warning)) warn(warning);
+        if (!reported.has(warning)) {
+          warn(warning);
+        }
         reported.add(warning);
       }
       return response;

@@ -33,7 +33,9 @@ export function simulatedMachine(
     outcome: {},
     async connect(_, flags) {
       const other = (['kubeconfig', 'context', 'server', 'token'] as const).find((name) => flags[name] !== undefined);
-      if (other !== undefined) throw new CommandError(`--${other} cannot be used inside a simulated cluster`);
+      if (other !== undefined) {
+        throw new CommandError(`--${other} cannot be used inside a simulated cluster`);
+      }
       const headers = impersonation(flags);
       const inner = open();
       return {

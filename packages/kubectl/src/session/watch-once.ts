@@ -23,11 +23,19 @@ export async function* watchOnce<T>(session: Session, path: string, accept: stri
   try {
     for await (const line of lines(response.body)) {
       const change = parseJson(line.toString('utf8')) as Change<T>;
-      if (change.type === 'ERROR') throw new StatusError(change.object as unknown as Status);
-      if (change.type !== 'BOOKMARK') yield change;
+      if (change.type === 'ERROR') {
+        throw new StatusError(change.object as unknown as Status);
+      }
+      if (change.type !== 'BOOKMARK') {
+        yield change;
+      }
     }
   } catch (error) {
-    if (!signal.aborted) session.terminal.err(`Warning: the watch has ended: ${errorText(error)}`);
+    if (!signal.aborted) {
+      session.terminal.err(`Warning: the watch has ended: ${errorText(error)}`);
+    }
   }
-  if (signal.aborted) throw new Exit(INTERRUPTED_EXIT_CODE);
+  if (signal.aborted) {
+    throw new Exit(INTERRUPTED_EXIT_CODE);
+  }
 }

@@ -41,12 +41,16 @@ export async function watchUntil<T extends ApiObject>(
 ): Promise<void> {
   const { clock } = session;
   const leftMs = deadline.untilMs - clock.monotonicMs();
-  if (leftMs <= 0) throw timeoutError(deadline);
+  if (leftMs <= 0) {
+    throw timeoutError(deadline);
+  }
   const ended = new AbortController();
   const timer = Number.isFinite(leftMs) ? clock.setTimer(leftMs, () => ended.abort()) : undefined;
   try {
     for await (const state of statesOf(session, watched, AbortSignal.any([session.signal, ended.signal]))) {
-      if (isDone(state as T | undefined)) return;
+      if (isDone(state as T | undefined)) {
+        return;
+      }
     }
   } finally {
     timer?.cancel();
@@ -75,10 +79,14 @@ async function* statesOf(session: Session, watched: WatchedObject, signal: Abort
     try {
       yield* watchOrGet(session, watched, position, signal);
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       failure = error;
       const warning = `Warning: failed to watch ${watched.resource.resource}/${watched.name}, trying again: ${describeError(error)}`;
-      if (!isExpired(error) && warning !== lastWarning) session.terminal.err(warning);
+      if (!isExpired(error) && warning !== lastWarning) {
+        session.terminal.err(warning);
+      }
       lastWarning = warning;
     }
     const ending = { error: failure, hasListed: false, hadEvents: false, startedMs, endedMs: clock.monotonicMs() };
@@ -91,9 +99,13 @@ async function* watchOrGet(session: Session, watched: WatchedObject, position: P
   try {
     yield* listAndWatch(session, watched, position, signal);
   } catch (error) {
-    if (!(error instanceof StatusError)) throw error;
+    if (!(error instanceof StatusError)) {
+      throw error;
+    }
     position.resourceVersion = undefined;
-    if (!isForbidden(error) && !isNotFound(error) && error.reason !== 'MethodNotAllowed') throw error;
+    if (!isForbidden(error) && !isNotFound(error) && error.reason !== 'MethodNotAllowed') {
+      throw error;
+    }
     const { resource, namespace, name } = watched;
     yield await unlessNotFound(session.client.get(resource, name, withoutUndefined({ namespace, signal })));
   }
@@ -116,6 +128,8 @@ async function* listAndWatch(
   const options = { ...selection, resourceVersion: position.resourceVersion, allowWatchBookmarks: true };
   for await (const { type, object } of client.watch(resource, options)) {
     position.resourceVersion = object.metadata.resourceVersion;
-    if (type !== 'BOOKMARK') yield type === 'DELETED' ? undefined : object;
+    if (type !== 'BOOKMARK') {
+      yield type === 'DELETED' ? undefined : object;
+    }
   }
 }

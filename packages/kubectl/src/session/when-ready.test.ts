@@ -10,8 +10,12 @@ function start(errors, work = vi.fn(), timeoutMs = 10_000) {
   const clock = new VirtualClock();
   const raw = vi.fn(async ({ signal }) => {
     const error = errors.shift();
-    if (error === 'silent') await clock.sleep(1e9, signal);
-    if (error !== undefined) throw error;
+    if (error === 'silent') {
+      await clock.sleep(1e9, signal);
+    }
+    if (error !== undefined) {
+      throw error;
+    }
     return { status: 200, headers: {}, body: [] };
   });
   const context = { clock, signal: new AbortController().signal, terminal: { err: vi.fn() } };

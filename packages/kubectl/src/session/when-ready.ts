@@ -32,14 +32,20 @@ export async function whenReady(
         );
         return await work(signal);
       } catch (error) {
-        if (signal.aborted || !isTemporary(error)) throw error;
-        if (reason === undefined) terminal.err(`Waiting for the API server at ${connection.server}`);
+        if (signal.aborted || !isTemporary(error)) {
+          throw error;
+        }
+        if (reason === undefined) {
+          terminal.err(`Waiting for the API server at ${connection.server}`);
+        }
         reason = describeError(error);
       }
       await clock.sleep(RETRY_MS, signal);
     }
   } catch (error) {
-    if (!deadline.signal.aborted) throw error;
+    if (!deadline.signal.aborted) {
+      throw error;
+    }
     throw new Failure(
       `Waited ${timeoutMs / 1000} s (--timeout) for the API server at ${connection.server}: ${reason ?? 'no answer'}`,
     );

@@ -37,7 +37,9 @@ export async function showStatus(site: StoreSite, output?: 'json'): Promise<void
   } else {
     site.terminal.out(storeStatusText(result.members));
   }
-  if (result.members.every(({ error }) => error !== undefined)) throw new Failure('No member of the store answers');
+  if (result.members.every(({ error }) => error !== undefined)) {
+    throw new Failure('No member of the store answers');
+  }
 }
 
 type StatusOrError = MemberStatus | { readonly endpoint: string; readonly error: string };
@@ -59,7 +61,9 @@ function statusRow(member: StatusOrError): readonly string[] {
 }
 
 function roleOf({ leader, isLearner }: MemberStatus): string {
-  if (leader) return 'leader';
+  if (leader) {
+    return 'leader';
+  }
   return isLearner ? 'learner' : 'follower';
 }
 
@@ -95,7 +99,9 @@ export async function defragmentStore(site: StoreSite): Promise<void> {
     const { endpoint, beforeBytes, afterBytes } = member;
     site.terminal.out(`Defragmented ${endpoint} from ${formatSize(beforeBytes)} to ${formatSize(afterBytes)}`);
   }
-  if (problems.length > 0) throw new Failure(problems.join('\n'));
+  if (problems.length > 0) {
+    throw new Failure(problems.join('\n'));
+  }
 }
 
 interface Alarms {
@@ -110,14 +116,21 @@ export async function listAlarms(site: StoreSite): Promise<void> {
 
 export async function disarmAlarms(site: StoreSite): Promise<void> {
   const { alarms } = await site.operateOnStore<Alarms>({ kind: 'alarmDisarm' });
-  for (const { member, alarm } of alarms) site.terminal.out(`Lifted ${alarm} of ${member}`);
-  if (alarms.length === 0) site.terminal.out('No alarm was on');
+  for (const { member, alarm } of alarms) {
+    site.terminal.out(`Lifted ${alarm} of ${member}`);
+  }
+  if (alarms.length === 0) {
+    site.terminal.out('No alarm was on');
+  }
 }
 
 export async function listMembers(site: StoreSite, output?: 'json'): Promise<void> {
   const result = await site.operateOnStore<Members>({ kind: 'memberList' });
-  if (output === 'json') site.terminal.out(JSON.stringify(result, undefined, 2));
-  else showMembers(site, result);
+  if (output === 'json') {
+    site.terminal.out(JSON.stringify(result, undefined, 2));
+  } else {
+    showMembers(site, result);
+  }
 }
 
 export async function addMember(site: StoreSite, peerUrl: string, isLearner: boolean): Promise<void> {
@@ -173,14 +186,18 @@ function findUnstarted({ members }: Members, { peerUrl }: Slot): Member | undefi
 
 async function prepareSlot(site: StoreSite, slot: Slot, memberId: string): Promise<void> {
   const aside = await site.clearSlot(slot.name, memberId);
-  if (aside !== undefined) site.terminal.err(`The removed member's data is now in ${aside}`);
+  if (aside !== undefined) {
+    site.terminal.err(`The removed member's data is now in ${aside}`);
+  }
   await site.recordMembers((each) => each.isMember || each.name === slot.name);
 }
 
 export async function removeMember(site: StoreSite, member: string): Promise<void> {
   const remove = () => site.operateOnStore<Members>({ kind: 'memberRemove', member });
   const slots = site.slots();
-  if (slots.length === 0) return showMembers(site, await remove());
+  if (slots.length === 0) {
+    return showMembers(site, await remove());
+  }
   // By URL, since an unstarted member has no name.
   const isIn = ({ members }: Members, { peerUrl }: Slot) => members.some(({ peerUrls }) => peerUrls.includes(peerUrl));
   await site.withLock(async () => {
@@ -228,9 +245,12 @@ export async function saveSnapshot(site: StoreSite, file: string, keysFile: stri
   const request = { kind: 'snapshotSave', file: site.pathOf(file) };
   const saved = await site.operateOnStore<SavedSnapshot>(request);
   site.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
-  if (saved.mayBeStale)
+  if (saved.mayBeStale) {
     site.terminal.err('Warning: no majority of the store confirmed this revision: the backup may lack recent writes');
-  if (keys !== undefined) site.terminal.out(keys);
+  }
+  if (keys !== undefined) {
+    site.terminal.out(keys);
+  }
 }
 
 interface SnapshotStatus {
@@ -248,7 +268,9 @@ export async function showSnapshot(
 ): Promise<void> {
   const request = { kind: 'snapshotStatus', file: site.pathOf(file), skipHashCheck };
   const status = await site.operate<SnapshotStatus>(request);
-  if (output === 'json') return site.terminal.out(JSON.stringify(status));
+  if (output === 'json') {
+    return site.terminal.out(JSON.stringify(status));
+  }
   const { hash, revision, totalKey, totalSize } = status;
   const row = [hash.toString(16), String(revision), String(totalKey), formatSize(totalSize)];
   site.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
@@ -267,5 +289,7 @@ export async function showHashes(site: StoreSite): Promise<void> {
       : [each.endpoint, each.hash, each.compactRevision, each.revision, ''].map(String),
   );
   site.terminal.out(table(['ENDPOINT', 'HASH', 'COMPACTED', 'REVISION', 'ERROR'], rows));
-  if (results.every((each) => 'error' in each)) throw new Failure('No member of the store returned a hash');
+  if (results.every((each) => 'error' in each)) {
+    throw new Failure('No member of the store returned a hash');
+  }
 }

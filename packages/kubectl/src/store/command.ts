@@ -160,7 +160,9 @@ function storeOf({ open, locate }: StoreCommandParts, flags: TargetFlags, comman
 }
 
 function parseRevisions(text: string): number {
-  if (!/^\d{1,12}$/.test(text)) throw new InvalidArgumentError('It must be a whole number.');
+  if (!/^\d{1,12}$/.test(text)) {
+    throw new InvalidArgumentError('It must be a whole number.');
+  }
   return Number(text);
 }
 
@@ -183,7 +185,9 @@ function withBump(command: Command): Command {
 
 function withOutput(command: Command): Command {
   return command.option('-o, --output <format>', 'output format: json', (format: string) => {
-    if (format !== 'json') throw new InvalidArgumentError('Allowed: json.');
+    if (format !== 'json') {
+      throw new InvalidArgumentError('Allowed: json.');
+    }
     return format;
   });
 }

@@ -35,7 +35,9 @@ export async function confirmRecovery(
   const why = whyNotRecover(dataDirs, statuses, complete, site.commandFor);
   const survivors = findSurvivors(dataDirs);
   const newest = newestSurvivor(survivors);
-  if (why !== undefined || newest === undefined) throw new Failure(`Nothing to recover: ${why}`);
+  if (why !== undefined || newest === undefined) {
+    throw new Failure(`Nothing to recover: ${why}`);
+  }
   terminal.out(`\n${newest.name} has the newest data, up to revision ${newest.held.revision}.`);
   terminal.out(`${describeDataLoss(newest, survivors)}.`);
   if (newest.held.members.length > 1) {
@@ -44,9 +46,13 @@ export async function confirmRecovery(
     );
   }
   terminal.out('');
-  if (flags.yes === true) return newest;
+  if (flags.yes === true) {
+    return newest;
+  }
   const answer = await terminal.ask(`Make ${newest.name} the only member of a new cluster? (yes/no) `);
-  if (answer?.trim().toLowerCase() === 'yes') return newest;
+  if (answer?.trim().toLowerCase() === 'yes') {
+    return newest;
+  }
   throw new Failure(answer === undefined ? 'No terminal to confirm on: add --yes' : 'Nothing was changed');
 }
 
@@ -58,18 +64,26 @@ export async function inspectDataDir(
 ): Promise<MemberData> {
   try {
     const found = await site.operate<{ empty?: true; member: string }>({ kind: 'inspect', dataDir, acceptsDataLoss });
-    if (found.empty === true) return { name: name || dataDir, dataDir, held: { kind: 'nothing' } };
+    if (found.empty === true) {
+      return { name: name || dataDir, dataDir, held: { kind: 'nothing' } };
+    }
     const held = { ...(found as unknown as Extract<DataDirState, { kind: 'data' }>), kind: 'data' } as const;
     return { name: found.member || name, dataDir, held };
   } catch (error) {
-    if (!(error instanceof Failure)) throw error;
+    if (!(error instanceof Failure)) {
+      throw error;
+    }
     return { name: name || dataDir, dataDir, held: { kind: 'damaged', problem: error.message } };
   }
 }
 
 function tableRow({ name, held }: MemberData): readonly string[] {
-  if (held.kind === 'nothing') return [name, 'gone', '', '', '', ''];
-  if (held.kind === 'damaged') return [name, held.problem, '', '', '', ''];
+  if (held.kind === 'nothing') {
+    return [name, 'gone', '', '', '', ''];
+  }
+  if (held.kind === 'damaged') {
+    return [name, held.problem, '', '', '', ''];
+  }
   return [
     name,
     held.damage === undefined ? 'there' : 'in part',

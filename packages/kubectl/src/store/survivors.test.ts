@@ -39,8 +39,11 @@ describe('whyNotRecover', () => {
     ['nothing left', remainsOf(nothing, nothing, nothing), [], 'snapshot restore'],
   ])('%s', (_, remains, said, expected) => {
     const why = whyNotRecover(remains, said, true);
-    if (expected === undefined) expect(why).toBeUndefined();
-    else expect(why).toContain(expected);
+    if (expected === undefined) {
+      expect(why).toBeUndefined();
+    } else {
+      expect(why).toContain(expected);
+    }
   });
 });
 
@@ -52,7 +55,9 @@ it('reports whether acknowledged writes can be missing', () => {
   const one = findSurvivors(remainsOf(data(1, 1), nothing, nothing));
   const two = findSurvivors(remainsOf(data(1, 1), data(1, 1), nothing));
   const [newest] = one;
-  if (newest === undefined) throw new Error('there is nobody');
+  if (newest === undefined) {
+    throw new Error('there is nobody');
+  }
   expect(describeDataLoss(newest, one)).toContain('may be missing');
   expect(describeDataLoss(newest, two)).toContain('no acknowledged write is missing');
 });

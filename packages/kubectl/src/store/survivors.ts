@@ -73,11 +73,14 @@ export function whyNotRecover(
   }
   const survivors = findSurvivors(dataDirs);
   const newest = newestSurvivor(survivors);
-  if (newest === undefined)
+  if (newest === undefined) {
     return `no member has its data. A backup can be restored: "${commandFor('store snapshot restore')}"`;
+  }
   const members = newest.held.members.length;
   const names = survivors.filter(isUndamaged).map(({ name }) => name);
-  if (!complete || names.length < quorumSize(members)) return undefined;
+  if (!complete || names.length < quorumSize(members)) {
+    return undefined;
+  }
   return `${names.length} of ${members} members have their data, which is a majority: start them (${names.join(', ')})`;
 }
 
@@ -87,8 +90,9 @@ export function describeDataLoss(newest: Survivor, survivors: readonly Survivor[
   const majority = quorumSize(members);
   const gone = members - survivors.filter(isUndamaged).length;
   const { damage, revision } = newest.held;
-  if (damage !== undefined)
+  if (damage !== undefined) {
     return `${damage}. Any write after revision ${revision} is lost, even if it was acknowledged`;
+  }
   return (
     `A write is acknowledged once ${majority} of ${members} members have it. ` +
     (gone >= majority

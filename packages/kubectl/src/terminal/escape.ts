@@ -10,7 +10,9 @@ const CONTROL = /[^\P{Cc}\t\n]|[\p{Bidi_Control}\u2028\u2029]/gu;
  */
 export function escapeControls(text: string): string {
   return text.replace(CONTROL, (character) => {
-    if (character === '\x1b') return '^[';
+    if (character === '\x1b') {
+      return '^[';
+    }
     return character === '\r' ? '\\r' : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   });
 }

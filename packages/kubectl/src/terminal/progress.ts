@@ -25,7 +25,9 @@ export class Progress {
       const result = await work();
       const text = outcome(result);
       const seconds = ((this.#clock.monotonicMs() - startedMs) / 1000).toFixed(1);
-      if (text !== undefined) this.#say('  ✓ ', `${text} (${seconds} s)`);
+      if (text !== undefined) {
+        this.#say('  ✓ ', `${text} (${seconds} s)`);
+      }
       return result;
     } finally {
       this.#open.delete(title);

@@ -29,12 +29,16 @@ export function processTerminal(): Terminal {
   const canAsk = (): boolean => interactive && process.stdin.isTTY === true;
   let hasStatus = false;
   const clear = (): void => {
-    if (hasStatus) process.stderr.write('\r\x1b[2K');
+    if (hasStatus) {
+      process.stderr.write('\r\x1b[2K');
+    }
     hasStatus = false;
   };
   // The reader of a pipe may exit early, as in `wherry get pods | head -1`. That is not an error.
   let onError = (error: NodeJS.ErrnoException): void => {
-    if (error.code === 'EPIPE') process.exit(0);
+    if (error.code === 'EPIPE') {
+      process.exit(0);
+    }
     throw error;
   };
   process.stdout.on('error', (error) => onError(error));
@@ -64,14 +68,18 @@ export function processTerminal(): Terminal {
         process.stdout.write(shown, (error) => (error ? reject(error) : resolve()));
       }),
     status: (text) => {
-      if (!interactive) return;
+      if (!interactive) {
+        return;
+      }
       clear();
       // Only one row can be erased, so a longer text would leave its beginning behind.
       process.stderr.write(shorten(escapeControls(text), (process.stderr.columns || 80) - 1));
       hasStatus = true;
     },
     ask: async (question) => {
-      if (!canAsk()) return undefined;
+      if (!canAsk()) {
+        return undefined;
+      }
       clear();
       const { createInterface } = await import('node:readline/promises');
       const prompt = createInterface({ input: process.stdin, output: process.stderr });

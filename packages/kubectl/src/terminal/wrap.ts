@@ -19,7 +19,9 @@ export function wrap(text: string, indent: string, width: number): readonly stri
       if (line !== '' && indent.length + line.length + 1 + word.length > width) {
         lines.push(indent + line);
         line = word;
-      } else line = line === '' ? word : `${line} ${word}`;
+      } else {
+        line = line === '' ? word : `${line} ${word}`;
+      }
     }
     return [...lines, indent + line];
   });

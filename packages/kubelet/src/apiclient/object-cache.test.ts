@@ -26,7 +26,9 @@ it('drops an object with the last pod that names it', async () => {
   const references = apiReferences({ get }, new VirtualClock(), pods);
   const readBoth = () => Promise.all(['own', 'shared'].map((name) => references.configMap('ns', name, 0)));
   await readBoth();
-  for (const handler of handlers) handler({ kind: 'deleted' });
+  for (const handler of handlers) {
+    handler({ kind: 'deleted' });
+  }
   await readBoth();
   expect(get.mock.calls.map(([, name]) => name)).toEqual(['own', 'shared', 'own']);
 });

@@ -48,34 +48,48 @@ export class ObjectCache<T extends ApiObject> {
   get(namespace: string, name: string, notOlderThanMs: number): Promise<Stored<T> | undefined> {
     const key = `${namespace}/${name}`;
     const known = this.#entries.get(key);
-    if (known !== undefined && known.requestedAtMs >= notOlderThanMs) return known.response;
+    if (known !== undefined && known.requestedAtMs >= notOlderThanMs) {
+      return known.response;
+    }
     const request = this.#fetch(namespace, name);
     const response = known === undefined ? request : this.#orLast(request, known.response);
     const entry: Entry<T> = { requestedAtMs: this.#clock.monotonicMs(), response };
     setNewest(this.#entries, key, entry, ENTRIES_MAX);
     // A response that comes late serves the next readers. An error reaches the current ones through `response`.
     void Promise.allSettled([request]).then(([{ status }]) => {
-      if (status === 'fulfilled') entry.response = request;
+      if (status === 'fulfilled') {
+        entry.response = request;
+      }
     });
     // Failures are not cached: the next reader tries again.
     response.catch(() => {
-      if (this.#entries.get(key) !== entry) return;
+      if (this.#entries.get(key) !== entry) {
+        return;
+      }
       this.#entries.delete(key);
-      if (known !== undefined) this.#entries.set(key, known);
+      if (known !== undefined) {
+        this.#entries.set(key, known);
+      }
     });
     return response;
   }
 
   /** Drops all objects but those with these keys, which are `namespace/name`. */
   retain(keys: ReadonlySet<string>): void {
-    for (const key of this.#entries.keys()) if (!keys.has(key)) this.#entries.delete(key);
+    for (const key of this.#entries.keys()) {
+      if (!keys.has(key)) {
+        this.#entries.delete(key);
+      }
+    }
   }
 
   async #fetch(namespace: string, name: string): Promise<Stored<T> | undefined> {
     try {
       return await this.#client.get(this.#resource, name, namespace === '' ? {} : { namespace });
     } catch (error) {
-      if (isNotFound(error)) return undefined;
+      if (isNotFound(error)) {
+        return undefined;
+      }
       throw error;
     }
   }
@@ -84,8 +98,12 @@ export class ObjectCache<T extends ApiObject> {
   async #orLast(request: Entry<T>['response'], last: Entry<T>['response']): Promise<Stored<T> | undefined> {
     const settled = await waitAtMost(this.#clock, REFRESH_WAIT_MS_MAX, Promise.allSettled([request]));
     const outcome = settled?.[0];
-    if (outcome?.status === 'fulfilled') return outcome.value;
-    if (outcome?.reason instanceof StatusError && outcome.reason.code === 403) throw outcome.reason;
+    if (outcome?.status === 'fulfilled') {
+      return outcome.value;
+    }
+    if (outcome?.reason instanceof StatusError && outcome.reason.code === 403) {
+      throw outcome.reason;
+    }
     return last;
   }
 }
@@ -105,7 +123,9 @@ export function apiReferences(
   const configMaps = new ObjectCache(client, clock, resources.configmaps);
   const secrets = new ObjectCache(client, clock, resources.secrets);
   pods?.onChange(({ kind }) => {
-    if (kind !== 'deleted') return;
+    if (kind !== 'deleted') {
+      return;
+    }
     const keysOf = (namesOf: typeof secretsOf): ReadonlySet<string> =>
       new Set(pods.list().flatMap((pod) => [...namesOf(pod)].map((name) => `${pod.metadata.namespace}/${name}`)));
     configMaps.retain(keysOf(configMapsOf));

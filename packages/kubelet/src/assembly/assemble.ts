@@ -127,7 +127,9 @@ export async function assemble(
     counters: shared.counters,
   };
   const { logs } = containerServices;
-  if (logs !== undefined) scope.run('pod logs', (signal) => logs.run(() => cache.list(), signal));
+  if (logs !== undefined) {
+    scope.run('pod logs', (signal) => logs.run(() => cache.list(), signal));
+  }
   const workers: PodWorkers = new PodWorkers({ ...shared, scope, podsMax: config.podsMax }, environment);
   return { workers, cache, network, probes, devices, volumes: environment.volumes };
 }

@@ -68,7 +68,9 @@ export function startEviction(
   const volumes = new VolumeMeter(run, clock);
   const disks = { rootDirectory, persistent, usage: new DiskUsage(clock), volumes, runtime, clock };
   const usage = async (pods: readonly BoundPod[]) => {
-    if (pods.length === 0) return [];
+    if (pods.length === 0) {
+      return [];
+    }
     const directory = { list: () => pods, find: () => undefined, runtimePod: (uid: string) => cache.get(uid) };
     const meter = new NodeMeter({ nodeName, memoryCapacityBytes: 0, directory, runtime, machine: undefined, clock });
     return Promise.all(meter.measure().pods.map((pod) => podUsage(pod, disks)));

@@ -83,8 +83,11 @@ it.each([
   await writeFile(join(root, current), '{');
   const warn = vi.fn();
   const migration = migrateFiles(root, { ...silentLogger, warn });
-  if (isFatal) await expect(migration).rejects.toThrow(current);
-  else await migration;
+  if (isFatal) {
+    await expect(migration).rejects.toThrow(current);
+  } else {
+    await migration;
+  }
   expect(warn).toHaveBeenCalledTimes(isFatal ? 0 : 1);
   expect(await readFile(join(root, former), 'utf8')).toBe(formerFiles(root)[join(root, former)]);
 });

@@ -28,7 +28,9 @@ export async function migrateFiles(rootDirectory: string, logger: Logger): Promi
 async function migrateClaims(rootDirectory: string): Promise<void> {
   const path = join(rootDirectory, 'resource-claims.json');
   const former = readRecords(path, parseFormerClaims);
-  if (former === undefined) return;
+  if (former === undefined) {
+    return;
+  }
   const checkpoint = claimCheckpoint(rootDirectory);
   const current = await checkpoint.read();
   const merged = new Map([...current, ...former].map((record) => [record.claim.uid, record]));
@@ -54,7 +56,9 @@ function parseFormerClaims(text: string): readonly ClaimRecord[] {
 async function migrateDevices(folder: string): Promise<void> {
   const path = join(folder, 'devices.json');
   const text = readTextIfExists(path);
-  if (text === undefined) return;
+  if (text === undefined) {
+    return;
+  }
   const former = explaining(path, () => parseFormerDevices(text));
   const current = readCheckpoint(folder);
   const formerPods = byPod(former.assignments);
@@ -87,7 +91,9 @@ async function migrateVolumeData(rootDirectory: string, logger: Logger): Promise
     const path = join(rootDirectory, file);
     const text = readOrSkip(path, logger);
     const migrated = text.replace(/"attached":(true|false)/, '"attached":"$1"');
-    if (migrated !== text) await writeAtomically(path, migrated, 0o666);
+    if (migrated !== text) {
+      await writeAtomically(path, migrated, 0o666);
+    }
   }
 }
 

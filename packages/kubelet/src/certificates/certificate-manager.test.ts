@@ -66,8 +66,12 @@ function start(current?: ParsedKeyPair, metrics = createMetrics()): CertificateM
 async function until(what: string, holds: () => boolean, stepMs = 100): Promise<void> {
   const deadlineMs = systemClock.monotonicMs() + 60_000;
   while (!holds()) {
-    if (systemClock.monotonicMs() > deadlineMs) throw new Error(`timed out waiting until ${what}`);
-    if (clock.pendingTimers > 0) await clock.advance(stepMs);
+    if (systemClock.monotonicMs() > deadlineMs) {
+      throw new Error(`timed out waiting until ${what}`);
+    }
+    if (clock.pendingTimers > 0) {
+      await clock.advance(stepMs);
+    }
     await systemClock.sleep(2);
   }
 }

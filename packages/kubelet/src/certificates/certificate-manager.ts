@@ -60,8 +60,11 @@ export class CertificateManager {
     const { clock } = this.#options;
     while (!signal.aborted) {
       const leftMs = this.#renewAtMs - clock.now();
-      if (leftMs > 0) await pause(clock, Math.min(leftMs, SLEEP_MS_MAX), signal);
-      else await this.obtain(signal);
+      if (leftMs > 0) {
+        await pause(clock, Math.min(leftMs, SLEEP_MS_MAX), signal);
+      } else {
+        await this.obtain(signal);
+      }
     }
   }
 
@@ -74,10 +77,14 @@ export class CertificateManager {
         await this.#renew(signal);
         return;
       } catch (error) {
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
         this.#options.metrics.renewalFailed();
         const withoutMs = clock.now() - Math.max(startedMs, this.#current?.info.notAfterMs ?? 0);
-        if (withoutMs > LOCKED_OUT_MS) this.#lockedOut(error);
+        if (withoutMs > LOCKED_OUT_MS) {
+          this.#lockedOut(error);
+        }
         logger.warn(
           { err: error, certificate: name },
           'Failed while requesting a signed certificate from the control plane',
@@ -113,7 +120,9 @@ export class CertificateManager {
     const pair = readPair({ cert, key });
     const renewAt = renewAtMs(pair.info, template, random.next());
     // Without this check, a signer that ignores the template would be asked in a tight loop.
-    if (renewAt === Number.NEGATIVE_INFINITY) throw new Error('the certificate does not match the request');
+    if (renewAt === Number.NEGATIVE_INFINITY) {
+      throw new Error('the certificate does not match the request');
+    }
     await store.update(pair);
     this.#current = pair;
     this.#options.metrics.use(pair);

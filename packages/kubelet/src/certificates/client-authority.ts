@@ -9,7 +9,9 @@ import { explaining, parseCertificates } from '@wherry/formats';
  * @throws Error if the file has no certificate
  */
 export function followClientCa(path: string, host: Pick<Host, 'clock' | 'logger' | 'scope'>): () => string {
-  if (path === '') return () => '';
+  if (path === '') {
+    return () => '';
+  }
   const file = explaining(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, () => {
     // Upstream's kubelet reads it this way first, so its error for an empty file differs from that of other servers.
     parseFile(path, parseCertificates);

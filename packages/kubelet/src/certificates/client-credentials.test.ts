@@ -35,7 +35,9 @@ beforeEach(async () => {
       const who = String(subject?.CN ?? request.headers.authorization);
       calls.push({ who, method: request.method ?? '', fingerprint: fingerprint256 });
       let body = '';
-      for await (const chunk of request) body += chunk;
+      for await (const chunk of request) {
+        body += chunk;
+      }
       const method = request.method === 'POST' ? 'POST' : 'GET';
       const answer = await api.request({ method, path: request.url ?? '', body });
       response.writeHead(answer.status, { 'content-type': 'application/json' });

@@ -86,7 +86,9 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
   // As upstream, rotation begins by storing the kubeconfig's certificate and requesting another. kubeadm looks for the
   // stored one, and then refers to it in the kubeconfig.
   const isFirst = pair !== undefined && !existsSync(store.path);
-  if (isFirst) await store.update(pair);
+  if (isFirst) {
+    await store.update(pair);
+  }
   const transport = new SwitchingTransport({ ...connection, faults }, clock);
   const manager = newCertificateManager(options, store, found, metrics, (next) =>
     transport.use({ ...withPair(connection, next), faults }),
@@ -96,14 +98,22 @@ export async function connectToApi(options: ClientCredentialsOptions): Promise<A
     if (found.kind === 'bootstrap') {
       logger.info({ server: connection.server }, 'requesting a client certificate with the bootstrap kubeconfig');
       await manager.obtain(signal);
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       await writeKubeconfig(kubeconfig, connection, store.path);
       hasCertificate.resolve();
     }
-    if (isFirst) await manager.obtain(signal);
-    if (rotate) await manager.run(signal);
+    if (isFirst) {
+      await manager.obtain(signal);
+    }
+    if (rotate) {
+      await manager.run(signal);
+    }
   });
-  if (found.kind === 'ready') return connectionOn(transport, connection.server, options);
+  if (found.kind === 'ready') {
+    return connectionOn(transport, connection.server, options);
+  }
   const held = heldTransport(transport, hasCertificate.promise, scope.signal);
   return { ...connectionOn(held, connection.server, options), bootstrapped: hasCertificate.promise };
 }
@@ -126,17 +136,25 @@ async function initialCredentials(
   store: CertificateStore,
 ): Promise<InitialCredentials> {
   const { kubeconfig, bootstrapKubeconfig, logger } = options;
-  if (bootstrapKubeconfig === undefined) return ownCredentials(options, store);
+  if (bootstrapKubeconfig === undefined) {
+    return ownCredentials(options, store);
+  }
   const problem = problemOfKubeconfig(options);
-  if (problem === undefined) return ownCredentials(options, store);
-  if (existsSync(kubeconfig)) logger.warn({ err: inGoWording(problem) }, 'Unhandled Error');
+  if (problem === undefined) {
+    return ownCredentials(options, store);
+  }
+  if (existsSync(kubeconfig)) {
+    logger.warn({ err: inGoWording(problem) }, 'Unhandled Error');
+  }
   try {
     // Upstream's well-known error for a missing file is that of stat.
     await stat(bootstrapKubeconfig);
     return { kind: 'bootstrap', connection: kubeletConnection(bootstrapKubeconfig, logger), pair: undefined };
   } catch (cause) {
     // The error names only the bootstrap kubeconfig, which is removed once a node has joined.
-    if (!existsSync(kubeconfig)) logger.warn({ kubeconfig }, 'the kubeconfig does not exist');
+    if (!existsSync(kubeconfig)) {
+      logger.warn({ kubeconfig }, 'the kubeconfig does not exist');
+    }
     throw new Error('failed to run Kubelet: unable to load bootstrap kubeconfig', { cause });
   }
 }
@@ -150,7 +168,9 @@ function problemOfKubeconfig({ kubeconfig, clock }: ClientCredentialsOptions): s
   try {
     // Upstream judges the kubeconfig's certificate, even if a valid one is stored.
     const notAfterMs = namedCertificate(kubeconfig)?.notAfterMs ?? Number.POSITIVE_INFINITY;
-    if (notAfterMs > clock.now()) return undefined;
+    if (notAfterMs > clock.now()) {
+      return undefined;
+    }
     return `part of the existing bootstrap client certificate in ${kubeconfig} is expired: ${rfc3339(notAfterMs)}`;
   } catch (error) {
     return `${failure}: ${describeError(error)}`;
@@ -160,7 +180,9 @@ function problemOfKubeconfig({ kubeconfig, clock }: ClientCredentialsOptions): s
 /** @throws Error that names the certificate's file */
 function namedCertificate(kubeconfig: string): Certificate | undefined {
   const { cert } = readConnection(kubeconfig);
-  if (cert === undefined) return undefined;
+  if (cert === undefined) {
+    return undefined;
+  }
   const { user } = selectContext(decodeKubeconfig(readBytes(kubeconfig), () => undefined));
   const failure = `unable to load TLS certificates from ${user['client-certificate'] || 'client-certificate-data'}`;
   return explaining(failure, () => parseCertificates(cert)[0]);
@@ -180,7 +202,9 @@ async function ownCredentials(options: ClientCredentialsOptions, store: Certific
   if (renewed !== undefined && renewed.info.notAfterMs > clock.now()) {
     return { kind: 'ready', connection: withPair(connection, renewed), pair: renewed };
   }
-  if (cert === undefined || key === undefined) return { kind: 'ready', connection, pair: undefined };
+  if (cert === undefined || key === undefined) {
+    return { kind: 'ready', connection, pair: undefined };
+  }
   const named = explaining(`the client certificate of ${kubeconfig}`, () => readPair({ cert, key }));
   return { kind: 'ready', connection: withPair(connection, named), pair: named };
 }

@@ -18,7 +18,9 @@ export function heldTransport(transport: Transport, released: Promise<void>, sto
     });
   return {
     async request(request) {
-      if (isHeld) await wait(AbortSignal.any([stop, request.signal ?? stop]));
+      if (isHeld) {
+        await wait(AbortSignal.any([stop, request.signal ?? stop]));
+      }
       return transport.request(request);
     },
     closeIdleConnections: () => transport.closeIdleConnections?.(),

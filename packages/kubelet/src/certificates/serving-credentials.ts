@@ -57,7 +57,9 @@ const SIGNER = 'kubernetes.io/kubelet-serving';
 export async function servingCredentials(options: ServingCredentialsOptions): Promise<ServingCredentials> {
   const { given, client, clock, random, logger, scope } = options;
   const metrics = certificateMetrics('server', options.metrics, clock);
-  if (given !== undefined) return fromFiles(given, options, metrics.use);
+  if (given !== undefined) {
+    return fromFiles(given, options, metrics.use);
+  }
   // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
   const template = nodeTemplate(options.nodeName, options.nodeIps);
   if (!options.rotate) {
@@ -115,7 +117,9 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
   if (found !== undefined) {
     const { notAfterMs, ipAddresses } = found.info;
     const fits = notAfterMs > clock.now() && template.ipAddresses.every((address) => ipAddresses.includes(address));
-    if (fits || !parseCertificates(found.cert)[0].isSelfIssued) return found;
+    if (fits || !parseCertificates(found.cert)[0].isSelfIssued) {
+      return found;
+    }
   }
   // The certificate that the cluster will sign has an ECDSA key, so the one that serves until then suits the same suites.
   const key = options.rotate ? newPrivateKey() : undefined;
@@ -133,14 +137,19 @@ async function selfSigned(options: ServingCredentialsOptions, template: Certific
 function storedPair(options: ServingCredentialsOptions): ParsedKeyPair | undefined {
   const files = defaultFiles(options);
   const missing = [files.cert, files.key].filter((path) => !existsSync(path));
-  if (missing.length === 2) return undefined;
+  if (missing.length === 2) {
+    return undefined;
+  }
   try {
-    if (missing.length === 1)
+    if (missing.length === 1) {
       throw new Error(`error reading ${missing}, certificate and key must be supplied as a pair`);
+    }
     return readPair(fromFiles(files, options).pair);
   } catch (error) {
     // With rotation upstream's kubelet does not read these files.
-    if (!options.rotate) throw error;
+    if (!options.rotate) {
+      throw error;
+    }
     options.logger.warn({ err: error }, 'replacing the damaged serving certificate with a self-signed one');
     return undefined;
   }

@@ -41,9 +41,12 @@ export async function requestCertificate(
       throw new Error(`certificate signing request ${name} is ${type.toLowerCase()}: ${reason}: ${message}`);
     }
     const { certificate } = seen.status ?? {};
-    if (certificate) return Buffer.from(certificate, 'base64').toString('utf8');
-    if (clock.monotonicMs() > deadlineMs)
+    if (certificate) {
+      return Buffer.from(certificate, 'base64').toString('utf8');
+    }
+    if (clock.monotonicMs() > deadlineMs) {
       throw new Error(`certificate signing request ${name} was not signed in ${WAIT_MS_MAX / 60_000} minutes`);
+    }
     await backOff(clock, waitMs, signal);
   }
 }

@@ -32,7 +32,9 @@ export function ifThere<T>(readFiles: () => T): T | undefined {
   try {
     return readFiles();
   } catch (error) {
-    if (hasCode(error, 'ENOENT', 'ENODEV', 'ESRCH')) return undefined;
+    if (hasCode(error, 'ENOENT', 'ENODEV', 'ESRCH')) {
+      return undefined;
+    }
     throw error;
   }
 }
@@ -44,7 +46,9 @@ const PAGE_SIZE_ENTRY = 6n;
 export function pageBytes(): number {
   const auxv = readFileSync('/proc/self/auxv');
   for (let at = 0; at + 16 <= auxv.length; at += 16) {
-    if (auxv.readBigUInt64LE(at) === PAGE_SIZE_ENTRY) return Number(auxv.readBigUInt64LE(at + 8));
+    if (auxv.readBigUInt64LE(at) === PAGE_SIZE_ENTRY) {
+      return Number(auxv.readBigUInt64LE(at + 8));
+    }
   }
   throw new Error('/proc/self/auxv names no page size');
 }
@@ -108,7 +112,9 @@ export class CgroupReader {
   usage(id: string, pid: number, atMs: number): ResourceUsage | undefined {
     try {
       const place = this.#places.get(id) ?? this.#find(pid);
-      if (place === undefined) return undefined;
+      if (place === undefined) {
+        return undefined;
+      }
       this.#places.set(id, place);
       return { atMs, ...usageAt(place) };
     } catch (error) {

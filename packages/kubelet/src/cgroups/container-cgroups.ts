@@ -35,7 +35,9 @@ export class ContainerCgroups {
 
   /** @param group undefined or empty if the pod has no cgroup */
   note(containerId: string, group: string | undefined): void {
-    if (group) this.#names.set(containerId, group);
+    if (group) {
+      this.#names.set(containerId, group);
+    }
   }
 
   /** IDs of the tracked containers. */
@@ -59,7 +61,9 @@ export class ContainerCgroups {
 
   async resize(containerId: string, limits: CgroupLimits): Promise<void> {
     const name = this.nameOf(containerId);
-    if (name !== undefined) await this.#change('update', (groups) => groups.resize(name, limits));
+    if (name !== undefined) {
+      await this.#change('update', (groups) => groups.resize(name, limits));
+    }
   }
 
   /** Runs and times an operation. It does nothing on a node without pod cgroups. */
@@ -97,7 +101,9 @@ export class ContainerCgroups {
   /** Removes the pod's cgroup if this was its last running container. */
   async ended(containerId: string): Promise<void> {
     const name = this.nameOf(containerId);
-    if (name === undefined) return;
+    if (name === undefined) {
+      return;
+    }
     await this.#opened;
     await this.#change('destroy', (groups) => groups.remove(name));
   }

@@ -13,8 +13,12 @@ async function prepare(options, unwritable) {
   const folder = mkdtempSync(join(tmpdir(), 'wherry-groups-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const mounts = ['cpu', 'memory'].map((name) => ({ controllers: [name], root: '/', path: join(folder, name) }));
-  for (const { path } of mounts) mkdirSync(path);
-  if (unwritable !== undefined) mkdirSync(join(folder, unwritable), { recursive: true });
+  for (const { path } of mounts) {
+    mkdirSync(path);
+  }
+  if (unwritable !== undefined) {
+    mkdirSync(join(folder, unwritable), { recursive: true });
+  }
   const logger = { warn: vi.fn() };
   const calls = [];
   const run = async (_, args) => String(calls.push(args.join(' ')));

@@ -61,7 +61,9 @@ it('finds an OOM kill of which the engine has neither flag nor event', async () 
 
 it('does not blame a container for the OOM kills of others in its pod', async () => {
   const pod = podCgroup();
-  for (const id of ['earlier', 'victim', 'beside', 'stopped', 'done']) pod.start(id);
+  for (const id of ['earlier', 'victim', 'beside', 'stopped', 'done']) {
+    pod.start(id);
+  }
   expect(await pod.end('earlier', 137)).toEqual([137, false]);
   pod.oomKill('victim');
   expect(await pod.end('earlier', 137)).toEqual([137, false]);

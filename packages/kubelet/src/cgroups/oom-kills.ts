@@ -23,9 +23,13 @@ export class OomKills {
 
   /** Call before the container starts, or when it is first seen running. */
   track(id: string, folders: OomFolders): void {
-    if (this.#tracked.has(id)) return;
+    if (this.#tracked.has(id)) {
+      return;
+    }
     const podKills = killsInPod(folders);
-    if (podKills !== undefined) this.#tracked.set(id, { folders, podKills });
+    if (podKills !== undefined) {
+      this.#tracked.set(id, { folders, podKills });
+    }
   }
 
   /**
@@ -34,17 +38,25 @@ export class OomKills {
    */
   enforce(id: string): boolean {
     const tracked = this.#tracked.get(id);
-    if (tracked === undefined) return false;
+    if (tracked === undefined) {
+      return false;
+    }
     const { container } = tracked.folders;
     // The pod's counter first: the kernel counts from the container upwards.
     const podKills = killsInPod(tracked.folders);
     const ownKills = ifThere(() => {
-      if (read(container, 'memory.oom.group').trim() !== '1') writeFileSync(join(container, 'memory.oom.group'), '1');
+      if (read(container, 'memory.oom.group').trim() !== '1') {
+        writeFileSync(join(container, 'memory.oom.group'), '1');
+      }
       // Local: the limits of containers nested in this one are not its own.
       return oomKillsOf(read(container, 'memory.events.local'));
     });
-    if (ownKills === undefined || podKills === undefined) return false;
-    if (ownKills > 0) return true;
+    if (ownKills === undefined || podKills === undefined) {
+      return false;
+    }
+    if (ownKills > 0) {
+      return true;
+    }
     tracked.podKills = podKills;
     return false;
   }

@@ -46,10 +46,12 @@ it('gives systemd and the kernel the same CPU quota, so that a reload changes no
   const run = async (_: string, args: readonly string[]) => String(calls.push(args.join(' ')));
   const names = sliceNames([]);
   const pod = join(folder, 'kubepods.slice/kubepods-podu.slice');
-  for (const path of [pod, join(folder, 'kubepods.slice/kubepods-burstable.slice')])
+  for (const path of [pod, join(folder, 'kubepods.slice/kubepods-burstable.slice')]) {
     mkdirSync(path, { recursive: true });
-  for (const path of ['', 'kubepods.slice'])
+  }
+  for (const path of ['', 'kubepods.slice']) {
     writeFileSync(join(folder, path, 'cgroup.subtree_control'), 'cpu memory pids');
+  }
   const limits = { cpuShares: 261, cpuQuotaMicros: 25_500, memoryBytes: 0 };
   const mounts = [{ controllers: [], root: '/', path: folder }];
   const slices = new Slices(run, 2);

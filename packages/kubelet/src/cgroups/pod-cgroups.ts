@@ -65,7 +65,9 @@ export class PodCgroups {
         return path === undefined ? [] : [[name, path] as const];
       }),
     );
-    if (!this.#roots.has('cpu') || !this.#roots.has('memory')) throw new Error('no control groups are mounted');
+    if (!this.#roots.has('cpu') || !this.#roots.has('memory')) {
+      throw new Error('no control groups are mounted');
+    }
   }
 
   /**
@@ -114,7 +116,9 @@ export class PodCgroups {
 
   /** @returns undefined under cgroup v1, which has no memory.oom.group and no OOM counter for a pod */
   oomFolders(name: string, containerId: string): OomFolders | undefined {
-    if (this.#version === 1) return undefined;
+    if (this.#version === 1) {
+      return undefined;
+    }
     const pod = this.#folder('memory', name);
     const scope = this.#options.slices === undefined ? containerId : `docker-${containerId}.scope`;
     return { pod, container: join(pod, scope) };
@@ -143,9 +147,13 @@ export class PodCgroups {
         rmdirSync(join(path, names.folder(name)));
       } catch (error) {
         // Another container of the pod is still there.
-        if (hasCode(error, 'EBUSY', 'ENOTEMPTY')) return;
+        if (hasCode(error, 'EBUSY', 'ENOTEMPTY')) {
+          return;
+        }
         // EROFS, EPERM: the hierarchy is mounted read-only.
-        if (!hasCode(error, 'ENOENT', 'EROFS', 'EPERM')) throw error;
+        if (!hasCode(error, 'ENOENT', 'EROFS', 'EPERM')) {
+          throw error;
+        }
       }
     }
     await slices?.remove(name);
@@ -163,7 +171,9 @@ export class PodCgroups {
       for (const folder of folders) {
         for (const name of this.#children(folder)) {
           const uid = names.podUid(name);
-          if (uid === undefined || runs(uid)) continue;
+          if (uid === undefined || runs(uid)) {
+            continue;
+          }
           this.#removeAll(join(folder, name));
           await slices?.remove(names.name(podCgroupPath(qos, uid)));
         }
@@ -174,11 +184,15 @@ export class PodCgroups {
 
   /** Removes a cgroup tree, children first. */
   #removeAll(folder: string): void {
-    for (const name of this.#children(folder)) this.#removeAll(join(folder, name));
+    for (const name of this.#children(folder)) {
+      this.#removeAll(join(folder, name));
+    }
     try {
       rmdirSync(folder);
     } catch (error) {
-      if (!hasCode(error, 'EBUSY', 'ENOTEMPTY', 'ENOENT')) throw error;
+      if (!hasCode(error, 'EBUSY', 'ENOTEMPTY', 'ENOENT')) {
+        throw error;
+      }
     }
   }
 
@@ -194,7 +208,9 @@ export class PodCgroups {
     const pods = this.#children(this.#folder('cpu', name)).flatMap((folder) => names.podUid(folder) ?? []);
     const shares = pods.map((uid) => this.state(names.name(podCgroupPath('Burstable', uid)))?.cpuShares ?? 0);
     const cpuShares = sharesWithin(shares.reduce((sum, value) => sum + value, 0));
-    if (cpuShares === this.#burstableShares) return;
+    if (cpuShares === this.#burstableShares) {
+      return;
+    }
     this.#burstableShares = cpuShares;
     await this.limit(name, { cpuShares });
   }
@@ -204,8 +220,12 @@ export class PodCgroups {
     const name = names.name(group);
     await slices?.make(name, limits);
     const folder = names.folder(name);
-    if (this.#version === 2) await this.#delegate(folder);
-    for (const root of new Set(this.#roots.values())) mkdirSync(join(root, folder), { recursive: true });
+    if (this.#version === 2) {
+      await this.#delegate(folder);
+    }
+    for (const root of new Set(this.#roots.values())) {
+      mkdirSync(join(root, folder), { recursive: true });
+    }
     await this.#write(name, limits);
   }
 
@@ -215,7 +235,9 @@ export class PodCgroups {
     for (const part of path.split('/').filter((part) => part !== '')) {
       const given = read(folder, 'cgroup.subtree_control').split(/\s+/);
       for (const controller of ['cpu', 'memory', 'pids']) {
-        if (!given.includes(controller)) await writeFile(join(folder, 'cgroup.subtree_control'), `+${controller}`);
+        if (!given.includes(controller)) {
+          await writeFile(join(folder, 'cgroup.subtree_control'), `+${controller}`);
+        }
       }
       folder = join(folder, part);
       mkdirSync(folder, { recursive: true });
@@ -224,7 +246,9 @@ export class PodCgroups {
 
   async #write(name: string, limits: CgroupUpdate): Promise<void> {
     for (const { controller, name: file, text } of cgroupFiles(this.#version, limits)) {
-      if (this.#roots.has(controller)) await writeFile(join(this.#folder(controller, name), file), text);
+      if (this.#roots.has(controller)) {
+        await writeFile(join(this.#folder(controller, name), file), text);
+      }
     }
   }
 

@@ -22,7 +22,9 @@ export class Slices {
 
   /** Creates the slice, or updates its limits if it exists. */
   async make(name: string, limits: CgroupUpdate): Promise<void> {
-    if ((await this.#stateOf(name)) === 'active') return this.limit(name, limits);
+    if ((await this.#stateOf(name)) === 'active') {
+      return this.limit(name, limits);
+    }
     const accounting = ['CPUAccounting', 'MemoryAccounting', 'TasksAccounting'].map(
       (property) => [property, 'b', 'true'] as const,
     );
@@ -33,11 +35,15 @@ export class Slices {
 
   async limit(name: string, limits: CgroupUpdate): Promise<void> {
     const properties = this.#properties(limits);
-    if (properties.length > 0) await this.#call('SetUnitProperties', 'sba(sv)', name, 'true', ...listOf(properties));
+    if (properties.length > 0) {
+      await this.#call('SetUnitProperties', 'sba(sv)', name, 'true', ...listOf(properties));
+    }
   }
 
   async remove(name: string): Promise<void> {
-    if ((await this.#stateOf(name)) === 'active') await this.#call('StopUnit', 'ss', name, 'replace');
+    if ((await this.#stateOf(name)) === 'active') {
+      await this.#call('StopUnit', 'ss', name, 'replace');
+    }
   }
 
   async #stateOf(name: string): Promise<string> {
@@ -53,14 +59,21 @@ export class Slices {
     const orNone = (value: number) => (value === 0 ? INFINITY : String(value));
     const found: Property[] = [];
     if (cpuShares !== undefined) {
-      if (isV1) found.push(['CPUShares', 't', String(cpuShares)]);
-      else found.push(['CPUWeight', 't', String(weightOfShares(cpuShares))]);
+      if (isV1) {
+        found.push(['CPUShares', 't', String(cpuShares)]);
+      } else {
+        found.push(['CPUWeight', 't', String(weightOfShares(cpuShares))]);
+      }
     }
     if (cpuQuotaMicros !== undefined) {
       found.push(['CPUQuotaPerSecUSec', 't', orNone(cpuQuotaMicros * PERIODS_PER_SECOND)]);
     }
-    if (memoryBytes !== undefined) found.push([isV1 ? 'MemoryLimit' : 'MemoryMax', 't', orNone(memoryBytes)]);
-    if (processes !== undefined) found.push(['TasksMax', 't', orNone(processes)]);
+    if (memoryBytes !== undefined) {
+      found.push([isV1 ? 'MemoryLimit' : 'MemoryMax', 't', orNone(memoryBytes)]);
+    }
+    if (processes !== undefined) {
+      found.push(['TasksMax', 't', orNone(processes)]);
+    }
     return found;
   }
 }

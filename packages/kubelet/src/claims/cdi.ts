@@ -46,17 +46,23 @@ const APPLIED_EDITS = ['env', 'deviceNodes', 'mounts'];
  */
 export async function claimedDevices(names: readonly string[], options: CdiOptions): Promise<ClaimedDevices> {
   const byRuntime = { environment: new Map(), mounts: [], devices: [], cdiDevices: names };
-  if (names.length === 0) return byRuntime;
+  if (names.length === 0) {
+    return byRuntime;
+  }
   const runtime = await options.runtimeVersion();
   const [kind = '', version = ''] = runtime.split(/:\/\/v?/);
   const [mayHaveCdi = true, hasCdi = true] = (CDI_SINCE[kind] ?? []).map(
     (since) => version.localeCompare(since, 'en', { numeric: true }) >= 0,
   );
-  if (hasCdi) return byRuntime;
+  if (hasCdi) {
+    return byRuntime;
+  }
   try {
     return applied(await editsOf(names, options.folders), options.rootDirectory);
   } catch (error) {
-    if (mayHaveCdi) return byRuntime;
+    if (mayHaveCdi) {
+      return byRuntime;
+    }
     throw new ContainerConfigError(`${runtime} has no CDI, and the kubelet cannot stand in: ${messageOf(error)}`);
   }
 }
@@ -78,7 +84,9 @@ async function editsOf(names: readonly string[], folders: readonly string[] = ['
     }
   }
   const missing = names.filter((name) => !known.has(name));
-  if (missing.length > 0) throw new Error(`unresolvable CDI devices ${missing.join(', ')}${unreadable.join('')}`);
+  if (missing.length > 0) {
+    throw new Error(`unresolvable CDI devices ${missing.join(', ')}${unreadable.join('')}`);
+  }
   return [...new Set(names.flatMap((name) => known.get(name)))].filter(
     (edits) => edits !== undefined && edits !== null,
   );
@@ -86,14 +94,18 @@ async function editsOf(names: readonly string[], folders: readonly string[] = ['
 
 function applied(all: readonly Edits[], rootDirectory: string): ClaimedDevices {
   const other = all.flatMap(Object.entries).find(([name, edit]) => !APPLIED_EDITS.includes(name) && edit?.length !== 0);
-  if (other !== undefined) throw new Error(`the CDI spec has ${other[0]}`);
+  if (other !== undefined) {
+    throw new Error(`the CDI spec has ${other[0]}`);
+  }
   const variables = all.flatMap(({ env = [] }) => env).map((text) => text.split('='));
   return {
     environment: new Map(variables.map(([name = '', ...value]) => [name, value.join('=')])),
     mounts: all
       .flatMap(({ mounts = [] }) => mounts)
       .map(({ hostPath, containerPath, type = 'bind', options = [] }) => {
-        if (type !== 'bind') throw new Error(`the CDI spec has a mount of type ${type}`);
+        if (type !== 'bind') {
+          throw new Error(`the CDI spec has a mount of type ${type}`);
+        }
         const readOnly = options.includes('ro');
         return { hostPath: realPath(hostPath, rootDirectory), containerPath, readOnly, propagation: 'private' };
       }),

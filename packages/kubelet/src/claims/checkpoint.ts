@@ -58,7 +58,9 @@ export function readRecords(
 
 function parseCheckpoint(text: string): readonly ClaimRecord[] {
   const { Data, Checksum } = JSON.parse(text);
-  if (typeof Data !== 'string' || Checksum !== crc32(Data)) throw new Error(CORRUPT_CHECKPOINT);
+  if (typeof Data !== 'string' || Checksum !== crc32(Data)) {
+    throw new Error(CORRUPT_CHECKPOINT);
+  }
   const claims: readonly StoredClaim[] = JSON.parse(Data).ClaimInfoStateList ?? [];
   return claims.map(({ ClaimUID, ClaimName, Namespace, PodUIDs, DriverState }) => {
     const drivers = Object.entries(DriverState ?? {});

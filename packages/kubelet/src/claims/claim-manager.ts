@@ -90,12 +90,18 @@ export class ClaimManager {
           const old = `old ResourceClaim with same name ${claim.name} and different UID ${claim.uid}`;
           throw new Error(`${old} still exists (previous pod force-deleted?!)`);
         }
-        if (!record.podUids.includes(uid)) record.podUids = [...record.podUids, uid];
+        if (!record.podUids.includes(uid)) {
+          record.podUids = [...record.podUids, uid];
+        }
         this.#records.set(key, record);
         await this.#save();
-        if (this.#prepared.has(record)) return;
+        if (this.#prepared.has(record)) {
+          return;
+        }
         const devices = new Map<string, readonly PreparedDevice[]>();
-        for (const name of record.devices.keys()) devices.set(name, await this.#driver(name).prepare(claim));
+        for (const name of record.devices.keys()) {
+          devices.set(name, await this.#driver(name).prepare(claim));
+        }
         record.devices = devices;
         await this.#save();
         this.#prepared.add(record);
@@ -106,7 +112,9 @@ export class ClaimManager {
   async #usableClaims(pod: BoundPod, signal: AbortSignal): Promise<ReadonlyMap<string, ClaimRecord>> {
     const records = new Map<string, ClaimRecord>();
     for (const { entry, key } of claimReferences(pod)) {
-      if (key === undefined) throw new Error(claimNotCreatedMessage(pod));
+      if (key === undefined) {
+        throw new Error(claimNotCreatedMessage(pod));
+      }
       const { namespace, name } = splitKey(key);
       const claim = await this.#options.client
         .get(resources.resourceclaims, name, { namespace, signal })
@@ -115,13 +123,17 @@ export class ClaimManager {
         });
       const { uid } = claim.metadata;
       const problem = claimOwnerProblem(pod, entry, claim);
-      if (problem !== undefined) throw new Error(problem);
+      if (problem !== undefined) {
+        throw new Error(problem);
+      }
       if (!isReservedFor(claim, pod)) {
         const { name: podName, uid: podUid } = pod.metadata;
         throw new Error(`pod ${podName} (${podUid}) is not allowed to use ResourceClaim ${name} (${uid})`);
       }
       const drivers = [...new Set(claim.status?.allocation?.devices?.results?.map(({ driver }) => driver))];
-      for (const driver of drivers) this.#driver(driver);
+      for (const driver of drivers) {
+        this.#driver(driver);
+      }
       records.set(key, {
         claim: { namespace, name, uid },
         podUids: [],
@@ -135,9 +147,13 @@ export class ClaimManager {
   cdiDevices(pod: BoundPod, container: Container): readonly string[] {
     const names = (container.resources?.claims ?? []).flatMap(({ name, request }) => {
       const reference = claimReferences(pod).find(({ entry }) => entry.name === name);
-      if (reference === undefined) return [];
+      if (reference === undefined) {
+        return [];
+      }
       const record = this.#records.get(reference.key ?? '');
-      if (record === undefined) throw new ContainerConfigError(`resource claim ${name} is not prepared`);
+      if (record === undefined) {
+        throw new ContainerConfigError(`resource claim ${name} is not prepared`);
+      }
       return [...record.devices.values()]
         .flat()
         .filter(
@@ -164,7 +180,9 @@ export class ClaimManager {
         if (others.length === 0) {
           // A call that fails may have had its effect.
           this.#prepared.delete(record);
-          for (const name of record.devices.keys()) await this.#driver(name).unprepare(record.claim);
+          for (const name of record.devices.keys()) {
+            await this.#driver(name).unprepare(record.claim);
+          }
           this.#records.delete(key);
         }
         record.podUids = others;
@@ -175,13 +193,17 @@ export class ClaimManager {
 
   #driver(name: string): DraDriver {
     const driver = this.#options.findDriver(name);
-    if (driver === undefined) throw new Error(`DRA driver ${name} is not registered`);
+    if (driver === undefined) {
+      throw new Error(`DRA driver ${name} is not registered`);
+    }
     return driver;
   }
 
   async #save(): Promise<void> {
     const { checkpoint } = this.#options;
-    if (checkpoint === undefined) return;
+    if (checkpoint === undefined) {
+      return;
+    }
     await this.#mutex.run('', () => checkpoint.write([...this.#records.values()]));
   }
 }

@@ -115,7 +115,9 @@ it('a pod starts once its claim is reserved, and reports its end only after the 
   const { api } = kubelet;
   const advanceUntil = async (holds) => {
     for (let steps = 0; !holds(); steps++) {
-      if (steps > 2_000) throw new Error(`never came true: ${holds}`);
+      if (steps > 2_000) {
+        throw new Error(`never came true: ${holds}`);
+      }
       await clock.advance(100);
     }
   };

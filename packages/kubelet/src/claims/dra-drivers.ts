@@ -38,7 +38,9 @@ export class DraDrivers {
     const { scope, clock } = this.#options;
     scope.run('wipe ResourceSlices', async (signal) => {
       do {
-        if (await this.#wipe(signal)) return;
+        if (await this.#wipe(signal)) {
+          return;
+        }
       } while (await pause(clock, CHECK_MS, signal));
     });
   }
@@ -52,12 +54,16 @@ export class DraDrivers {
   async register(name: string, socketPath: string, services: readonly string[]): Promise<Disposable> {
     const { clock, logger, scope } = this.#options;
     // The name becomes part of a field selector.
-    if (!/^[a-z0-9][a-z0-9.-]*$/i.test(name)) throw new Error(`invalid DRA driver name ${JSON.stringify(name)}`);
+    if (!/^[a-z0-9][a-z0-9.-]*$/i.test(name)) {
+      throw new Error(`invalid DRA driver name ${JSON.stringify(name)}`);
+    }
     const plugin = new (await import('./dra-plugin.ts')).DraPlugin(socketPath, services, clock);
     const known = this.#plugins.get(name);
     const plugins = known ?? new Set();
     this.#plugins.set(name, plugins.add(plugin));
-    if (known === undefined) scope.run('follow a DRA driver', (signal) => this.#follow(name, plugins, signal));
+    if (known === undefined) {
+      scope.run('follow a DRA driver', (signal) => this.#follow(name, plugins, signal));
+    }
     logger.info({ driver: name }, 'a DRA driver has registered');
     return {
       [Symbol.dispose]() {
@@ -79,10 +85,14 @@ export class DraDrivers {
       } else if (!isWiped && clock.monotonicMs() - seenMs > WIPE.ms) {
         isWiped = await this.#wipe(signal, name);
       }
-      if (isWiped && plugins.size === 0) break;
+      if (isWiped && plugins.size === 0) {
+        break;
+      }
     } while (await pause(clock, CHECK_MS, signal));
     this.#plugins.delete(name);
-    for (const plugin of plugins) plugin[Symbol.dispose]();
+    for (const plugin of plugins) {
+      plugin[Symbol.dispose]();
+    }
   }
 
   /** @returns whether it succeeded */
@@ -91,10 +101,14 @@ export class DraDrivers {
     try {
       await deleteSlices(client, nodeName, signal, driver);
     } catch (error) {
-      if (!signal.aborted) logger.info({ err: error, driver }, 'cannot delete ResourceSlices yet');
+      if (!signal.aborted) {
+        logger.info({ err: error, driver }, 'cannot delete ResourceSlices yet');
+      }
       return false;
     }
-    if (driver !== undefined) logger.info({ driver }, 'deleted the ResourceSlices of a DRA driver that is gone');
+    if (driver !== undefined) {
+      logger.info({ driver }, 'deleted the ResourceSlices of a DRA driver that is gone');
+    }
     return true;
   }
 }

@@ -71,10 +71,16 @@ export class DraPlugin implements DraDriver, Disposable {
         throw new Error(`${method}: ${messageOf(error)}`, { cause: error });
       });
     const other = claims.find(({ uid }) => uid !== claim.uid);
-    if (other !== undefined) throw new Error(`${method} returned result for unknown claim UID ${other.uid}`);
-    if (claims.length === 0) throw new Error(`${method} skipped 1 ResourceClaims`);
+    if (other !== undefined) {
+      throw new Error(`${method} returned result for unknown claim UID ${other.uid}`);
+    }
+    if (claims.length === 0) {
+      throw new Error(`${method} skipped 1 ResourceClaims`);
+    }
     const result = claims[0]?.result;
-    if (result?.error) throw new Error(`${method} failed for ResourceClaim ${claim.name}: ${result.error}`);
+    if (result?.error) {
+      throw new Error(`${method} failed for ResourceClaim ${claim.name}: ${result.error}`);
+    }
     return result?.devices ?? [];
   }
 

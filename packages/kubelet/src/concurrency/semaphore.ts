@@ -14,15 +14,21 @@ export class Semaphore {
    */
   async run<T>(work: () => Promise<T>, signal?: AbortSignal): Promise<T> {
     signal?.throwIfAborted();
-    if (this.#running < this.#max) this.#running++;
-    else await this.#wait(signal);
+    if (this.#running < this.#max) {
+      this.#running++;
+    } else {
+      await this.#wait(signal);
+    }
     try {
       return await work();
     } finally {
       // The slot passes straight to the next call, so that no later one overtakes it.
       const [next] = this.#waiting;
-      if (next === undefined) this.#running--;
-      else next();
+      if (next === undefined) {
+        this.#running--;
+      } else {
+        next();
+      }
     }
   }
 

@@ -55,7 +55,9 @@ export function pullLimitsOf(flags: PullFlags): PullLimits {
 
 /** @returns upstream's messages */
 export function pullProblems(flags: PullFlags): readonly string[] {
-  if (flags['serialize-image-pulls'] !== true || (flags['max-parallel-image-pulls'] ?? 1) === 1) return [];
+  if (flags['serialize-image-pulls'] !== true || (flags['max-parallel-image-pulls'] ?? 1) === 1) {
+    return [];
+  }
   return [
     'invalid configuration: maxParallelImagePulls cannot be larger than 1 unless SerializeImagePulls (--serialize-image-pulls) is set to false',
   ];

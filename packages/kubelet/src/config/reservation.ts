@@ -27,15 +27,21 @@ export function parseReserved(flags: Readonly<Record<string, readonly string[]>>
     const pairs = new Map(items.map((item) => item.split('=').map((text) => text.trim())).map(([k = '', v]) => [k, v]));
     for (const [resource, text] of pairs) {
       const name = amountNames.get(resource);
-      if (text === undefined) throw invalid('malformed pair, expect string=string');
-      if (name === undefined) throw invalid(`cannot reserve "${resource}" resource`);
+      if (text === undefined) {
+        throw invalid('malformed pair, expect string=string');
+      }
+      if (name === undefined) {
+        throw invalid(`cannot reserve "${resource}" resource`);
+      }
       let amount: number;
       try {
         amount = resource === 'cpu' ? milliValue(text) : quantityToNumber(text);
       } catch (error) {
         throw invalid(`failed to parse quantity "${text}" for "${resource}" resource: ${messageOf(error)}`);
       }
-      if (amount < 0) throw invalid(`resource quantity for "${resource}" cannot be negative: ${text}`);
+      if (amount < 0) {
+        throw invalid(`resource quantity for "${resource}" cannot be negative: ${text}`);
+      }
       sum[name] += Math.ceil(amount);
     }
   }
@@ -54,9 +60,12 @@ export function countCpus(list: string): number {
   for (const range of list.split(',')) {
     const [, from, to = from] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
     const isValid = Number(from) <= Number(to) && Number(to) < CPUS_MAX;
-    if (!isValid)
+    if (!isValid) {
       throw new Error(`unable to parse reservedSystemCPUs (--reserved-cpus) ${list}: want a list like 0-1,4`);
-    for (let cpu = Number(from); cpu <= Number(to); cpu++) cpus.add(cpu);
+    }
+    for (let cpu = Number(from); cpu <= Number(to); cpu++) {
+      cpus.add(cpu);
+    }
   }
   return cpus.size;
 }
@@ -69,7 +78,9 @@ export function allocatableOf(capacity: NodeAmounts, reserved: NodeAmounts, hard
   const threshold = (signal: Signal, bytes: number): number => {
     const min = hard.find((each) => each.signal === signal && each.alias === undefined)?.min ?? { amount: 0 };
     // Upstream keeps a percentage as a float32.
-    if ('share' in min) return Math.floor(bytes * Math.fround(min.share));
+    if ('share' in min) {
+      return Math.floor(bytes * Math.fround(min.share));
+    }
     return signal === 'memory.available' && min.amount === MEMORY_THRESHOLD_BYTES
       ? defaultMemoryReserve(bytes)
       : min.amount;
@@ -78,7 +89,9 @@ export function allocatableOf(capacity: NodeAmounts, reserved: NodeAmounts, hard
     // The Node reports its bytes in whole KiB.
     const all = signal === undefined ? capacity[name] : capacity[name] - (capacity[name] % 1024);
     const kept = reserved[name] + (signal === undefined ? 0 : Math.ceil(threshold(signal, all)));
-    if (kept <= all) return all - kept;
+    if (kept <= all) {
+      return all - kept;
+    }
     const text = (amount: number) => (signal === undefined ? quantityOfMilli(amount) : quantityOf(amount, 'binarySI'));
     throw new Error(
       `invalid Node Allocatable configuration. Resource "${resource}" has a reservation of ${text(kept)} but capacity of ${text(all)}. Expected capacity >= reservation.`,

@@ -8,8 +8,12 @@ export async function serveHealthz(
   { scope }: Pick<Host, 'scope'>,
 ): Promise<void> {
   const { 'healthz-bind-address': host, 'healthz-port': port, 'healthz-socket': socket } = flags;
-  if (socket !== undefined) scope.onClose(await startHealthSocket(socket, health));
-  if (port === 0) return;
+  if (socket !== undefined) {
+    scope.onClose(await startHealthSocket(socket, health));
+  }
+  if (port === 0) {
+    return;
+  }
   const ops = await startOpsServer({ host, port, health, metrics: undefined });
   scope.onClose(() => ops.close());
 }

@@ -64,7 +64,9 @@ export function readCheckpoint(folder: string): DeviceCheckpoint {
 
 function parseCheckpoint(text: string): DeviceCheckpoint {
   const { Data, Checksum }: { Data: StoredData; Checksum: number } = JSON.parse(text);
-  if (Checksum !== checksumOf(printed(Data))) throw new Error(CORRUPT_CHECKPOINT);
+  if (Checksum !== checksumOf(printed(Data))) {
+    throw new Error(CORRUPT_CHECKPOINT);
+  }
   const assignments = (Data.PodDeviceEntries ?? []).map((entry) => ({
     podUid: entry.PodUID,
     container: entry.ContainerName,

@@ -23,7 +23,9 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await scope.close();
-  for (const plugin of plugins) plugin.stop();
+  for (const plugin of plugins) {
+    plugin.stop();
+  }
   await rm(rootDirectory, { recursive: true, force: true });
 });
 

@@ -74,7 +74,9 @@ export class DeviceManager {
     }
     // Plugins register again when they notice that kubelet.sock was recreated.
     for (const entry of await readdir(this.#folder, { withFileTypes: true })) {
-      if (entry.isSocket()) await rm(join(this.#folder, entry.name), { force: true });
+      if (entry.isSocket()) {
+        await rm(join(this.#folder, entry.name), { force: true });
+      }
     }
     try {
       const socketPath = join(this.#folder, 'kubelet.sock');
@@ -99,18 +101,26 @@ export class DeviceManager {
     for (const [resource, quantity] of Object.entries(container.resources?.limits ?? {})) {
       const count = quantityToNumber(quantity);
       // Other extended resources are only counted by the scheduler; there is nothing to allocate.
-      if (count === 0 || !this.#checkpoint.resources.has(resource)) continue;
+      if (count === 0 || !this.#checkpoint.resources.has(resource)) {
+        continue;
+      }
       const plugin = this.#plugins.get(resource);
-      if (plugin === undefined) throw new ContainerConfigError(`no registered device plugin for resource ${resource}`);
+      if (plugin === undefined) {
+        throw new ContainerConfigError(`no registered device plugin for resource ${resource}`);
+      }
       try {
         const assignment = await this.#mutex.run('choose', () => this.#assign(pod, container, resource, count, plugin));
         const { allocation, encoded } = await plugin.allocate(assignment.ids);
         allocations.push(allocation);
-        if (assignment.response === encoded) continue;
+        if (assignment.response === encoded) {
+          continue;
+        }
         assignment.response = encoded;
         await this.#saveCheckpoint();
       } catch (error) {
-        if (error instanceof ContainerConfigError) throw error;
+        if (error instanceof ContainerConfigError) {
+          throw error;
+        }
         throw new ContainerConfigError(`Allocate failed for ${resource}: ${messageOf(error)}`, { cause: error });
       }
     }
@@ -130,7 +140,9 @@ export class DeviceManager {
     const known = assignments.find(
       (one) => one.podUid === podUid && one.container === name && one.resource === resource,
     );
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const held = assignments.filter((one) => one.podUid === podUid || !this.#options.isOver(one.podUid));
     const initial = pod.spec?.initContainers ?? [];
     const predecessors = initial.filter((init) => init.name !== name && !isSidecar(init)).map((init) => init.name);
@@ -186,7 +198,9 @@ export class DeviceManager {
         `requested API version ${version} is not supported by kubelet. Supported version is ${SUPPORTED_VERSION}`,
       );
     }
-    if (!isExtendedResource(resource)) throw new Error(`the ResourceName "${resource}" is invalid`);
+    if (!isExtendedResource(resource)) {
+      throw new Error(`the ResourceName "${resource}" is invalid`);
+    }
     this.#plugins.get(resource)?.[Symbol.dispose]();
     const plugin = new DevicePlugin(join(this.#folder, endpoint), request.options, clock);
     this.#plugins.set(resource, plugin);
@@ -200,10 +214,14 @@ export class DeviceManager {
     const { clock, logger } = this.#options;
     signal.addEventListener('abort', () => plugin[Symbol.dispose](), { once: true });
     const reason = await plugin.follow(() => this.onChange());
-    if (signal.aborted || this.#plugins.get(resource) !== plugin) return;
+    if (signal.aborted || this.#plugins.get(resource) !== plugin) {
+      return;
+    }
     logger.warn({ resource, reason }, 'a device plugin has disconnected: its devices count as unhealthy');
     this.onChange();
-    if (!(await pause(clock, STOP_GRACE.ms, signal)) || this.#plugins.get(resource) !== plugin) return;
+    if (!(await pause(clock, STOP_GRACE.ms, signal)) || this.#plugins.get(resource) !== plugin) {
+      return;
+    }
     plugin.forget();
     this.onChange();
   }

@@ -55,7 +55,9 @@ export class DevicePlugin implements Disposable {
     mustInclude: readonly string[],
     size: number,
   ): Promise<readonly string[]> {
-    if (this.#options?.getPreferredAllocationAvailable !== true) return [];
+    if (this.#options?.getPreferredAllocationAvailable !== true) {
+      return [];
+    }
     type Answer = { readonly containers: readonly { readonly ids: readonly string[] }[] };
     const request = { containers: [{ available, mustInclude, size }] };
     const answer = await this.#client.call<Answer>(methods.prefer, request, CALL_MS_MAX);
@@ -67,8 +69,12 @@ export class DevicePlugin implements Disposable {
     type Answer = { readonly containers: readonly ContainerAllocation[] };
     const answer = await this.#client.call<Answer>(methods.allocate, { containers: [{ ids }] }, CALL_MS_MAX);
     const [allocation] = answer.containers;
-    if (allocation === undefined) throw new Error('the device plugin allocated nothing');
-    if (this.#options?.preStartRequired === true) await this.#client.call(methods.preStart, { ids }, CALL_MS_MAX);
+    if (allocation === undefined) {
+      throw new Error('the device plugin allocated nothing');
+    }
+    if (this.#options?.preStartRequired === true) {
+      await this.#client.call(methods.preStart, { ids }, CALL_MS_MAX);
+    }
     return { allocation, encoded: deviceMessages.encode('ContainerAllocation', allocation).toString('base64') };
   }
 

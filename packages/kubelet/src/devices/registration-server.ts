@@ -42,7 +42,9 @@ async function read(stream: ServerHttp2Stream): Promise<Buffer> {
 }
 
 function respond(stream: ServerHttp2Stream, problem?: string): void {
-  if (stream.destroyed) return;
+  if (stream.destroyed) {
+    return;
+  }
   const status =
     problem === undefined
       ? { 'grpc-status': '0' }

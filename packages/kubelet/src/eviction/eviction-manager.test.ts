@@ -127,7 +127,9 @@ describe('EvictionManager', () => {
     state.disk = 5;
     state.reclaim = async () => {
       state.disk = disk;
-      if (fails) throw new Error('the engine is down');
+      if (fails) {
+        throw new Error('the engine is down');
+      }
       return true;
     };
     await manager.synchronize();

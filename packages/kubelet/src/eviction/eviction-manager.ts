@@ -89,9 +89,13 @@ export class EvictionManager {
   async synchronize(): Promise<void> {
     const observed = await this.#options.observe();
     const due = this.#due(observed);
-    if (this.#isEvicting() || (await this.#evictOverLimit())) return;
+    if (this.#isEvicting() || (await this.#evictOverLimit())) {
+      return;
+    }
     const threshold = mostUrgent(due);
-    if (threshold !== undefined) await this.#reclaim(threshold, observed);
+    if (threshold !== undefined) {
+      await this.#reclaim(threshold, observed);
+    }
   }
 
   /** Until an evicted pod has terminated, the observations do not show whether another one has to go. */
@@ -134,7 +138,9 @@ export class EvictionManager {
       this.#lastTrueMs.set(conditionOf(threshold), nowMs);
       return nowMs - sinceMs >= threshold.graceMs;
     });
-    if (this.pressures().join() !== before) onConditions();
+    if (this.pressures().join() !== before) {
+      onConditions();
+    }
     return due;
   }
 
@@ -147,7 +153,9 @@ export class EvictionManager {
     let any = false;
     for (const podUsage of await usage(pods().filter(limitsDisk))) {
       const violation = diskLimitViolation(podUsage);
-      if (violation === undefined || isCriticalPod(podUsage.pod)) continue;
+      if (violation === undefined || isCriticalPod(podUsage.pod)) {
+        continue;
+      }
       this.#evict(podUsage.pod, violation.signal, { reason: 'Evicted', message: violation.message }, HARD_GRACE_MS);
       any = true;
     }
@@ -172,7 +180,9 @@ export class EvictionManager {
     logger.info({ resourceName }, 'Eviction manager: must evict pod(s) to reclaim');
     const ranked = rankForEviction(await usage(pods()), threshold);
     const first = firstEvictable(ranked, logger);
-    if (first === undefined) return;
+    if (first === undefined) {
+      return;
+    }
     const message = pressureMessage(first, threshold, observed);
     const termination = { reason: 'Evicted', message, disruption: { reason: 'TerminationByKubelet', message } };
     this.#evict(first.pod, signalName(threshold), termination, threshold.graceMs === 0 ? HARD_GRACE_MS : softGraceMs);
@@ -186,7 +196,9 @@ function firstEvictable<T extends { readonly pod: BoundPod }>(ranked: readonly T
   }
   logger.info({ pods: ranked.map(({ pod }) => objectKey(pod)) }, 'Eviction manager: pods ranked for eviction');
   for (const candidate of ranked) {
-    if (!isCriticalPod(candidate.pod)) return candidate;
+    if (!isCriticalPod(candidate.pod)) {
+      return candidate;
+    }
     logger.warn({ pod: objectKey(candidate.pod) }, 'Eviction manager: cannot evict a critical pod');
   }
   logger.info({}, 'Eviction manager: unable to evict any pods from the node');

@@ -86,7 +86,9 @@ function hollowProber(runtime: HollowRuntime): RunProbe {
       const { behaviour, ageMs } = runtime.inspect(containerId);
       return hollowProbeResult(kind, behaviour, ageMs);
     } catch (error) {
-      if (!(error instanceof RuntimeError)) throw error;
+      if (!(error instanceof RuntimeError)) {
+        throw error;
+      }
       return { kind: 'error', message: error.message };
     }
   };
@@ -98,7 +100,9 @@ const noSecurity = effectiveSecurity({}, { name: '' });
 /** The spec of a simulated container. Everything that only a real process would see is left out. */
 function hollowSpec(inputs: ContainerInputs, events: PodEvents): Promise<ContainerSpec> {
   const { pod, container } = inputs;
-  for (const message of hollowAnnotationErrors(pod)) events.pod(pod, 'Warning', 'InvalidHollowAnnotation', message);
+  for (const message of hollowAnnotationErrors(pod)) {
+    events.pod(pod, 'Warning', 'InvalidHollowAnnotation', message);
+  }
   return Promise.resolve({
     ...containerIdentity(inputs),
     command: undefined,

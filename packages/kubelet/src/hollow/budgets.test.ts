@@ -11,7 +11,9 @@ it('RateLimitedEvents allows a burst, then a fixed rate, and counts the dropped 
     sent.push(reason),
   );
   const event = (reason: string) => send({ name: 'n' }, 'Normal', reason, '');
-  for (const reason of ['1', '2', '3', '4', '5']) event(reason);
+  for (const reason of ['1', '2', '3', '4', '5']) {
+    event(reason);
+  }
   expect(sent).toEqual(['1', '2', '3']);
   await clock.advance(500);
   event('6');
@@ -30,7 +32,9 @@ it('rateLimitedLogger writes a warning once per interval, with the number of sup
     },
     clock,
   );
-  for (let count = 0; count < 4; count++) logger.warn({}, 'away');
+  for (let count = 0; count < 4; count++) {
+    logger.warn({}, 'away');
+  }
   logger.warn({}, 'other');
   await clock.advance(5_000);
   logger.warn({}, 'away');

@@ -106,16 +106,24 @@ export async function startHollowKubelet(options: HollowKubeletOptions): Promise
   scope.run('pods', (signal) => workers.start(signal));
   const publishDevices = simulateDevices({ client, clock, logger, scope });
   const nodeChanged = (node: Node | undefined) => {
-    if (node !== undefined) publishDevices(node);
+    if (node !== undefined) {
+      publishDevices(node);
+    }
     const cidrs = podCidrsOf(node);
     const hadNetwork = network?.problem === undefined;
     scope.run('node network', async () => {
-      if (cidrs.length > 0) await network?.setPodCidrs(cidrs);
+      if (cidrs.length > 0) {
+        await network?.setPodCidrs(cidrs);
+      }
       const hasNetwork = network?.problem === undefined;
-      if (hasNetwork && !hadNetwork) workers.wakeAll();
+      if (hasNetwork && !hadNetwork) {
+        workers.wakeAll();
+      }
       // The Ready condition is out of date: the pod CIDR has just arrived, or the node controller marked the node as
       // lost.
-      if (node !== undefined && hasNetwork !== isConditionTrue(node.status?.conditions, 'Ready')) nodeStatus.checkNow();
+      if (node !== undefined && hasNetwork !== isConditionTrue(node.status?.conditions, 'Ready')) {
+        nodeStatus.checkNow();
+      }
     });
   };
   nodeChanged(nodes.get(nodeName));

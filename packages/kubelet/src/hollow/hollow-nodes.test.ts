@@ -52,7 +52,9 @@ describe('startHollowNodes', () => {
       await until(`${name} is registered`, () => nodeOf(name));
       api.put('nodes', { ...nodeOf(name), spec: { ...nodeOf(name)?.spec, podCIDR: `10.1.${index}.0/24` } });
     }
-    for (const name of names) await until(`${name} is Ready`, () => readiness(name)?.status === 'True');
+    for (const name of names) {
+      await until(`${name} is Ready`, () => readiness(name)?.status === 'True');
+    }
   };
   const isWell = async (nodes: HollowNodes) => (await nodes.health.answer('/readyz', false))?.status === 200;
 
@@ -97,7 +99,9 @@ describe('startHollowNodes', () => {
     await until('the pod is ready', () => isReady(api, 'a'));
     const writes = api.requests.filter((line) => /^(PUT|PATCH|POST|DELETE) (?!.*\/events)/.test(line));
     expect(api.actors.size).toBeGreaterThan(0);
-    for (const line of new Set(writes)) expect([...api.actors].some((actor) => actor.endsWith(line))).toBe(true);
+    for (const line of new Set(writes)) {
+      expect([...api.actors].some((actor) => actor.endsWith(line))).toBe(true);
+    }
     expect([...api.actors]).toContain('system:node:hollow-2 PATCH /api/v1/namespaces/default/pods/a/status');
   });
 
@@ -107,7 +111,9 @@ describe('startHollowNodes', () => {
     putPod(api, { name: 'a', spec: { nodeName: 'hollow-1' } });
     putPod(api, { name: 'b', spec: { nodeName: 'hollow-3' }, container: { readinessProbe: { periodSeconds: 1 } } });
     putPod(api, { name: 'elsewhere', spec: { nodeName: 'real' } });
-    for (const name of ['a', 'b']) await until(`${name} is ready`, () => isReady(api, name));
+    for (const name of ['a', 'b']) {
+      await until(`${name} is ready`, () => isReady(api, name));
+    }
     expect(statusOf(api, 'a')).toMatchObject({ podIP: '10.1.0.2', hostIP: '127.128.0.1' });
     expect(statusOf(api, 'b')).toMatchObject({ podIP: '10.1.2.2', hostIP: '127.128.0.3' });
     expect(containerOf(api, 'a')?.containerID).toMatch(/^hollow:\/\/[0-9a-f]{64}$/);
@@ -144,7 +150,9 @@ describe('startHollowNodes', () => {
     const annotations = { 'hollow.wherry.io/run-time': '2s', 'hollow.wherry.io/exit-code': '1' };
     putPod(api, { name: 'a', spec: { nodeName: 'hollow-1' } });
     putPod(api, { name: 'ends', spec: { nodeName: 'hollow-1', restartPolicy: 'Never' }, annotations });
-    for (const name of ['a', 'ends']) await until(`${name} is ready`, () => isReady(api, name));
+    for (const name of ['a', 'ends']) {
+      await until(`${name} is ready`, () => isReady(api, name));
+    }
     const before = podOf(api, 'a')?.metadata?.resourceVersion;
     await scope.close();
     scope = new Scope('again', silentLogger);
@@ -194,7 +202,9 @@ it.each([
   const spec = { nodeName: 'hollow-1', hostNetwork: true };
   putPod(api, { name: 'a', spec, container: { startupProbe: { tcpSocket: { port: 80 } } } });
   let steps = 0;
-  for (; !isReady(api, 'a') && steps < 300; steps++) await clock.advance(100);
+  for (; !isReady(api, 'a') && steps < 300; steps++) {
+    await clock.advance(100);
+  }
   await Promise.all([scope.close(), clock.advance(1_000)]);
   expect(Math.round(steps / 10)).toBe(seconds);
 });

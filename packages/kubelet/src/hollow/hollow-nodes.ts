@@ -168,7 +168,9 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
     for (const [index, name] of names.entries()) {
       const ip = hollowAddress(config.network, index);
       const sink = events.limit((regarding, type, reason, message) => {
-        if (!silent.has(name)) recorder.event(regarding, type, reason, message, name);
+        if (!silent.has(name)) {
+          recorder.event(regarding, type, reason, message, name);
+        }
       });
       const kubelet = await startHollowKubelet({
         ...common,
@@ -182,7 +184,9 @@ export function startHollowNodes(config: HollowNodesConfig, adapters: HollowNode
       byAddress.set(ip, kubelet);
     }
     nodes.onChange(({ kind, key, object }) => {
-      if (kind !== 'deleted') kubelets.get(key)?.nodeChanged(object);
+      if (kind !== 'deleted') {
+        kubelets.get(key)?.nodeChanged(object);
+      }
     });
   });
   return { health: createHealth(config.count, kubelets), servedAt: (address) => byAddress.get(address)?.served };
@@ -195,7 +199,9 @@ function limitedClients(
   limit: RequestLimit | undefined,
   host: Pick<HollowNodesAdapters, 'clock' | 'logger' | 'metrics'>,
 ): ReadonlyMap<string, ApiClient> {
-  if (limit === undefined) return new Map();
+  if (limit === undefined) {
+    return new Map();
+  }
   const throttle = new ClientThrottle(host);
   return new Map(names.map((name) => [name, throttle.limited(clientOf(name), limit)]));
 }
@@ -205,7 +211,9 @@ function createHealth(count: number, kubelets: ReadonlyMap<string, HollowKubelet
   const health = new Health();
   let allWereReady = false;
   health.addReady('hollow-nodes', () => {
-    if (allWereReady) return undefined;
+    if (allWereReady) {
+      return undefined;
+    }
     const ready = [...kubelets.values()].filter((kubelet) => kubelet.isReady()).length;
     allWereReady = ready === count;
     return allWereReady ? undefined : `${ready} of ${count} nodes are Ready`;

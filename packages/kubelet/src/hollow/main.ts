@@ -22,7 +22,9 @@ async function start(flags: Flags, host: Host): Promise<void> {
   const connection = followConnection(flags.kubeconfig, host);
   const certificates = certificatesByAddress(flags['tls-cert-file'], flags['tls-private-key-file']);
   const [first] = certificates.values();
-  if (first === undefined) throw new Error('No certificate of --tls-cert-file names an address');
+  if (first === undefined) {
+    throw new Error('No certificate of --tls-cert-file names an address');
+  }
   const clientCa = followClientCa(flags['client-ca-file'], host);
   const transport = daemonTransport(
     undiciTransport({ ...connection, faults: host.faults, userAgent: 'kubelet' }),

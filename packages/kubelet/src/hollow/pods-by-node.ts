@@ -21,7 +21,9 @@ export class PodsByNode {
     this.#pods = pods;
     // A pod never moves to another node.
     pods.onChange((change) => {
-      for (const handler of this.#handlers.get(nodeOf(change.object)) ?? []) handler(change);
+      for (const handler of this.#handlers.get(nodeOf(change.object)) ?? []) {
+        handler(change);
+      }
     });
   }
 

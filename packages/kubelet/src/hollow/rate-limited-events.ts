@@ -22,8 +22,11 @@ export class RateLimitedEvents {
 
   limit(send: EventSink['event']): EventSink['event'] {
     return (...event) => {
-      if (this.#bucket?.take(this.#clock.monotonicMs())) send(...event);
-      else this.#dropped.inc();
+      if (this.#bucket?.take(this.#clock.monotonicMs())) {
+        send(...event);
+      } else {
+        this.#dropped.inc();
+      }
     };
   }
 }

@@ -24,7 +24,9 @@ export interface HollowNodesPlatform extends Pick<HollowNodesAdapters, 'transpor
 export async function runHollowNodes(flags: Flags, host: Host, platform: HollowNodesPlatform): Promise<void> {
   const { clock, logger, metrics } = host;
   const problems = pullProblems(flags);
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
   const { pulls, qps } = failureChoices(host);
   const config = configOf(withPullDefaults(flags, pulls), qps);
   const { servedAt, health } = startHollowNodes(config, { ...host, ...platform });

@@ -16,7 +16,9 @@ export function certificatesByAddress(
   const byAddress = new Map<string, KeyPair>();
   for (const [index, file] of certificateFiles.entries()) {
     const pair = openKeyPair('kubelet-server-cert-files', file, keyFiles[index] ?? '').initial;
-    for (const address of parseCertificates(pair.cert)[0].names.ipAddresses) byAddress.set(address, pair);
+    for (const address of parseCertificates(pair.cert)[0].names.ipAddresses) {
+      byAddress.set(address, pair);
+    }
   }
   return byAddress;
 }

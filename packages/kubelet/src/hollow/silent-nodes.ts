@@ -13,7 +13,9 @@ export class SilentNodes {
     faults?.onChange(() => {
       const before = this.#names;
       this.#names = silent();
-      for (const name of [...before].filter((each) => !this.has(each))) onReturn(name);
+      for (const name of [...before].filter((each) => !this.has(each))) {
+        onReturn(name);
+      }
     });
   }
 

@@ -36,11 +36,15 @@ export function simulateDevices({ client, clock, logger, scope }: SimulatedDevic
       return;
     }
     await deleteSlices(client, name, signal, DRIVER);
-    if (Number(text) > 0) await client.create(resources.resourceslices, sliceOf(node, Number(text)), { signal });
+    if (Number(text) > 0) {
+      await client.create(resources.resourceslices, sliceOf(node, Number(text)), { signal });
+    }
   };
   return (node) => {
     latest = node;
-    if (isRunning || stateOf(node) === published) return;
+    if (isRunning || stateOf(node) === published) {
+      return;
+    }
     isRunning = true;
     scope.run('publish devices', async (signal) => {
       while (stateOf(latest) !== published && !signal.aborted) {
@@ -50,7 +54,9 @@ export function simulateDevices({ client, clock, logger, scope }: SimulatedDevic
           published = stateOf(wanted);
         } catch (error) {
           published = 'unknown';
-          if (!signal.aborted) logger.warn({ err: error }, 'cannot publish simulated devices, will retry');
+          if (!signal.aborted) {
+            logger.warn({ err: error }, 'cannot publish simulated devices, will retry');
+          }
           await pause(clock, RETRY_MS, signal);
         }
       }

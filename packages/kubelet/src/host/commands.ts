@@ -46,7 +46,9 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
     const overdue = AbortSignal.timeout(timeoutMs + KILL_MS_MAX);
     const abandon = () => {
       child.unref();
-      for (const stream of [child.stdin, child.stdout, child.stderr]) stream.destroy();
+      for (const stream of [child.stdin, child.stdout, child.stderr]) {
+        stream.destroy();
+      }
       reject(new CommandError(`${command} does not end (process ${child.pid})`, { timedOut: true }));
     };
     overdue.addEventListener('abort', abandon);
@@ -56,10 +58,14 @@ export const runCommand: RunCommand = (program, args, { stdin = '', timeoutMs = 
     let size = 0;
     child.stdout.on('data', (chunk: Buffer) => {
       size += chunk.length;
-      if (size <= OUTPUT_BYTES_MAX) output.push(chunk);
+      if (size <= OUTPUT_BYTES_MAX) {
+        output.push(chunk);
+      }
     });
     child.stderr.on('data', (chunk: Buffer) => {
-      if (errors.length < ERROR_CHUNKS_MAX) errors.push(chunk);
+      if (errors.length < ERROR_CHUNKS_MAX) {
+        errors.push(chunk);
+      }
     });
     child.on('error', (cause) => reject(new CommandError(`Cannot run ${command}: ${cause.message}`, { cause })));
     child.on('close', (code, signal) => {

@@ -18,7 +18,9 @@ const kernelTunables = {
 export async function requireNoSwap(proc = '/proc'): Promise<void> {
   const table = (await readFile(join(proc, 'swaps'), 'utf8').catch(unlessMissing)) ?? '';
   const [_heading, ...devices] = table.trim().split('\n');
-  if (devices.length === 0) return;
+  if (devices.length === 0) {
+    return;
+  }
   throw new Error(
     'failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false',
   );
@@ -26,7 +28,9 @@ export async function requireNoSwap(proc = '/proc'): Promise<void> {
 
 /** @throws Error with upstream's message */
 export async function requireCgroupV2(mount = '/sys/fs/cgroup'): Promise<void> {
-  if ((await readFile(join(mount, 'cgroup.controllers')).catch(unlessMissing)) !== undefined) return;
+  if ((await readFile(join(mount, 'cgroup.controllers')).catch(unlessMissing)) !== undefined) {
+    return;
+  }
   throw new Error('failCgroupV1 (--fail-cgroupv1): kubelet is configured to not run on a host using cgroup v1');
 }
 
@@ -36,7 +40,9 @@ export async function requireKernelTunables(proc = '/proc'): Promise<void> {
     ({ name, expected, actual }) =>
       `invalid kernel flag: ${name}, expected value: ${expected}, actual value: ${actual}`,
   );
-  if (problems.length > 0) throw new Error(`Failed to start ContainerManager: ${problems.join(', ')}`);
+  if (problems.length > 0) {
+    throw new Error(`Failed to start ContainerManager: ${problems.join(', ')}`);
+  }
 }
 
 /**
@@ -55,7 +61,9 @@ async function differingTunables(proc: string): Promise<readonly { name: string;
   const differing = [];
   for (const [name, expected] of Object.entries(kernelTunables)) {
     const actual = Number(await readFile(join(proc, 'sys', name), 'utf8'));
-    if (actual !== expected) differing.push({ name, expected, actual });
+    if (actual !== expected) {
+      differing.push({ name, expected, actual });
+    }
   }
   return differing;
 }

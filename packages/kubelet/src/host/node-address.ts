@@ -15,7 +15,9 @@ export function withoutForeignAddresses(given: readonly string[], logger: Logger
   const own = Object.values(networkInterfaces()).flatMap((all = []) => all.map(({ address }) => address));
   return given.map((ip) => {
     const any = unspecified[familyOf(ip)];
-    if (ip === any || own.includes(ip) || isOnLinkWithoutCarrier(ip)) return ip;
+    if (ip === any || own.includes(ip) || isOnLinkWithoutCarrier(ip)) {
+      return ip;
+    }
     const err = `failed to validate nodeIP: node IP: "${ip}" not found in the host's network interfaces`;
     logger.error({ err }, 'Failed to set some node status fields');
     return any;
@@ -38,7 +40,9 @@ function isOnLinkWithoutCarrier(ip: string): boolean {
  * @throws Error when the host has none
  */
 export async function nodeAddress(given: string, nodeName: string): Promise<string> {
-  if (given !== unspecified[familyOf(given)]) return given;
+  if (given !== unspecified[familyOf(given)]) {
+    return given;
+  }
   // The name of a node need not resolve.
   const resolved = await lookup(nodeName, { all: true }).catch(() => []);
   const ofName = resolved.map(({ address }) => address);
@@ -47,7 +51,9 @@ export async function nodeAddress(given: string, nodeName: string): Promise<stri
   );
   const routes = { IPv4: await routeTable('route'), IPv6: await routeTable('ipv6_route') };
   const address = chooseNodeAddress({ ofName, ofInterfaces, routes }, familyOf(given));
-  if (address !== undefined) return address;
+  if (address !== undefined) {
+    return address;
+  }
   throw new Error(`can't get ip address of node ${nodeName}: no default routes found. Give it with --node-ip`);
 }
 

@@ -7,6 +7,10 @@ const programSettings = /^(TAR_OPTIONS|TAPE|POSIXLY_CORRECT|BASH_ENV|ENV|CDPATH|
  */
 export function ignoreUserSettings(own: { umask(mask: number): unknown; readonly env: NodeJS.ProcessEnv }): void {
   own.umask(0o022);
-  for (const name of Object.keys(own.env)) if (programSettings.test(name)) delete own.env[name];
+  for (const name of Object.keys(own.env)) {
+    if (programSettings.test(name)) {
+      delete own.env[name];
+    }
+  }
   own.env['LC_ALL'] = 'C';
 }

@@ -6,7 +6,9 @@ import { ImageGcManager } from './image-gc-manager.ts';
 it('ImageGcManager removes unused images when the disk is full, and only where it may', async () => {
   const clock = new VirtualClock();
   const runtime = new HollowRuntime({ clock, random: seededRandom(1) });
-  for (const name of ['a:1', 'b:1']) await runtime.pullImage(name);
+  for (const name of ['a:1', 'b:1']) {
+    await runtime.pullImage(name);
+  }
   const disk = { usedBytes: 50, capacityBytes: 100 };
   const events: string[] = [];
   const collector = (high: number) =>

@@ -50,7 +50,9 @@ export class ImageGcManager {
 
   async run(signal: AbortSignal): Promise<void> {
     const { clock, limits } = this.#options;
-    if (!this.isEnabled && !limits.ageMsMax) return;
+    if (!this.isEnabled && !limits.ageMsMax) {
+      return;
+    }
     // At once, as upstream: an image's age counts from the first pass that sees it.
     do {
       await this.collect().catch((error: unknown) => this.#failed(messageOf(error)));
@@ -62,7 +64,9 @@ export class ImageGcManager {
     const { usedBytes, capacityBytes } = await disk();
     const wanted = bytesToFree(usedBytes, capacityBytes, limits);
     const usage = Math.ceil((usedBytes * 100) / capacityBytes);
-    if (wanted > 0) logger.info({ usage, amountToFree: wanted }, OVER_THRESHOLD);
+    if (wanted > 0) {
+      logger.info({ usage, amountToFree: wanted }, OVER_THRESHOLD);
+    }
     const freed = await this.#free(wanted);
     if (freed >= wanted) {
       this.#hasFailed = false;
@@ -110,7 +114,9 @@ export class ImageGcManager {
         logger.info({ image: image.names[0] ?? image.id, bytes: image.sizeBytes }, 'Removing image to free bytes');
       } catch (error) {
         // A container that this kubelet does not manage uses the image.
-        if (!(error instanceof RuntimeError)) throw error;
+        if (!(error instanceof RuntimeError)) {
+          throw error;
+        }
       }
     }
     return freed;
@@ -128,7 +134,11 @@ export class ImageGcManager {
     const used = new Set([...ofPods, ...runtime.pinnedImages]);
     const isUsed = ({ id, reference, names }: ImageInfo) =>
       used.has(id) || used.has(reference) || names.some((name) => used.has(name));
-    for (const id of this.#records.keys()) if (!images.some((image) => image.id === id)) this.#records.delete(id);
+    for (const id of this.#records.keys()) {
+      if (!images.some((image) => image.id === id)) {
+        this.#records.delete(id);
+      }
+    }
     for (const image of images) {
       const known = this.#records.get(image.id);
       const lastUsedMs = isUsed(image) ? nowMs : (known?.lastUsedMs ?? 0);

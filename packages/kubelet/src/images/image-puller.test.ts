@@ -47,7 +47,9 @@ function puller(options = {}): ImagePuller {
     image: async (name: string) => images.get(name),
     pullImage: async (name: string, auth: RegistryAuth | undefined) => {
       pulls.push(name);
-      if (name === own && auth?.password !== 'right') throw new RuntimeError('refused', 'denied');
+      if (name === own && auth?.password !== 'right') {
+        throw new RuntimeError('refused', 'denied');
+      }
       images.set(name, factsOf(name));
     },
   } as unknown as Runtime;
@@ -74,7 +76,9 @@ async function wants(from: ImagePuller, image: string, imagePullPolicy: string, 
   const before = pulls.length;
   const request = { image, pullPolicy: imagePullPolicy, container: 'c' };
   const outcome = await from.ensure(pod, request, new AbortController().signal);
-  if (outcome.kind === 'failed') return outcome.failure.reason;
+  if (outcome.kind === 'failed') {
+    return outcome.failure.reason;
+  }
   return pulls.length > before ? 'pulled' : 'there';
 }
 
@@ -134,7 +138,9 @@ it.each([
   await wants(node, open, 'Always');
   const found = [];
   for (const image of [own, open, loaded]) {
-    if ((await wants(node, image, 'Never')) !== 'ErrImageNeverPull') found.push(image);
+    if ((await wants(node, image, 'Never')) !== 'ErrImageNeverPull') {
+      found.push(image);
+    }
   }
   expect(found).toEqual(usable);
 });
@@ -148,9 +154,12 @@ it.each([
   [{ 'home/.dockercfg': entries('right') }, true],
   [{}, false],
 ])('the node’s files %j pull a private image for all pods: %s', async (files, isPulled) => {
-  for (const name of ['root', 'work', 'home/.docker']) await mkdir(join(folder, name), { recursive: true });
-  for (const [name, content] of Object.entries(files))
+  for (const name of ['root', 'work', 'home/.docker']) {
+    await mkdir(join(folder, name), { recursive: true });
+  }
+  for (const [name, content] of Object.entries(files)) {
     await writeFile(join(folder, name), typeof content === 'string' ? content : JSON.stringify(content));
+  }
   const places = { root: join(folder, 'root'), working: join(folder, 'work'), homes: [join(folder, 'home')] };
   await wants(puller({ nodeCredentials: () => nodeCredentials(places, silentLogger) }), own, 'Always', 'wrong');
   expect(images.has(own)).toBe(isPulled);

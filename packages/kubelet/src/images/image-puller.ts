@@ -103,9 +103,15 @@ export class ImagePuller {
   async #mayUse(pod: BoundPod, image: ImageInfo, reference: ImageReference): Promise<boolean> {
     const { keys: records, verification = defaultVerification } = this.#options;
     const allowed = await records.keysOf(recordKey(image, reference));
-    if (!needsVerification(verification, reference, allowed !== undefined)) return true;
-    if (allowed === undefined) return false;
-    if (allowed.length === 0) return true;
+    if (!needsVerification(verification, reference, allowed !== undefined)) {
+      return true;
+    }
+    if (allowed === undefined) {
+      return false;
+    }
+    if (allowed.length === 0) {
+      return true;
+    }
     const own = (await this.#credentials(pod, reference)).credentials.flatMap(({ keys }) => keys);
     return own.some((key) => allowed.includes(key));
   }
@@ -145,7 +151,9 @@ export class ImagePuller {
         return { keys, pullMs: clock.monotonicMs() - startedAtMs };
       }, signal);
       const image = await runtime.image(reference.text);
-      if (image === undefined) throw new Error(`the engine does not have image "${name}" after pulling it`);
+      if (image === undefined) {
+        throw new Error(`the engine does not have image "${name}" after pulling it`);
+      }
       const presentIds = async () => (await runtime.images()).map(({ id }) => id);
       await this.#options.keys.recordPull(recordKey(image, reference), keys, presentIds);
       this.#failures.delete(key);
@@ -171,16 +179,22 @@ export class ImagePuller {
     const onNode = await runtime
       .image(reference.text)
       .then(async (image) => {
-        if (image === undefined) return 'absent';
+        if (image === undefined) {
+          return 'absent';
+        }
         return (await this.#mayUse(pod, image, reference)) ? 'usable' : 'forbidden';
       })
       // The engine or the API is down, which the failed pull has reported.
       .catch(() => undefined);
-    if (onNode === undefined) return;
+    if (onNode === undefined) {
+      return;
+    }
     const policy = pullPolicy(request.image, request.pullPolicy);
     const policyField = request.container === undefined ? 'pullPolicy' : 'imagePullPolicy';
     const advice = imageAdvice({ reference, policy, policyField, onNode, canLoad });
-    if (advice !== undefined) this.#recordEvent(pod, request, 'Warning', 'LocalImage', advice);
+    if (advice !== undefined) {
+      this.#recordEvent(pod, request, 'Warning', 'LocalImage', advice);
+    }
   }
 
   #failed(pod: BoundPod, request: ImageRequest, key: string, error: unknown): ImageOutcome {
@@ -198,8 +212,11 @@ export class ImagePuller {
 
   #recordEvent(pod: BoundPod, { container }: ImageRequest, type: EventType, reason: string, message: string): void {
     const { events } = this.#options;
-    if (container === undefined) events.pod(pod, type, reason, message);
-    else events.container(pod, container, type, reason, message);
+    if (container === undefined) {
+      events.pod(pod, type, reason, message);
+    } else {
+      events.container(pod, container, type, reason, message);
+    }
   }
 
   /**
@@ -211,7 +228,9 @@ export class ImagePuller {
     reference: ImageReference,
   ): Promise<{ readonly credentials: readonly Credentials[]; readonly missing: readonly string[] }> {
     const names = (pod.spec?.imagePullSecrets ?? []).map((secret) => secret.name ?? '').filter((name) => name !== '');
-    if (names.length === 0) return { credentials: [], missing: [] };
+    if (names.length === 0) {
+      return { credentials: [], missing: [] };
+    }
     const { namespace } = pod.metadata;
     const fromMs = this.#options.clock.monotonicMs();
     const secrets = await Promise.all(names.map((name) => this.#options.references.secret(namespace, name, fromMs)));
@@ -221,7 +240,9 @@ export class ImagePuller {
       this.#options.logger?.info(fields, 'Unable to retrieve pull secret, the image pull may not succeed.');
     }
     const all = secrets.flatMap((secret, index) => {
-      if (secret === undefined) return [];
+      if (secret === undefined) {
+        return [];
+      }
       const { credentials, isMalformed } = credentialsIn(dockerConfigOf(secret) ?? '');
       if (isMalformed) {
         const text = `Image pull secret "${names[index]}" is not a valid Docker configuration; attempting to pull the image may not succeed.`;

@@ -22,10 +22,16 @@ export async function nodeCredentials(
   const legacyPaths = [root, working, ...homes].map((folder) => join(folder, '.dockercfg'));
   for (const path of [...configPaths, ...legacyPaths]) {
     const base64 = readBase64(path, logger);
-    if (base64 === undefined) continue;
+    if (base64 === undefined) {
+      continue;
+    }
     const { credentials, isMalformed } = credentialsIn(base64);
-    if (isMalformed) logger.warn({ path }, 'a Docker configuration is not valid');
-    if (credentials.length > 0) return credentials;
+    if (isMalformed) {
+      logger.warn({ path }, 'a Docker configuration is not valid');
+    }
+    if (credentials.length > 0) {
+      return credentials;
+    }
   }
   return [];
 }
@@ -34,7 +40,9 @@ function readBase64(path: string, logger: Logger): string | undefined {
   try {
     return readBytes(path).toString('base64');
   } catch (error) {
-    if (!hasCode(error, 'ENOENT', 'ENOTDIR')) logger.warn({ err: error, path }, 'cannot read a Docker configuration');
+    if (!hasCode(error, 'ENOENT', 'ENOTDIR')) {
+      logger.warn({ err: error, path }, 'cannot read a Docker configuration');
+    }
     return undefined;
   }
 }

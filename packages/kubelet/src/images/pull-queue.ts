@@ -26,7 +26,9 @@ export class PullQueue {
   run<T>(pull: () => Promise<T>, signal: AbortSignal): Promise<T> {
     return this.#semaphore.run(async () => {
       const hasToken = this.#bucket?.take(this.#clock.monotonicMs()) ?? true;
-      if (!hasToken) throw new Error('pull QPS exceeded');
+      if (!hasToken) {
+        throw new Error('pull QPS exceeded');
+      }
       return pull();
     }, signal);
   }

@@ -51,19 +51,29 @@ export class PullRecords {
     const before = images.get(image);
     const isOpen = keys.length === 0 || before?.length === 0;
     const after = isOpen ? [] : [...new Set([...(before ?? []), ...keys])];
-    if (after.length === before?.length) return;
+    if (after.length === before?.length) {
+      return;
+    }
     images.set(image, after);
     await this.#mutex.run('write', () => this.#write(images));
-    if (images.size <= IMAGES_MAX) return;
+    if (images.size <= IMAGES_MAX) {
+      return;
+    }
     // Another pull may add a record while the runtime is asked.
     const recorded = [...images.keys()];
     const present = new Set(await presentIds());
-    for (const key of recorded) if (!present.has(key.slice(0, key.indexOf(' ')))) images.delete(key);
+    for (const key of recorded) {
+      if (!present.has(key.slice(0, key.indexOf(' ')))) {
+        images.delete(key);
+      }
+    }
     await this.#mutex.run('write', () => this.#write(images));
   }
 
   async #read(): Promise<Map<string, readonly string[]>> {
-    if (this.#images !== undefined) return this.#images;
+    if (this.#images !== undefined) {
+      return this.#images;
+    }
     const text = await this.#file?.read();
     // Without the records every pod could use every image, so that is left to the administrator.
     const failure = `Cannot read ${this.#file?.path}; deleting it opens the node's images to all pods`;

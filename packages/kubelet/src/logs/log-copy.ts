@@ -30,10 +30,16 @@ export class LogCopy {
   /** @returns `absent` while the engine has no file, and `behind` if there is more to copy */
   async advance(): Promise<'absent' | 'behind' | 'current'> {
     this.#source ??= await this.#begin();
-    if (this.#source === undefined) return 'absent';
+    if (this.#source === undefined) {
+      return 'absent';
+    }
     for (let reads = 0; reads < READS_MAX; reads++) {
-      if (this.#pending.length === 0) this.#pending = await this.#source.read();
-      if (this.#pending.length === 0) return 'current';
+      if (this.#pending.length === 0) {
+        this.#pending = await this.#source.read();
+      }
+      if (this.#pending.length === 0) {
+        return 'current';
+      }
       await this.#append(this.#pending.map(({ text }) => text).join(''));
       this.#pending = [];
     }
@@ -42,7 +48,9 @@ export class LogCopy {
 
   /** Rotates the copy if it is full. An empty one stays, or the last line would leave the uncompressed files. */
   async rotate({ bytesMax, filesMax }: LogLimits, nowMs: number): Promise<void> {
-    if (this.#source === undefined) return;
+    if (this.#source === undefined) {
+      return;
+    }
     await rotateLog(this.#path, { bytesMax: bytesMax === 0 ? 1 : bytesMax, filesMax }, nowMs, () => this.#append(''));
   }
 
@@ -53,7 +61,9 @@ export class LogCopy {
 
   async #begin(): Promise<EngineLog | undefined> {
     const source = await EngineLog.open(this.#sourcePath);
-    if (source === undefined) return undefined;
+    if (source === undefined) {
+      return undefined;
+    }
     try {
       await this.#append('');
       await removeTornLine(this.#path);
@@ -85,7 +95,9 @@ async function removeTornLine(path: string): Promise<void> {
   for (;;) {
     const tail = await readTail(path, TAIL_BYTES);
     const tornBytes = tail.length - (tail.lastIndexOf('\n') + 1);
-    if (tornBytes === 0) return;
+    if (tornBytes === 0) {
+      return;
+    }
     await truncate(path, (await stat(path)).size - tornBytes);
   }
 }

@@ -32,7 +32,9 @@ function node(bytesMax = 1 << 20) {
   const started = [];
   const clock = new VirtualClock();
   onTestFinished(async () => {
-    for (const logs of started) await logs.sync([]);
+    for (const logs of started) {
+      await logs.sync([]);
+    }
     rmSync(folder, { recursive: true });
   });
   const copy = join(directories.pods, 'shop_web_u/main/2.log');

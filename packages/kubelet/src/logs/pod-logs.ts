@@ -85,13 +85,17 @@ export class PodLogs {
   async sync(pods: readonly RuntimePod[]): Promise<void> {
     for (const pod of pods) {
       for (const container of pod.containers) {
-        if (container.phase === 'created' || this.#tracked.get(container.id)?.isDone === true) continue;
+        if (container.phase === 'created' || this.#tracked.get(container.id)?.isDone === true) {
+          continue;
+        }
         await this.#mutex.run(pod.uid, () => this.#syncContainer(pod, container));
       }
     }
     const present = new Set(pods.flatMap(({ containers }) => containers.map(({ id }) => id)));
     for (const [id, { podUid, copy }] of this.#tracked) {
-      if (present.has(id)) continue;
+      if (present.has(id)) {
+        continue;
+      }
       await this.#mutex.run(podUid, async () => {
         this.#tracked.delete(id);
         await copy?.close();
@@ -102,11 +106,15 @@ export class PodLogs {
   async #syncContainer(pod: PodIdentity, container: RuntimeContainer): Promise<void> {
     const { logger, directories } = this.#options;
     const tracked = this.#tracked.get(container.id) ?? this.#track(pod, container);
-    if (tracked === undefined || tracked.isDone) return;
+    if (tracked === undefined || tracked.isDone) {
+      return;
+    }
     tracked.isBehind = false;
     try {
       // First, since a rotation may free the space that the copy needs.
-      if (container.phase === 'running') await this.#rotateIfDue(tracked);
+      if (container.phase === 'running') {
+        await this.#rotateIfDue(tracked);
+      }
       const progress = (await tracked.copy?.advance()) ?? 'current';
       tracked.isBehind = progress === 'behind';
       if (progress !== 'absent' && !tracked.isLinked) {
@@ -115,16 +123,22 @@ export class PodLogs {
         tracked.isLinked = true;
       }
       tracked.isDone = progress !== 'behind' && container.phase === 'exited';
-      if (tracked.isDone) await tracked.copy?.close();
+      if (tracked.isDone) {
+        await tracked.copy?.close();
+      }
     } catch (error) {
-      if (!tracked.hasFailed) logger.warn({ err: error, path: tracked.path }, 'cannot write the log of a container');
+      if (!tracked.hasFailed) {
+        logger.warn({ err: error, path: tracked.path }, 'cannot write the log of a container');
+      }
       tracked.hasFailed = true;
     }
   }
 
   async #rotateIfDue(tracked: Tracked): Promise<void> {
     const { clock, logger, limits, checkMs = LOG_CHECK_MS } = this.#options;
-    if (clock.monotonicMs() - tracked.checkedAtMs < checkMs) return;
+    if (clock.monotonicMs() - tracked.checkedAtMs < checkMs) {
+      return;
+    }
     tracked.checkedAtMs = clock.monotonicMs();
     try {
       await tracked.copy?.rotate(limits, clock.now());
@@ -136,7 +150,9 @@ export class PodLogs {
   #track(pod: PodIdentity, container: RuntimeContainer): Tracked | undefined {
     const { runtime, clock } = this.#options;
     const { log, logFormat } = runtime.disk(container.id);
-    if (log === undefined || logFormat === undefined) return undefined;
+    if (log === undefined || logFormat === undefined) {
+      return undefined;
+    }
     const path = logFormat === 'cri' ? log : this.#pathOf(pod, container);
     const copy = logFormat === 'cri' ? undefined : new LogCopy(log, path);
     const tracked = {
@@ -190,13 +206,19 @@ export class PodLogs {
     const { pods } = this.#options.directories;
     return this.#mutex.run(podUid, async () => {
       const folder = (await namesIn(pods)).find((name) => name.split('_')[2] === podUid);
-      if (folder === undefined) return;
+      if (folder === undefined) {
+        return;
+      }
       const [namespace, podName] = folder.split('_');
       const prefix = `${podName}_${namespace}_`.slice(0, LINK_PREFIX_CHARS_MAX);
       for (const name of await namesIn(this.#links)) {
-        if (!name.startsWith(prefix)) continue;
+        if (!name.startsWith(prefix)) {
+          continue;
+        }
         const target = await readlink(join(this.#links, name)).catch(unlessSystemError);
-        if (target?.includes(`/${folder}/`) === true) await rm(join(this.#links, name), { force: true });
+        if (target?.includes(`/${folder}/`) === true) {
+          await rm(join(this.#links, name), { force: true });
+        }
       }
       await rm(join(pods, folder), { recursive: true, force: true });
     });
@@ -204,5 +226,7 @@ export class PodLogs {
 }
 
 function unlessExists(error: unknown): void {
-  if (!hasCode(error, 'EEXIST')) throw error;
+  if (!hasCode(error, 'EEXIST')) {
+    throw error;
+  }
 }

@@ -16,13 +16,19 @@ export const TAIL_BYTES = 32 << 10;
  */
 export async function skipCopied(source: EngineLog, path: string): Promise<readonly CriLine[]> {
   const last = await lastCopied(path);
-  if (last === undefined) return [];
+  if (last === undefined) {
+    return [];
+  }
   let seen = 0;
   const fromLast = await skipUntil(source, ({ text }) => {
-    if (text === last.text) seen++;
+    if (text === last.text) {
+      seen++;
+    }
     return seen === last.count;
   });
-  if (fromLast.length > 0) return fromLast.slice(1);
+  if (fromLast.length > 0) {
+    return fromLast.slice(1);
+  }
   // The engine has removed that line with its oldest file, or has lost it in a power failure.
   await source.rewind();
   const lastTime = /^\S+Z(?= )/.exec(last.text)?.[0] ?? '';
@@ -32,7 +38,9 @@ export async function skipCopied(source: EngineLog, path: string): Promise<reado
 async function skipUntil(source: EngineLog, isWanted: (line: CriLine) => boolean): Promise<readonly CriLine[]> {
   for (let lines = await source.read(); lines.length > 0; lines = await source.read()) {
     const first = lines.findIndex(isWanted);
-    if (first >= 0) return lines.slice(first);
+    if (first >= 0) {
+      return lines.slice(first);
+    }
   }
   return [];
 }
@@ -43,9 +51,13 @@ async function lastCopied(path: string): Promise<{ readonly text: string; readon
   let count = 0;
   for (const file of [path, ...(await rotatedLogs(path)).slice(-1)]) {
     const tail = await readTail(file, TAIL_BYTES).catch(unlessMissing);
-    if (tail === undefined) continue;
+    if (tail === undefined) {
+      continue;
+    }
     line ??= tail.toString('latin1').split('\n').at(-2);
-    if (line !== undefined) count += await countLine(file, line);
+    if (line !== undefined) {
+      count += await countLine(file, line);
+    }
   }
   return line === undefined || count === 0 ? undefined : { text: `${line}\n`, count };
 }

@@ -40,7 +40,9 @@ export class PodCounters {
   /** @param code the reason of a failure, such as `ErrImagePull` */
   containerAttempted(container_type: ContainerType, code: string | undefined): void {
     this.#containers.labels({ container_type }).inc();
-    if (code !== undefined) this.#containerErrors.labels({ code, container_type }).inc();
+    if (code !== undefined) {
+      this.#containerErrors.labels({ code, container_type }).inc();
+    }
   }
 
   /** A reason can contain the name of any resource, so only known ones become labels. */

@@ -27,7 +27,9 @@ beforeEach(() => {
 echo $CNI_COMMAND $(basename $0) $CNI_NETNS $(grep -o prevResult) >> ${folder}/calls
 if [ -e $0.fails ]; then echo '{"msg":"no","details":"never"}'; exit 1; fi
 echo '{"interfaces":[{"name":"cni0"},{"name":"eth0"}],"ips":[{"address":"10.0.0.1/24","interface":0},{"address":"10.0.0.2/24","interface":1}]}'`;
-  for (const name of ['a', 'b']) write(name, plugin);
+  for (const name of ['a', 'b']) {
+    write(name, plugin);
+  }
   write('5.conflist', '{"name":"n","plugins":[{"type":"a"},{"type":"b"}]}');
 });
 afterEach(() => rmSync(folder, { recursive: true }));

@@ -81,7 +81,9 @@ export class Cni {
     const [name] = (await namesIn(configDirectory))
       .filter((file) => /^[^.].*\.(conf|conflist|json)$/.test(file))
       .sort();
-    if (name === undefined) return undefined;
+    if (name === undefined) {
+      return undefined;
+    }
     const path = join(configDirectory, name);
     try {
       return withDataDirectory(parseNetwork(name, readText(path)), join(cacheDirectory, 'networks'));
@@ -93,7 +95,9 @@ export class Cni {
   /** Adds the addresses that plugins gave the pod. The runtime does not know them. */
   withAddresses(pod: RuntimePod): RuntimePod {
     const { id, ips, nodeNamespace } = this.#attachments.get(pod.uid) ?? {};
-    if (ips === undefined || nodeNamespace !== this.#nodeNamespace) return pod;
+    if (ips === undefined || nodeNamespace !== this.#nodeNamespace) {
+      return pod;
+    }
     const sandboxes = pod.sandboxes.map((sandbox) =>
       sandbox.id === id ? { ...sandbox, ips, isWiredByOthers: true } : sandbox,
     );
@@ -118,7 +122,9 @@ export class Cni {
       await this.#record(attachment);
       let result: CniResult | undefined;
       try {
-        for (const plugin of network.plugins) result = await this.#call('ADD', attachment, plugin, result);
+        for (const plugin of network.plugins) {
+          result = await this.#call('ADD', attachment, plugin, result);
+        }
         const ips = accept(resultAddresses(result ?? {}));
         await this.#record({ ...attachment, ips, ...(result && { result }) });
         return ips;
@@ -142,10 +148,13 @@ export class Cni {
   remove(podUid: string): Promise<void> {
     return this.#pods.run(podUid, async () => {
       const attachment = this.#attachments.get(podUid);
-      if (attachment === undefined) return;
+      if (attachment === undefined) {
+        return;
+      }
       try {
-        for (const plugin of attachment.network.plugins.toReversed())
+        for (const plugin of attachment.network.plugins.toReversed()) {
           await this.#call('DEL', attachment, plugin, attachment.result);
+        }
       } catch (cause) {
         throw new Error(`failed to destroy network for sandbox "${attachment.id}": ${messageOf(cause)}`, { cause });
       }
@@ -190,8 +199,9 @@ export class Cni {
     ];
     try {
       const program = pluginDirectories.map((folder) => join(folder, plugin.type)).find((path) => existsSync(path));
-      if (program === undefined)
+      if (program === undefined) {
         throw new Error(`failed to find plugin "${plugin.type}" in path [${pluginDirectories.join(' ')}]`);
+      }
       const stdin = pluginInput(network, plugin, values, previous);
       const output = await run('env', [...environment, program], { stdin, timeoutMs: PLUGIN_MS_MAX });
       return command === 'ADD' ? JSON.parse(output) : undefined;
@@ -206,7 +216,9 @@ export class Cni {
 
 /** A plugin reports its error as JSON on standard output. */
 function pluginMessage(error: unknown): string {
-  if (!(error instanceof CommandError)) return messageOf(error);
+  if (!(error instanceof CommandError)) {
+    return messageOf(error);
+  }
   try {
     const { msg, details } = JSON.parse(error.output);
     return details ? `${msg}; ${details}` : String(msg);

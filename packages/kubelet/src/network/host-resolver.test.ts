@@ -19,7 +19,9 @@ it.each([
   const folder = mkdtempSync(join(tmpdir(), 'wherry-resolv-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'resolv.conf'), file);
-  if (other !== undefined) writeFileSync(join(folder, 'uplinks'), other);
+  if (other !== undefined) {
+    writeFileSync(join(folder, 'uplinks'), other);
+  }
   const host = await readHostResolver(join(folder, 'resolv.conf'), join(folder, 'uplinks'));
   for (const spec of [{ dnsPolicy: 'Default' }, { hostNetwork: true }]) {
     const resolver = podResolver({ spec }, { nameservers: ['10.96.0.10'], domain: 'cluster.local' }, host);

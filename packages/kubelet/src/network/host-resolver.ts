@@ -13,7 +13,9 @@ const resolvedStub = /^\s*nameserver\s+127\.0\.0\.5[34]\b/m;
 export async function readHostResolver(path: string, uplinksPath = UPLINKS_FILE): Promise<ResolverConfig> {
   const text = path === '' ? '' : readText(path);
   const given = parseResolvConf(text);
-  if (given.nameservers.length > 0 || !resolvedStub.test(text)) return given;
+  if (given.nameservers.length > 0 || !resolvedStub.test(text)) {
+    return given;
+  }
   // In a container, resolv.conf may be a copy of the host's while this file is missing.
   const uplinks = readTextIfExists(uplinksPath);
   return uplinks === undefined ? given : parseResolvConf(uplinks);
@@ -22,7 +24,9 @@ export async function readHostResolver(path: string, uplinksPath = UPLINKS_FILE)
 /** Why pods cannot get the node's resolver configuration. Upstream: CheckLimitsForResolvConf. */
 export function resolvConfProblem(path: string): string | undefined {
   try {
-    if (path !== '') readText(path);
+    if (path !== '') {
+      readText(path);
+    }
     return undefined;
   } catch (error) {
     return messageOf(error);

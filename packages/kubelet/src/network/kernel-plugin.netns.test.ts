@@ -55,12 +55,16 @@ beforeAll(() => {
   }
 });
 afterAll(() => {
-  for (const place of places) ip('netns', 'del', namespace(place));
+  for (const place of places) {
+    ip('netns', 'del', namespace(place));
+  }
 });
 
 const children: ChildProcess[] = [];
 afterEach(() => {
-  for (const child of children.splice(0)) child.kill('SIGKILL');
+  for (const child of children.splice(0)) {
+    child.kill('SIGKILL');
+  }
 });
 
 /** Larger than one packet, so that a wrong MTU would show. */
@@ -116,27 +120,40 @@ it('reattaches only the running pod that lost its link with the node’s former 
     return { id: `${name}-${process.pid}`, pid: child.pid ?? 0, ips };
   });
   const [lost, kept] = pods;
-  if (lost === undefined || kept === undefined) return expect.unreachable();
+  if (lost === undefined || kept === undefined) {
+    return expect.unreachable();
+  }
   const ownLinks = () => inside('one', 'ip', '-o', 'link', 'show', 'type', 'veth');
   // No server listens there, so a refused connection proves that the pod was reached.
   const knock = (address: string) => inside('one', process.execPath, '-e', `${KNOCK}.connect(9, '${address}')`);
   // Until then they are in the namespace of this test.
   const own = readlinkSync('/proc/self/ns/net');
   await expect.poll(() => pods.some(({ pid }) => readlinkSync(`/proc/${pid}/ns/net`) === own)).toBe(false);
-  for (const pod of pods) await networkPlugin.attach(pod, ranges);
+  for (const pod of pods) {
+    await networkPlugin.attach(pod, ranges);
+  }
   const before = ownLinks()
     .split('\n')
     .find((line) => line.includes(vethName(kept.id)));
   // The pod's end of the veth pair stays while a process still holds the other end's namespace.
   inside('one', 'ip', 'link', 'set', vethName(lost.id), 'netns', namespace('router'));
-  for (const address of lost.ips) expect(knock(address)).not.toBe('ECONNREFUSED');
+  for (const address of lost.ips) {
+    expect(knock(address)).not.toBe('ECONNREFUSED');
+  }
   await networkPlugin.reattach(pods, ranges);
-  for (const address of pods.flatMap(({ ips }) => ips)) expect(knock(address)).toBe('ECONNREFUSED');
+  for (const address of pods.flatMap(({ ips }) => ips)) {
+    expect(knock(address)).toBe('ECONNREFUSED');
+  }
   expect(ownLinks()).toContain(before);
-  for (const address of kept.ips) inside('one', 'ip', 'route', 'del', address);
-  for (const range of ranges)
+  for (const address of kept.ips) {
+    inside('one', 'ip', 'route', 'del', address);
+  }
+  for (const range of ranges) {
     await networkPlugin.setRoutes([], range, [...pods, { id: 'ended', pid: 0, ips: ['10.244.9.9'] }]);
-  for (const address of kept.ips) expect(knock(address)).toBe('ECONNREFUSED');
+  }
+  for (const address of kept.ips) {
+    expect(knock(address)).toBe('ECONNREFUSED');
+  }
 });
 
 it.each(families)(

@@ -80,7 +80,9 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     await this.#firewall.prepare();
     await writeFile('/proc/sys/net/ipv4/ip_forward', '1');
     // Needed for host ports on 127.0.0.1. The node's rules keep other machines away from loopback addresses.
-    if (this.noHostPorts() === undefined) await writeFile('/proc/sys/net/ipv4/conf/all/route_localnet', '1');
+    if (this.noHostPorts() === undefined) {
+      await writeFile('/proc/sys/net/ipv4/conf/all/route_localnet', '1');
+    }
     const showDefault = async ({ flag }: KernelFamily) =>
       defaultLink(await this.#run('ip', ['-json', flag, 'route', 'show', 'default']));
     const link = (await showDefault(ipv4)) ?? (await showDefault(ipv6));
@@ -105,7 +107,9 @@ export class KernelNetworkPlugin implements NetworkPlugin {
       }),
     );
     const failures = outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []));
-    if (failures.length > 0) throw new AggregateError(failures, `Cannot reattach ${failures.length} running pods`);
+    if (failures.length > 0) {
+      throw new AggregateError(failures, `Cannot reattach ${failures.length} running pods`);
+    }
   }
 
   async detach(sandboxId: string): Promise<void> {
@@ -129,13 +133,17 @@ export class KernelNetworkPlugin implements NetworkPlugin {
 
   async removeRoutes(own: PodRange): Promise<void> {
     await this.#batch('ip', routeRemovals(await this.#routes(own.family)));
-    if (this.#farNodes.get(own.family)?.length !== 0) await this.#setOverlay([], own, []);
+    if (this.#farNodes.get(own.family)?.length !== 0) {
+      await this.#setOverlay([], own, []);
+    }
   }
 
   async #restorePodRoutes(pods: readonly AttachedSandbox[], own: PodRange, routesJson: string): Promise<void> {
     const routed = routedLinks(routesJson);
     const unrouted = pods.filter(({ id }) => !routed.has(vethName(id)));
-    if (unrouted.length === 0) return;
+    if (unrouted.length === 0) {
+      return;
+    }
     // The link of an exited sandbox no longer exists.
     const links = linkNames(await this.#run('ip', ['-json', 'link', 'show', 'up', 'type', 'veth']));
     const commands = unrouted.flatMap(({ id, ips }) =>
@@ -154,7 +162,9 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     const wanted = throughOverlay(withoutForeign(routes, routesJson), connectedNetworks(routesJson));
     const far = wanted.filter((route) => route.far === true);
     const setRoutes = (json: string) => this.#batch('ip', routeChanges(parseRoutes(json), wanted));
-    if (far.length === 0 && this.#farNodes.get(family)?.length === 0) return setRoutes(routesJson);
+    if (far.length === 0 && this.#farNodes.get(family)?.length === 0) {
+      return setRoutes(routesJson);
+    }
 
     // A tunnel that cannot be made must not block the routes to nodes on this link.
     const errors: unknown[] = [];
@@ -169,7 +179,9 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     } catch (error) {
       errors.push(error);
     }
-    if (errors.length > 0) throw errors[0];
+    if (errors.length > 0) {
+      throw errors[0];
+    }
   }
 
   /** The tunnel exists only while a node needs it, because it lowers the pods' MTU. */
@@ -212,11 +224,15 @@ export class KernelNetworkPlugin implements NetworkPlugin {
 
   /** With -force, since a command that fails for one node or pod must not block the others. */
   async #batch(program: 'ip' | 'bridge', commands: string): Promise<void> {
-    if (commands !== '') await this.#run(program, ['-force', '-batch', '-'], { stdin: `${commands}\n` });
+    if (commands !== '') {
+      await this.#run(program, ['-force', '-batch', '-'], { stdin: `${commands}\n` });
+    }
   }
 
   async setRules(rules: readonly NodeRules[], check = false): Promise<void> {
-    if (check) await this.#firewall.check();
+    if (check) {
+      await this.#firewall.check();
+    }
     // Packets to a node's own address do not take the tunnel. The network between would drop them with a pod's address.
     const far = new Set([...this.#farNodes.values()].flat());
     const withoutFarNodes = rules.map((ofFamily) => ({

@@ -10,7 +10,9 @@ function firewall(stderr: string) {
   const deleted: string[] = [];
   const warn = vi.fn();
   const run = async ([program, ...args]: readonly string[]) => {
-    if (program !== 'conntrack') return { code: 0, stdout: '', stderr: '' };
+    if (program !== 'conntrack') {
+      return { code: 0, stdout: '', stderr: '' };
+    }
     deleted.push(args.join(' '));
     return { code: 1, stdout: '', stderr };
   };

@@ -62,22 +62,31 @@ export class NodeFirewall {
     const backend = await this.#chosen();
     const rules =
       backend.noHostPorts === undefined ? wanted : wanted.map((familyRules) => ({ ...familyRules, hostPorts: [] }));
-    if (rules.map(nodeRuleset).join() === this.#applied?.map(nodeRuleset).join()) return;
+    if (rules.map(nodeRuleset).join() === this.#applied?.map(nodeRuleset).join()) {
+      return;
+    }
     const before = this.#applied;
     this.#applied = undefined;
     try {
-      if (backend.kind === 'nftables') await loadNft(this.#run, rules.map(nodeRuleset));
+      if (backend.kind === 'nftables') {
+        await loadNft(this.#run, rules.map(nodeRuleset));
+      }
       if (backend.kind === 'iptables') {
-        for (const familyRules of rules)
+        for (const familyRules of rules) {
           await this.#chainsOf(backend.variant, familyRules).write(nodeChains(familyRules));
+        }
       }
     } catch (error) {
       this.#backend = undefined;
       throw error;
     }
     this.#applied = rules;
-    if (before === undefined) await this.#removeOthers(backend);
-    for (const port of changedUdpPorts(before ?? [], rules)) await this.#deleteFlows(port);
+    if (before === undefined) {
+      await this.#removeOthers(backend);
+    }
+    for (const port of changedUdpPorts(before ?? [], rules)) {
+      await this.#deleteFlows(port);
+    }
   }
 
   /**
@@ -89,7 +98,9 @@ export class NodeFirewall {
     const address = isOnAllAddresses(port) ? [] : ['--orig-dst', port.hostIp];
     try {
       const { code, stderr } = await this.#run(['conntrack', '-D', ...selector, ...address]);
-      if (code !== 0 && !stderr.includes(' 0 flow entries')) throw new Error(`conntrack -D: ${stderr.trim()}`);
+      if (code !== 0 && !stderr.includes(' 0 flow entries')) {
+        throw new Error(`conntrack -D: ${stderr.trim()}`);
+      }
     } catch (error) {
       // Only a warning: the rules are in place, and work for every new flow.
       this.#logger.warn({ err: error, hostPort: port.hostPort }, 'cannot delete the UDP flows of a host port');
@@ -100,10 +111,14 @@ export class NodeFirewall {
   async check(): Promise<void> {
     const backend = this.#backend;
     const rules = this.#applied;
-    if (backend === undefined || rules === undefined) return;
+    if (backend === undefined || rules === undefined) {
+      return;
+    }
     this.#applied = undefined;
     for (const familyRules of rules) {
-      if (await this.#isIntact(backend, familyRules)) continue;
+      if (await this.#isIntact(backend, familyRules)) {
+        continue;
+      }
       this.#logger.warn({ backend: backend.kind }, 'the rules of the node were flushed, restoring them');
       this.#chains.clear();
       return;
@@ -112,8 +127,12 @@ export class NodeFirewall {
   }
 
   async #isIntact(backend: Backend, rules: NodeRules): Promise<boolean> {
-    if (backend.kind === 'none') return true;
-    if (backend.kind === 'iptables') return this.#chainsOf(backend.variant, rules).isIntact();
+    if (backend.kind === 'none') {
+      return true;
+    }
+    if (backend.kind === 'iptables') {
+      return this.#chainsOf(backend.variant, rules).isIntact();
+    }
     return isNftTableIntact(this.#run, tableOf(kernelFamilyOf(rules.podCidr)), nodeExpectation(rules));
   }
 
@@ -125,7 +144,9 @@ export class NodeFirewall {
   }
 
   async #chosen(): Promise<Backend> {
-    if (this.#backend !== undefined) return this.#backend;
+    if (this.#backend !== undefined) {
+      return this.#backend;
+    }
     this.#chains.clear();
     this.#backend = await this.#probe();
     this.#hasChosen = true;
@@ -155,7 +176,9 @@ export class NodeFirewall {
       return { kind: 'none', noHostPorts: reason };
     }
     // Only host ports need the kernel's `fib`.
-    if ((await nftRefusal(run, [sampleNodeRuleset({ hasHostPort: false })])) !== undefined) throw new Error(reason);
+    if ((await nftRefusal(run, [sampleNodeRuleset({ hasHostPort: false })])) !== undefined) {
+      throw new Error(reason);
+    }
     logger.warn({ reason }, 'using nftables for masquerading, without host ports');
     return { kind: 'nftables', noHostPorts: reason };
   }
@@ -163,12 +186,16 @@ export class NodeFirewall {
   /** Removes the rules that an earlier run wrote with another back end. Called once the new rules are in place. */
   async #removeOthers(backend: Backend): Promise<void> {
     const removals: Promise<unknown>[] = [];
-    if (backend.kind !== 'nftables') removals.push(removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)));
+    if (backend.kind !== 'nftables') {
+      removals.push(removeNftTables(this.#run, [ipv4, ipv6].map(tableOf)));
+    }
     const variantInUse = backend.kind === 'iptables' ? backend.variant : undefined;
     removals.push(removeIptablesChains(this.#run, NODE_CHAIN_PREFIX, variantInUse));
     const outcomes = await Promise.allSettled(removals);
     for (const outcome of outcomes) {
-      if (outcome.status === 'rejected') this.#logger.warn({ err: outcome.reason }, 'cannot remove earlier rules');
+      if (outcome.status === 'rejected') {
+        this.#logger.warn({ err: outcome.reason }, 'cannot remove earlier rules');
+      }
     }
   }
 }

@@ -179,7 +179,9 @@ it('PodNetwork stays ready, and writes its rules, while the route to another nod
   let written = 0;
   networkPlugin.setRoutes = () => Promise.reject(new PeerRouteError('invalid gateway'));
   networkPlugin.setRules = async () => void written++;
-  for (const _ of [1, 2]) await expect(network.setNodes([])).rejects.toThrow('invalid gateway');
+  for (const _ of [1, 2]) {
+    await expect(network.setNodes([])).rejects.toThrow('invalid gateway');
+  }
   expect([network.problem, written]).toEqual([undefined, 2]);
 });
 

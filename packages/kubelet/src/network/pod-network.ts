@@ -82,7 +82,9 @@ export class PodNetwork {
   #problem(hasCidr: boolean): string | undefined {
     const noCidr = hasCidr ? undefined : `node "${this.#options.nodeName}" has no pod CIDR yet`;
     const reason = this.#failure ?? noCidr;
-    if (reason === undefined) return undefined;
+    if (reason === undefined) {
+      return undefined;
+    }
     const message = `Network plugin returns error: ${reason}`;
     return `container runtime network not ready: NetworkReady=false reason:NetworkPluginNotReady message:${message}`;
   }
@@ -91,7 +93,9 @@ export class PodNetwork {
     // A failure shows in `problem`, and the next change tries again.
     await this.#prepare().catch((error: unknown) => this.#failed(error));
     await this.#options.cni?.start();
-    if (this.#options.stateFile === undefined) return;
+    if (this.#options.stateFile === undefined) {
+      return;
+    }
     this.#lastAllocated = (await this.#options.stateFile.read())?.trim();
   }
 
@@ -102,11 +106,17 @@ export class PodNetwork {
   recover(pods: readonly RuntimePod[]): void {
     for (const pod of pods) {
       const sandbox = pod.sandboxes.find(({ ready }) => ready);
-      if (sandbox?.ips === undefined) continue;
+      if (sandbox?.ips === undefined) {
+        continue;
+      }
       const { id, ips, pid } = sandbox;
       this.#addresses.set(pod.uid, ips);
-      if (sandbox.isWiredByOthers === true) this.#wiredByOthers.add(pod.uid);
-      if (pid === undefined || sandbox.isWiredByOthers === true) continue;
+      if (sandbox.isWiredByOthers === true) {
+        this.#wiredByOthers.add(pod.uid);
+      }
+      if (pid === undefined || sandbox.isWiredByOthers === true) {
+        continue;
+      }
       this.#found.set(id, { id, ips, pid });
       this.#attached.set(pod.uid, { id, ips, pid });
     }
@@ -122,7 +132,9 @@ export class PodNetwork {
       const ports = hostPortsOf(pod, this.#wiredByOthers.has(uid) ? [] : (this.#addresses.get(uid) ?? [])).filter(
         hasValidHostIp,
       );
-      if (ports.length > 0) this.#hostPorts.set(uid, ports);
+      if (ports.length > 0) {
+        this.#hostPorts.set(uid, ports);
+      }
     }
     this.#knowsHostPorts = true;
     await this.#apply();
@@ -135,10 +147,14 @@ export class PodNetwork {
   async setPodCidrs(cidrs: readonly string[]): Promise<void> {
     const ranges = cidrs.map((cidr) => {
       const range = podRange(cidr);
-      if (range === undefined) throw new NetworkError(`Cannot use pod CIDR "${cidr}": no network with room for a pod`);
+      if (range === undefined) {
+        throw new NetworkError(`Cannot use pod CIDR "${cidr}": no network with room for a pod`);
+      }
       return range;
     });
-    if (ranges.map(({ cidr }) => cidr).join() === this.#ranges.map(({ cidr }) => cidr).join()) return;
+    if (ranges.map(({ cidr }) => cidr).join() === this.#ranges.map(({ cidr }) => cidr).join()) {
+      return;
+    }
     this.#ranges = ranges;
     await this.#apply();
   }
@@ -147,7 +163,9 @@ export class PodNetwork {
   async setNodes(nodes: readonly Node[]): Promise<void> {
     this.#nodes = nodes;
     const failures = await this.#apply();
-    if (failures.length > 0) throw new AggregateError(failures, messageOf(failures[0]));
+    if (failures.length > 0) {
+      throw new AggregateError(failures, messageOf(failures[0]));
+    }
   }
 
   /** Makes the next sync verify that the kernel still has the rules. Routes are always compared. */
@@ -161,18 +179,28 @@ export class PodNetwork {
    */
   async reserve(podUid: string): Promise<readonly string[]> {
     const ranges = this.#ranges;
-    if (ranges.length === 0) throw new NetworkError(this.problem ?? 'no pod CIDR');
+    if (ranges.length === 0) {
+      throw new NetworkError(this.problem ?? 'no pod CIDR');
+    }
     const own = this.#addresses.get(podUid);
-    if (own !== undefined) return own;
+    if (own !== undefined) {
+      return own;
+    }
     const taken = new Set<string>();
-    for (const addresses of this.#addresses.values()) for (const address of addresses) taken.add(address);
+    for (const addresses of this.#addresses.values()) {
+      for (const address of addresses) {
+        taken.add(address);
+      }
+    }
     const ips = nextAddresses(ranges, taken, this.#lastAllocated);
     if (ips === undefined) {
       throw new NetworkError(`no addresses available in pod CIDR ${ranges.map(({ cidr }) => cidr).join()}`);
     }
     this.#addresses.set(podUid, ips);
     this.#lastAllocated = ips[0];
-    if (this.#options.stateFile !== undefined) await this.#options.stateFile.write(`${ips[0]}\n`);
+    if (this.#options.stateFile !== undefined) {
+      await this.#options.stateFile.write(`${ips[0]}\n`);
+    }
     return ips;
   }
 
@@ -183,18 +211,26 @@ export class PodNetwork {
     const ports = hostPortsOf(pod, sandbox.ips);
     try {
       const invalid = ports.find((port) => !hasValidHostIp(port));
-      if (invalid !== undefined) throw new Error(`hostIP ${JSON.stringify(invalid.hostIp)} is not an IP address`);
+      if (invalid !== undefined) {
+        throw new Error(`hostIP ${JSON.stringify(invalid.hostIp)} is not an IP address`);
+      }
       const unsupported = ports.length === 0 ? undefined : networkPlugin.noHostPorts?.();
-      if (unsupported !== undefined) throw new Error(`this node cannot publish host ports: ${unsupported}`);
+      if (unsupported !== undefined) {
+        throw new Error(`this node cannot publish host ports: ${unsupported}`);
+      }
       await networkPlugin.attach(sandbox, this.#ranges);
       this.#attached.set(uid, sandbox);
-      if (ports.length === 0) return;
+      if (ports.length === 0) {
+        return;
+      }
       this.#hostPorts.set(uid, ports);
       await this.#apply();
     } catch (error) {
       // Rules that the kernel rejects for one pod must not fail the whole node. If they still fail without it,
       // `problem` reports that.
-      if (this.#hostPorts.delete(uid)) await Promise.allSettled([this.#apply()]);
+      if (this.#hostPorts.delete(uid)) {
+        await Promise.allSettled([this.#apply()]);
+      }
       throw new NetworkError(`failed to set up the network of sandbox "${sandbox.id}": ${messageOf(error)}`, {
         cause: error,
       });
@@ -225,10 +261,14 @@ export class PodNetwork {
       const ips = [...families].flatMap(
         (family) => all.find((ip) => isAddress(ip) && kernelFamilyOf(ip) === family) ?? [],
       );
-      if (ips.length === 0) throw new Error('failed to find network info for sandbox');
+      if (ips.length === 0) {
+        throw new Error('failed to find network info for sandbox');
+      }
       // A plugin does not know the addresses of pods that the kubelet connected before the configuration appeared.
       const taken = [...this.#attached.values()].flatMap((other) => other.ips).find((ip) => ips.includes(ip));
-      if (taken !== undefined) throw new Error(`address ${taken} belongs to another pod`);
+      if (taken !== undefined) {
+        throw new Error(`address ${taken} belongs to another pod`);
+      }
       return ips;
     };
     try {
@@ -269,12 +309,16 @@ export class PodNetwork {
   async release(podUid: string, sandboxes: readonly RuntimeSandbox[]): Promise<void> {
     await this.detachByCni(podUid);
     const attached = sandboxes.filter(({ hostNetwork }) => !hostNetwork);
-    for (const { id } of attached) this.#found.delete(id);
+    for (const { id } of attached) {
+      this.#found.delete(id);
+    }
     this.#attached.delete(podUid);
     await Promise.all(attached.map(({ id }) => this.#options.networkPlugin.detach(id)));
     this.#addresses.delete(podUid);
     this.#wiredByOthers.delete(podUid);
-    if (this.#hostPorts.delete(podUid)) await this.#apply();
+    if (this.#hostPorts.delete(podUid)) {
+      await this.#apply();
+    }
   }
 
   /**
@@ -299,12 +343,16 @@ export class PodNetwork {
    * once.
    */
   #failed(error: unknown): void {
-    if (!this.#wasWorking) this.#failure = messageOf(error);
+    if (!this.#wasWorking) {
+      this.#failure = messageOf(error);
+    }
     this.#wasWorking = false;
   }
 
   async #prepare(): Promise<void> {
-    if (this.#isPrepared) return;
+    if (this.#isPrepared) {
+      return;
+    }
     await this.#options.networkPlugin.prepare();
     this.#isPrepared = true;
   }
@@ -314,10 +362,14 @@ export class PodNetwork {
    * a failure.
    */
   async #reconnect(): Promise<void> {
-    if (this.#found.size === 0) return;
+    if (this.#found.size === 0) {
+      return;
+    }
     const sandboxes = [...this.#found.values()];
     await this.#options.networkPlugin.reattach(sandboxes, this.#ranges);
-    for (const { id } of sandboxes) this.#found.delete(id);
+    for (const { id } of sandboxes) {
+      this.#found.delete(id);
+    }
   }
 
   async #findAddOn(): Promise<void> {
@@ -333,12 +385,16 @@ export class PodNetwork {
     await this.#prepare();
     const ranges = this.#ranges;
     const nodes = this.#nodes;
-    if (ranges.length === 0 || nodes === undefined) return [];
+    if (ranges.length === 0 || nodes === undefined) {
+      return [];
+    }
     const { networkPlugin, nodeName } = this.#options;
     const failures: unknown[] = [];
     const isAskedByOthers = nodes.some((node) => node.metadata?.name !== nodeName && asksForOverlay(node));
     const isOverlay = this.#options.asksForOverlay === true || isAskedByOthers;
-    if (this.#options.cni !== undefined) await this.#findAddOn();
+    if (this.#options.cni !== undefined) {
+      await this.#findAddOn();
+    }
     for (const range of ranges) {
       if (this.#hasAddOn) {
         await networkPlugin.removeRoutes?.(range);
@@ -349,7 +405,9 @@ export class PodNetwork {
       try {
         await networkPlugin.setRoutes(routes, range, [...this.#attached.values()]);
       } catch (error) {
-        if (!(error instanceof PeerRouteError)) throw error;
+        if (!(error instanceof PeerRouteError)) {
+          throw error;
+        }
         failures.push(error);
       }
     }

@@ -27,12 +27,16 @@ export async function followRuntimeNetwork(options: RuntimeNetworkOptions, signa
   let loggedMs = Number.NEGATIVE_INFINITY;
   let isStarting = true;
   const logOncePerPeriod = (err: unknown, message: string): void => {
-    if (clock.monotonicMs() - loggedMs < CHECK_MS) return;
+    if (clock.monotonicMs() - loggedMs < CHECK_MS) {
+      return;
+    }
     loggedMs = clock.monotonicMs();
     logger.error({ err }, message);
   };
   const sendCidrs = async (cidrs: readonly string[]): Promise<void> => {
-    if (cidrs.length === 0 || cidrs.join() === sent) return;
+    if (cidrs.length === 0 || cidrs.join() === sent) {
+      return;
+    }
     await runtime.setPodCidrs?.(cidrs);
     logger.info({ originalPodCIDR: sent, newPodCIDR: cidrs.join() }, 'Updating Pod CIDR');
     sent = cidrs.join();
@@ -42,9 +46,15 @@ export async function followRuntimeNetwork(options: RuntimeNetworkOptions, signa
     await runtime
       .checkNetwork?.()
       .catch((error: unknown) => logOncePerPeriod(error, 'Container runtime sanity check failed'));
-    if (problem !== runtime.networkProblem) onReady();
+    if (problem !== runtime.networkProblem) {
+      onReady();
+    }
     problem = runtime.networkProblem;
-    if (problem !== undefined) logOncePerPeriod(problem, 'Container runtime network not ready');
-    if (problem === undefined || clock.monotonicMs() - startedMs > STARTING_MS) isStarting = false;
+    if (problem !== undefined) {
+      logOncePerPeriod(problem, 'Container runtime network not ready');
+    }
+    if (problem === undefined || clock.monotonicMs() - startedMs > STARTING_MS) {
+      isStarting = false;
+    }
   } while (await pause(clock, isStarting ? STARTING_CHECK_MS : CHECK_MS, signal));
 }

@@ -35,27 +35,37 @@ export function syncRoutes(options: SyncRoutesOptions): void {
   let problem = network.problem;
   const apply = async (): Promise<void> => {
     const cidrs = podCidrs();
-    if (isCheckDue) network.requestCheck();
+    if (isCheckDue) {
+      network.requestCheck();
+    }
     isCheckDue = false;
     try {
-      if (cidrs.length > 0) await network.setPodCidrs(cidrs);
+      if (cidrs.length > 0) {
+        await network.setPodCidrs(cidrs);
+      }
       await network.setNodes(nodes.list().filter((node) => !isLoopbackNode(node)));
     } finally {
-      if (problem !== network.problem) onReady();
+      if (problem !== network.problem) {
+        onReady();
+      }
       problem = network.problem;
     }
   };
   const announce = async (signal: AbortSignal): Promise<void> => {
     const own = nodes.get(nodeName);
     const isAsked = options.asksForOverlay === true;
-    if (own === undefined || asksForOverlay(own) === isAsked) return;
+    if (own === undefined || asksForOverlay(own) === isAsked) {
+      return;
+    }
     const annotations = { [POD_NETWORK_ANNOTATION]: isAsked ? 'vxlan' : null };
     await options.client.patch(resources.nodes, nodeName, { metadata: { annotations } }, { signal });
   };
   const onChange = () => {
     dirty = true;
     // Before the first list all other nodes would look deleted, and the previous kubelet's routes would be removed.
-    if (working || !nodes.hasSynced) return;
+    if (working || !nodes.hasSynced) {
+      return;
+    }
     working = true;
     scope.run('node network', async (signal) => {
       let retryMs = RETRY_MS_MIN;
@@ -76,7 +86,9 @@ export function syncRoutes(options: SyncRoutesOptions): void {
   };
   // Hollow nodes are ignored: thousands may come and go, and each sync spawns a process.
   nodes.onChange(({ key, object }) => {
-    if (key === nodeName || !isLoopbackNode(object)) onChange();
+    if (key === nodeName || !isLoopbackNode(object)) {
+      onChange();
+    }
   });
   scope.run('check the node network', async (signal) => {
     await nodes.synced(signal);

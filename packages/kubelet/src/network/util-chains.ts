@@ -29,7 +29,9 @@ export async function keepUtilChains(
   const chains = new IptablesChains(run, 'iptables', 'IPv4', [HINT, KUBE_FIREWALL]);
   do {
     try {
-      if (!(await chains.isIntact())) await chains.write(rules);
+      if (!(await chains.isIntact())) {
+        await chains.write(rules);
+      }
     } catch (error) {
       logger.warn({ err: error }, 'Failed to initialize iptables rules; some functionality may be missing.');
     }

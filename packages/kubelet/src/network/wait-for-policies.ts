@@ -47,7 +47,9 @@ export function waitForPolicies(
     }
   };
   const policies = async (): Promise<void> => {
-    if (waitMs === 0) return;
+    if (waitMs === 0) {
+      return;
+    }
     known ??= wait().catch((error: unknown) => {
       known = undefined;
       throw error;

@@ -36,8 +36,12 @@ it.each([
   const client = new ApiClient({
     close: () => api.close(),
     async request(request) {
-      if (request.method === 'PUT') renewedAtMs.push(clock.monotonicMs());
-      if (request.method !== 'PATCH') await clock.sleep(30);
+      if (request.method === 'PUT') {
+        renewedAtMs.push(clock.monotonicMs());
+      }
+      if (request.method !== 'PATCH') {
+        await clock.sleep(30);
+      }
       return api.request(request);
     },
   });
@@ -62,8 +66,9 @@ it.each([
     const client = new ApiClient({
       close: () => api.close(),
       async request(request) {
-        if (request.method === 'PUT' && sentAtMs.push(clock.monotonicMs()) === 1)
+        if (request.method === 'PUT' && sentAtMs.push(clock.monotonicMs()) === 1) {
           await clock.sleep(65_000, request.signal);
+        }
         return api.request(request);
       },
     });
@@ -108,8 +113,12 @@ async function requestsWithin(ms, options, isRefused = (_method, _nowMs) => fals
     close: () => api.close(),
     async request(request) {
       const nowMs = clock.monotonicMs();
-      if (nowMs > 0) sent.push(`${request.method} ${nowMs}`);
-      if (nowMs > 0 && isRefused(request.method, nowMs)) throw new Error('refused');
+      if (nowMs > 0) {
+        sent.push(`${request.method} ${nowMs}`);
+      }
+      if (nowMs > 0 && isRefused(request.method, nowMs)) {
+        throw new Error('refused');
+      }
       return api.request(request);
     },
   });

@@ -101,10 +101,14 @@ async function acquire(options: NodeLeaseOptions, signal: AbortSignal): Promise<
   try {
     return await client.patch(resources.leases, nodeName, { spec: spec(options) }, { namespace: NAMESPACE, signal });
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
   }
   const uid = options.node()?.metadata?.uid;
-  if (uid === undefined) throw new MissingOwner(`nodes "${nodeName}" not found`);
+  if (uid === undefined) {
+    throw new MissingOwner(`nodes "${nodeName}" not found`);
+  }
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Node', name: nodeName, uid }];
   const metadata = { name: nodeName, namespace: NAMESPACE, ownerReferences };
   return client.create(resources.leases, { metadata, spec: spec(options) }, { signal });
@@ -116,7 +120,9 @@ async function renew(
   held: Lease | undefined,
   signal: AbortSignal,
 ): Promise<Lease | undefined> {
-  if (held === undefined) return withoutManagedFields(await acquire(options, signal));
+  if (held === undefined) {
+    return withoutManagedFields(await acquire(options, signal));
+  }
   try {
     const renewed = { ...held, spec: spec(options) };
     return withoutManagedFields(
@@ -124,7 +130,9 @@ async function renew(
     );
   } catch (error) {
     // Another client changed or deleted the lease. The next attempt acquires it again.
-    if (!isConflict(error) && !isNotFound(error)) throw error;
+    if (!isConflict(error) && !isNotFound(error)) {
+      throw error;
+    }
     options.logger.warn({ err: messageOf(error) }, 'Failed to update lease');
     options.logger.info({}, FALLBACK);
     return undefined;

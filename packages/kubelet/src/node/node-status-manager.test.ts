@@ -22,8 +22,9 @@ it('NodeStatusManager reports that the engine is down, although listing images f
     client: new ApiClient({
       close: () => api.close(),
       async request(request) {
-        if (request.method === 'PATCH' && problems.length > 0 && ++patches === 1)
+        if (request.method === 'PATCH' && problems.length > 0 && ++patches === 1) {
           await clock.sleep(65_000, request.signal);
+        }
         return api.request(request);
       },
     }),
@@ -83,7 +84,9 @@ it('with jitter, checks up to 4 % later, and moves the first unchanged report af
   const patchedAtMs: number[] = [];
   const agent = new NodeStatusManager({
     client: new ApiClient(api).intercepted((request, send) => {
-      if (request.method === 'PATCH' && clock.monotonicMs() > 0) patchedAtMs.push(clock.monotonicMs());
+      if (request.method === 'PATCH' && clock.monotonicMs() > 0) {
+        patchedAtMs.push(clock.monotonicMs());
+      }
       return send(request);
     }),
     nodes: { get: () => api.get('nodes', '', 'n1') },

@@ -119,7 +119,9 @@ export class NodeStatusManager {
   get node(): Node | undefined {
     const known = this.#options.nodes.get(this.#options.description.name);
     // The informer has the object, so our own copy can go.
-    if (known !== undefined) this.#registered = undefined;
+    if (known !== undefined) {
+      this.#registered = undefined;
+    }
     return known ?? this.#registered;
   }
 
@@ -189,9 +191,13 @@ export class NodeStatusManager {
         this.#logWait({ ...STATUS_CHECK, ms: startedMs - endedMs, leftMs: startedMs - clock.monotonicMs() });
         this.#logWait({ ...UNANSWERED, ms: clock.monotonicMs() - startedMs });
         failures++;
-        if (failures > 1) this.#options.onRepeatedFailure?.();
+        if (failures > 1) {
+          this.#options.onRepeatedFailure?.();
+        }
         const isLast = failures % REPORT_ATTEMPTS === 0;
-        if (isLast) logger.warn({ err: 'update node status exceeds retry count' }, 'Unable to update node status');
+        if (isLast) {
+          logger.warn({ err: 'update node status exceeds retry count' }, 'Unable to update node status');
+        }
         waitMs = isLast ? Math.min(checkMs, REPORT_RETRY_MS) : 0;
       }
       report.resolve();
@@ -254,7 +260,9 @@ export class NodeStatusManager {
         return created;
       } catch (error) {
         // As upstream, a kubelet that may not create its Node uses one that exists.
-        if (!isAlreadyExists(error) && !isForbidden(error)) throw error;
+        if (!isAlreadyExists(error) && !isForbidden(error)) {
+          throw error;
+        }
         refusal = error;
       }
     }
@@ -263,7 +271,9 @@ export class NodeStatusManager {
     const labels = nodeLabels(description);
     const missing = Object.entries(labels).filter(([key, value]) => present.metadata?.labels?.[key] !== value);
     const isAnnotated = present.metadata?.annotations?.[CONTROLLER_ATTACHES_ANNOTATION] === 'true';
-    if (missing.length === 0 && isAnnotated) return present;
+    if (missing.length === 0 && isAnnotated) {
+      return present;
+    }
     const annotations = { [CONTROLLER_ATTACHES_ANNOTATION]: 'true' };
     const patch = { metadata: { labels: Object.fromEntries(missing), annotations } };
     return client.patch(resources.nodes, description.name, patch, { type: 'strategic' });
@@ -362,7 +372,9 @@ export class NodeStatusManager {
       sameAmounts(known?.status?.allocatable, next.allocatable) &&
       jsonEqual(known?.status?.nodeInfo, next.nodeInfo) &&
       jsonEqual(known?.status?.features, next.features);
-    if (unchanged && !due) return;
+    if (unchanged && !due) {
+      return;
+    }
     this.#reportDelayMs = unchanged && this.hasReported ? 0 : reportMs * (random.next() - 0.5);
     // A strategic merge would merge addresses by type, and a node may have two of one type.
     const addresses = [...(next.addresses ?? []), { $patch: 'replace' }];
@@ -375,7 +387,9 @@ export class NodeStatusManager {
         client.patch(resources.nodes, description.name, body, { ...options, signal });
       this.#registered = await this.#limited(() => withTimeout(clock, timeoutMs, write));
     } catch (error) {
-      if (!isNotFound(error) || !register) throw error;
+      if (!isNotFound(error) || !register) {
+        throw error;
+      }
       this.#registered = await onMissingNode(error, () => client.create(resources.nodes, newNode(description, next)));
     }
     this.#reported(next);
@@ -392,7 +406,9 @@ export class NodeStatusManager {
     }
     const shown = known?.status?.nodeInfo?.bootID;
     const own = next.nodeInfo?.bootID;
-    if (this.#hasReportedReboot || !shown || shown === own) return;
+    if (this.#hasReportedReboot || !shown || shown === own) {
+      return;
+    }
     this.#hasReportedReboot = true;
     const message = `Node ${description.name} has been rebooted, boot id: ${own}`;
     events.event(nodeReference(description.name), 'Warning', 'Rebooted', message);
@@ -404,8 +420,9 @@ export class NodeStatusManager {
     for (const reason of conditionEvents(this.#conditions, conditions)) {
       this.#recordEvent(reason, `Node ${description.name} status is now: ${reason}`);
       logger.info({ reason, node: description.name }, 'node condition changed');
-      if (reason === 'NodeNotReady')
+      if (reason === 'NodeNotReady') {
         logger.info({ node: description.name, condition: getCondition(conditions, 'Ready') }, 'Node became not ready');
+      }
     }
     this.#conditions = conditions;
   }

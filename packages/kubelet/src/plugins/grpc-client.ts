@@ -69,10 +69,13 @@ export class GrpcClient implements Disposable {
         (error, answer) => {
           timer.cancel();
           signal?.removeEventListener('abort', cancel);
-          if (error !== null) reject(rpcErrorOf(error));
-          else if (answer === undefined)
+          if (error !== null) {
+            reject(rpcErrorOf(error));
+          } else if (answer === undefined) {
             reject(new RpcError(status.INTERNAL, `${path} was answered without a message`));
-          else resolve(answer);
+          } else {
+            resolve(answer);
+          }
         },
       );
       const cancel = () => call.cancel();
@@ -120,9 +123,15 @@ export class GrpcClient implements Disposable {
 
 /** What the library says of a broken connection is put in the words of Go's client. */
 function rpcErrorOf({ code, details }: ServiceError): RpcError {
-  if (code !== status.UNAVAILABLE) return new RpcError(code, details);
-  if (details === 'Connection dropped') return new RpcError(code, 'error reading from server: EOF');
+  if (code !== status.UNAVAILABLE) {
+    return new RpcError(code, details);
+  }
+  if (details === 'Connection dropped') {
+    return new RpcError(code, 'error reading from server: EOF');
+  }
   const problem = /^No connection established\. Last error: (?:Error: )?(.*?)\. Resolution note/.exec(details)?.[1];
-  if (problem === undefined) return new RpcError(code, details);
+  if (problem === undefined) {
+    return new RpcError(code, details);
+  }
   return new DialError(code, `connection error: desc = "transport: Error while dialing: ${inGoWording(problem)}"`);
 }

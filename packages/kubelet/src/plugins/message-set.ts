@@ -13,9 +13,13 @@ export class MessageSet {
     for (const [name, fields] of Object.entries(messages)) {
       const type = new protobuf.Type(name);
       for (const [field, [number, kind]] of Object.entries(fields)) {
-        if (kind === 'text-map') type.add(new protobuf.MapField(field, number, 'string', 'string'));
-        else if (kind.endsWith('[]')) type.add(new protobuf.Field(field, number, kind.slice(0, -2), 'repeated'));
-        else type.add(new protobuf.Field(field, number, kind));
+        if (kind === 'text-map') {
+          type.add(new protobuf.MapField(field, number, 'string', 'string'));
+        } else if (kind.endsWith('[]')) {
+          type.add(new protobuf.Field(field, number, kind.slice(0, -2), 'repeated'));
+        } else {
+          type.add(new protobuf.Field(field, number, kind));
+        }
       }
       this.#root.add(type);
     }

@@ -11,7 +11,9 @@ export class TrackedSockets extends ChannelCredentials {
   /** Also destroys those that connect later. */
   destroy(): void {
     this.#isDestroyed = true;
-    for (const socket of this.#sockets) socket.destroy();
+    for (const socket of this.#sockets) {
+      socket.destroy();
+    }
   }
 
   _isSecure(): boolean {
@@ -27,7 +29,9 @@ export class TrackedSockets extends ChannelCredentials {
       connect: async (socket) => {
         this.#sockets.add(socket);
         socket.once('close', () => this.#sockets.delete(socket));
-        if (this.#isDestroyed) socket.destroy();
+        if (this.#isDestroyed) {
+          socket.destroy();
+        }
         return { socket, secure: false };
       },
       waitForReady: () => Promise.resolve(),

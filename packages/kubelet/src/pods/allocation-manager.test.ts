@@ -14,7 +14,9 @@ async function start(api = new FakeApi()) {
   await until('the node is registered', () => api.list('nodes').length > 0);
   const advanceUntil = async (holds: () => unknown) => {
     for (let steps = 0; !holds(); steps++) {
-      if (steps > 2_000) throw new Error(`never came true: ${holds}`);
+      if (steps > 2_000) {
+        throw new Error(`never came true: ${holds}`);
+      }
       await clock.advance(100);
     }
   };
@@ -57,8 +59,12 @@ it('the name of a pod that is deleted by force belongs to its successor at once'
 
 it('a deferred resize gets the room of a pod that is deleted by force, while that still runs', async () => {
   const { api, runtime, decided, advanceUntil } = await start();
-  for (const name of ['a', 'b']) putPod(api, asks(name, '1'));
-  for (const name of ['a', 'b']) await decided(name);
+  for (const name of ['a', 'b']) {
+    putPod(api, asks(name, '1'));
+  }
+  for (const name of ['a', 'b']) {
+    await decided(name);
+  }
   const pod = podOf(api, 'a');
   const containers = [{ ...pod.spec.containers[0], resources: { requests: { cpu: '2' } } }];
   api.put('pods', { ...pod, metadata: { ...pod.metadata, generation: 2 }, spec: { ...pod.spec, containers } });

@@ -53,13 +53,17 @@ export class AllocationManager {
 
   /** A pod that was started before the kubelet restarted keeps its room, unless it has to be admitted again. */
   adopt(state: PodState, pod: BoundPod): void {
-    if (this.#environment.admission?.keepsRoom(pod) === false) return;
+    if (this.#environment.admission?.keepsRoom(pod) === false) {
+      return;
+    }
     const runtime = this.#environment.cache.get(state.identity.uid);
     // A pod that has ended would otherwise count until its first sync, and so against the running pods.
     if (isPodTerminal(pod) && (runtime === undefined || !hasAnythingRunning(runtime))) {
       return;
     }
-    if (pod.status?.startTime !== undefined || runtime !== undefined) state.reservation = this.#reservationOf(pod);
+    if (pod.status?.startTime !== undefined || runtime !== undefined) {
+      state.reservation = this.#reservationOf(pod);
+    }
   }
 
   /** Without admission (hollow nodes) nothing is counted, which saves memory for thousands of pods. */
@@ -79,7 +83,9 @@ export class AllocationManager {
   allocated(state: PodState, pod: BoundPod): BoundPod {
     // The resize may have freed resources that other pods wait for.
     const isGranted = this.#allocateResize(state, pod);
-    if (isGranted) this.retryDeferredResizes();
+    if (isGranted) {
+      this.retryDeferredResizes();
+    }
     return state.allocation === undefined ? pod : allocatedPod(pod, state.allocation);
   }
 
@@ -87,7 +93,9 @@ export class AllocationManager {
   checkpoint(state: PodState, allocated: BoundPod): Promise<void> | undefined {
     const isCurrent = state.allocation === undefined || allocatedPod(allocated, state.allocation) === allocated;
     // A resize that was allocated during the sync has woken the pod, and its next sync records it.
-    if (!isCurrent) return undefined;
+    if (!isCurrent) {
+      return undefined;
+    }
     const { checkpoints, logger } = this.#environment;
     // As upstream, a full disk does not keep the pod from running.
     return checkpoints
@@ -104,17 +112,27 @@ export class AllocationManager {
     const deferred: { readonly state: PodState; readonly pod: BoundPod; readonly pending: PendingResize }[] = [];
     for (const state of this.#states.values()) {
       const { phase, pod, removed, pendingResize: pending } = state;
-      if (phase !== 'running' || removed || pod === undefined) continue;
-      if (pending !== undefined) deferred.push({ state, pod, pending });
+      if (phase !== 'running' || removed || pod === undefined) {
+        continue;
+      }
+      if (pending !== undefined) {
+        deferred.push({ state, pod, pending });
+      }
     }
     deferred.sort((left, right) => byPrecedence(left.pending, right.pending));
     let isAnyGranted = false;
     for (const { state, pod } of deferred) {
-      if (this.#allocateResize(state, pod)) isAnyGranted = true;
+      if (this.#allocateResize(state, pod)) {
+        isAnyGranted = true;
+      }
     }
     // A resize that was granted may have lowered another resource, which an earlier one waits for.
-    if (isAnyGranted) this.retryDeferredResizes();
-    for (const { state } of deferred) this.#hooks.wake(state.identity.uid);
+    if (isAnyGranted) {
+      this.retryDeferredResizes();
+    }
+    for (const { state } of deferred) {
+      this.#hooks.wake(state.identity.uid);
+    }
   }
 
   /**
@@ -123,13 +141,17 @@ export class AllocationManager {
    */
   #allocateResize(state: PodState, pod: BoundPod): boolean {
     const { admission, events, clock } = this.#environment;
-    if (admission === undefined) return false;
+    if (admission === undefined) {
+      return false;
+    }
     state.allocation ??= this.#knownAllocation(pod);
     const before = state.pendingResize;
     const outcome = decideResize(pod, state.allocation, () => this.#reservations(state), admission.node);
     const pending = outcome?.pending && stillPending(before, outcome.pending, pod, clock.monotonicMs());
     state.pendingResize = pending;
-    if (outcome === undefined) return false;
+    if (outcome === undefined) {
+      return false;
+    }
     state.reservation = outcome.reservation;
     const { generation } = pod.metadata;
     if (pending !== undefined) {
@@ -141,7 +163,9 @@ export class AllocationManager {
       return false;
     }
     for (const [name, resources] of outcome.allocation) {
-      if (!isSameResources(resources, state.allocation.get(name))) state.resized.add(name);
+      if (!isSameResources(resources, state.allocation.get(name))) {
+        state.resized.add(name);
+      }
     }
     state.allocation = outcome.allocation;
     state.resizeInProgress = { generation };
@@ -154,7 +178,9 @@ export class AllocationManager {
    * @returns `stopping` for a rejected pod that has containers
    */
   async admit(state: PodState, desired: BoundPod): Promise<'admitted' | 'rejected' | 'stopping' | 'preempting'> {
-    if (state.reservation !== undefined) return 'admitted';
+    if (state.reservation !== undefined) {
+      return 'admitted';
+    }
     const { admission, cache, events, status, clock, logger, counters } = this.#environment;
     const hasContainers = cache.get(state.identity.uid) !== undefined;
     // A resize that is pending takes no room.
@@ -162,12 +188,18 @@ export class AllocationManager {
     const take = (reservation: Reservation) => {
       state.reservation = reservation;
     };
-    if (admission === undefined) take(this.#reservationOf(pod));
+    if (admission === undefined) {
+      take(this.#reservationOf(pod));
+    }
     const found = await admission?.admit(pod, () => this.#reservations(), take, hasContainers);
-    if (admission === undefined || found === undefined) return 'admitted';
+    if (admission === undefined || found === undefined) {
+      return 'admitted';
+    }
     const mayPreempt = found.reason.startsWith('OutOf') && isCriticalPod(pod);
     const rejection = mayPreempt ? this.#preemptFor(pod, admission.node, found.reason) : found;
-    if (rejection === undefined) return 'preempting';
+    if (rejection === undefined) {
+      return 'preempting';
+    }
     logger.info({ pod: state.identity, ...rejection }, 'Pod admission denied');
     counters.rejected(rejection.reason);
     events.pod(pod, 'Warning', rejection.reason, rejection.message);
@@ -197,7 +229,9 @@ export class AllocationManager {
         : [],
     );
     const outcome = podsToPreempt({ pod: critical, reservation: reservationOf(critical) }, admitted, node);
-    if ('unmet' in outcome) return preemptionFailure(outcome.unmet);
+    if ('unmet' in outcome) {
+      return preemptionFailure(outcome.unmet);
+    }
     for (const victim of outcome.victims) {
       this.#hooks.evict(victim.metadata.uid, preempted);
       this.#environment.counters.preempted(reason);

@@ -94,12 +94,20 @@ async function referredObjects(inputs: ContainerInputs, references: References):
 }
 
 function processNamespace({ pod, container, runtime }: ContainerInputs): ContainerSpec['processes'] {
-  if (pod.spec?.hostPID === true) return 'host';
-  if (pod.spec?.shareProcessNamespace === true) return 'pod';
+  if (pod.spec?.hostPID === true) {
+    return 'host';
+  }
+  if (pod.spec?.shareProcessNamespace === true) {
+    return 'pod';
+  }
   const target = pod.spec?.ephemeralContainers?.find(({ name }) => name === container.name)?.targetContainerName;
-  if (target === undefined || target === '') return 'own';
+  if (target === undefined || target === '') {
+    return 'own';
+  }
   const found = latestContainer(runtime, target);
-  if (found?.phase !== 'running') throw new ContainerConfigError(`unable to find target container ${target}`);
+  if (found?.phase !== 'running') {
+    throw new ContainerConfigError(`unable to find target container ${target}`);
+  }
   return { container: found.id };
 }
 
@@ -125,8 +133,9 @@ export async function containerSpec(inputs: ContainerInputs, sources: SpecSource
   const volumeGroups = [...inputs.volumes.values()].flatMap(({ group }) => group ?? []);
   const security = effectiveSecurity(pod, container, volumeGroups, sources.hasSeccompDefault);
   const violation = nonRootViolation(security, image.user);
-  if (violation !== undefined)
+  if (violation !== undefined) {
     throw new ContainerConfigError(`${violation} (pod: "${podDescription(pod)}", container: ${container.name})`);
+  }
   const objects = await referredObjects(inputs, sources.references);
   const environment = containerEnvironment(container, {
     pod,

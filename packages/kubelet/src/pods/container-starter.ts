@@ -55,7 +55,9 @@ const CRASH_BACKOFF_LIMIT = 'crashLoopBackOff.maxContainerRestartPeriod';
 
 /** The back-off of the last run. A changed spec resets it. */
 function crashEntry(state: PodState, previous: RuntimeContainer, container: Container): BackoffEntry | undefined {
-  if (!isHashOf(previous.specHash, container)) return undefined;
+  if (!isHashOf(previous.specHash, container)) {
+    return undefined;
+  }
   return state.backoffs?.get(container.name);
 }
 
@@ -69,8 +71,12 @@ export function reportStart(state: PodState, pod: BoundPod, name: string, { logg
   const failure = state.startFailures.get(name);
   const type = containerTypeOf(pod, name);
   // During the back-off after a crash nothing is attempted.
-  if (failure?.reason !== 'CrashLoopBackOff') counters.containerAttempted(type, failure?.reason);
-  if (failure === undefined) return;
+  if (failure?.reason !== 'CrashLoopBackOff') {
+    counters.containerAttempted(type, failure?.reason);
+  }
+  if (failure === undefined) {
+    return;
+  }
 
   const { reason, message } = failure;
   if (!reason.endsWith('BackOff')) {
@@ -85,7 +91,9 @@ export function reportStart(state: PodState, pod: BoundPod, name: string, { logg
 }
 
 function containerTypeOf({ spec }: BoundPod, name: string): ContainerType {
-  if (spec?.initContainers?.some((container) => container.name === name)) return 'init_container';
+  if (spec?.initContainers?.some((container) => container.name === name)) {
+    return 'init_container';
+  }
   return spec?.ephemeralContainers?.some((container) => container.name === name) ? 'ephemeral_container' : 'container';
 }
 
@@ -132,13 +140,17 @@ export async function startContainer(
   } catch (error) {
     return creationFailed(state, inputs, error, environment, signal);
   }
-  if (volumes.kind === 'failed') return imageFailed(volumes);
+  if (volumes.kind === 'failed') {
+    return imageFailed(volumes);
+  }
   const hasRun = isHashOf(previous?.specHash, container);
   const request = { image: container.image ?? '', pullPolicy: container.imagePullPolicy, container: name, hasRun };
   const pulled = startPodWait(state, environment);
   const image = await puller.ensure(pod, request, signal);
   pulled(PULLING);
-  if (image.kind === 'failed') return imageFailed(image);
+  if (image.kind === 'failed') {
+    return imageFailed(image);
+  }
   const backoffMs = exited === undefined ? 0 : nextBackoff(entry, failedAtMs, nowMs, restartBackoffMsMax).backoffMs;
   const attempt = previous === undefined ? await firstAttempt(pod, name, environment) : previous.attempt + 1;
   const resolved = { volumes: volumes.volumes, image: image.image, imageReference: image.reference };
@@ -167,8 +179,12 @@ export async function startContainer(
   try {
     await environment.runtime.startContainer(created, signal);
   } catch (error) {
-    if (signal.aborted) await environment.runtime.remove(created);
-    if (!(error instanceof RuntimeError)) throw error;
+    if (signal.aborted) {
+      await environment.runtime.remove(created);
+    }
+    if (!(error instanceof RuntimeError)) {
+      throw error;
+    }
     events.container(pod, name, 'Warning', 'Failed', `Error: ${error.message.replaceAll(created, name)}`);
     return fail(state, name, { reason: 'RunContainerError', message: error.message }, pacing.afterError());
   }
@@ -204,7 +220,9 @@ function creationFailed(
   environment: PodEnvironment,
   signal: AbortSignal,
 ): StartOutcome {
-  if (signal.aborted) throw error;
+  if (signal.aborted) {
+    throw error;
+  }
   rethrowBrokenInvariant(error);
   const message = inGoWording(messageOf(error));
   environment.events.container(pod, container.name, 'Warning', 'Failed', `Error: ${message}`);
@@ -226,7 +244,9 @@ async function postStart(
 ): Promise<StartOutcome> {
   const { pod, container, podIps } = inputs;
   const hook = container.lifecycle?.postStart;
-  if (hook === undefined) return { kind: 'started' };
+  if (hook === undefined) {
+    return { kind: 'started' };
+  }
   try {
     const target = { pod, container, containerId: id, podIp: podIps[0] ?? '' };
     const hookEnded = startPodWait(state, environment);
@@ -234,7 +254,9 @@ async function postStart(
     hookEnded({ ...POST_START, container: container.name });
     return { kind: 'started' };
   } catch (error) {
-    if (signal.aborted) throw error;
+    if (signal.aborted) {
+      throw error;
+    }
     const message = messageOf(error);
     // As upstream, the event omits the hook's output: it may be secret, and events have more readers than logs.
     environment.events.container(pod, container.name, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');

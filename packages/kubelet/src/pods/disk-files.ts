@@ -39,14 +39,18 @@ async function writeMounted(path: string, text: string): Promise<void> {
   await removeIfDirectory(path);
   const found = await lstat(path).catch(unlessMissing);
   const isCurrent = found?.size === Buffer.byteLength(text) && readText(path) === text;
-  if (!isCurrent) await writeFile(path, text);
+  if (!isCurrent) {
+    await writeFile(path, text);
+  }
   await chmod(path, 0o644);
 }
 
 /** A runtime makes a directory where the source of a mount is missing. */
 async function removeIfDirectory(path: string): Promise<void> {
   const found = await lstat(path).catch(unlessMissing);
-  if (found?.isDirectory() === true) await rm(path, { recursive: true });
+  if (found?.isDirectory() === true) {
+    await rm(path, { recursive: true });
+  }
 }
 
 export interface DiskContainerFilesOptions {
@@ -86,11 +90,15 @@ async function fileValues({ container, volumes }: ContainerInputs): ReturnType<C
   const values = new Map<FileKeySelector, string | undefined>();
   for (const { valueFrom } of container.env ?? []) {
     const source = valueFrom?.fileKeyRef;
-    if (source === undefined) continue;
+    if (source === undefined) {
+      continue;
+    }
     const volume = volumes.get(source.volumeName);
     const text = volume && (await readVolumeFile(volume.path, source.path));
     // As upstream, `optional` excuses only a missing key.
-    if (text === undefined) throw new ContainerConfigError(`couldn't parse env file: ${source.path} does not exist`);
+    if (text === undefined) {
+      throw new ContainerConfigError(`couldn't parse env file: ${source.path} does not exist`);
+    }
     values.set(source, envFileValue(text, source.key));
   }
   return (source) => values.get(source);
@@ -124,7 +132,9 @@ async function seccompProfile(
   { seccomp, privileged }: EffectiveSecurity,
   rootDirectory: string,
 ): Promise<Pick<ContainerSpec, 'seccompProfile' | 'seccompPath'>> {
-  if (typeof seccomp === 'string' || privileged) return {};
+  if (typeof seccomp === 'string' || privileged) {
+    return {};
+  }
   const path = join(rootDirectory, 'seccomp', seccomp.file);
   try {
     return { seccompProfile: readText(path), seccompPath: path };

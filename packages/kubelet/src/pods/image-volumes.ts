@@ -22,7 +22,9 @@ export async function withImageVolumes(
   const mounted = new Set((container.volumeMounts ?? []).map(({ name }) => name));
   const all = new Map(others);
   for (const { name, image: source } of pod.spec?.volumes ?? []) {
-    if (source === undefined || !mounted.has(name)) continue;
+    if (source === undefined || !mounted.has(name)) {
+      continue;
+    }
     const known = await volumes.image(pod, name);
     if (known !== undefined) {
       all.set(name, known);
@@ -30,7 +32,9 @@ export async function withImageVolumes(
     }
     const request = { image: source.reference ?? '', pullPolicy: source.pullPolicy, container: undefined };
     const outcome = await puller.ensure(pod, request, signal);
-    if (outcome.kind === 'failed') return outcome;
+    if (outcome.kind === 'failed') {
+      return outcome;
+    }
     all.set(name, await volumes.mountImage(pod, name, outcome.image));
   }
   return { kind: 'ready', volumes: all };

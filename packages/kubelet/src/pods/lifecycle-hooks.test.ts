@@ -41,10 +41,16 @@ it.each<readonly [string, LifecycleHandler, string]>([
   const clock = new VirtualClock();
   const httpGet = async ({ scheme, host, port, target, headers }: HttpRequest, signal: AbortSignal) => {
     expect([host, port, new Map(headers).get('User-Agent')]).toEqual(['10.0.0.9', 8080, 'kube-lifecycle/1.37']);
-    if (scheme === 'https') throw new Error(HTTP_RESPONSE_TO_HTTPS);
+    if (scheme === 'https') {
+      throw new Error(HTTP_RESPONSE_TO_HTTPS);
+    }
     expect(new Map(headers).has('Authorization')).toBe(false);
-    if (target === '/nobody') throw new Error('connect ECONNREFUSED');
-    if (target === '/never') await clock.sleep(1e9, signal);
+    if (target === '/nobody') {
+      throw new Error('connect ECONNREFUSED');
+    }
+    if (target === '/never') {
+      await clock.sleep(1e9, signal);
+    }
     return { status: 404, body: '' };
   };
   const reasons: string[] = [];

@@ -32,7 +32,9 @@ async function sendRequest(
   try {
     await httpGet(request, signal);
   } catch (error) {
-    if (!(error instanceof Error && error.message.endsWith(HTTP_RESPONSE_TO_HTTPS))) throw error;
+    if (!(error instanceof Error && error.message.endsWith(HTTP_RESPONSE_TO_HTTPS))) {
+      throw error;
+    }
     await httpGet({ ...withoutHeader(request, 'Authorization'), scheme: 'http' }, signal);
     const address = formatHostPort(request.host, request.port);
     const message = `request to HTTPS lifecycle hook ${address} got HTTP response, retry with HTTP succeeded`;
@@ -49,7 +51,9 @@ export async function runHook(
 ): Promise<void> {
   const { runtime, clock, logger } = environment;
   const { sleep, exec, httpGet } = handler;
-  if (sleep !== undefined) return clock.sleep(Math.min(Number(sleep.seconds) * 1000, timeoutMs), signal);
+  if (sleep !== undefined) {
+    return clock.sleep(Math.min(Number(sleep.seconds) * 1000, timeoutMs), signal);
+  }
   const where = `for Container ${quote(target.container.name)} in Pod ${quote(podDescription(target.pod))}`;
   const failure = (hook: string, cause: unknown, more = ''): Error => {
     const fields = { err: messageOf(cause), containerName: target.container.name, pod: objectKey(target.pod) };
@@ -62,7 +66,9 @@ export async function runHook(
     const { exitCode, output } = await runtime.exec(target.containerId, command, timeoutMs).catch((error: unknown) => {
       throw failure(hook, error, ', message: ""');
     });
-    if (exitCode === 0) return;
+    if (exitCode === 0) {
+      return;
+    }
     throw failure(hook, `command '${command.join(' ')}' exited with ${exitCode}: `, `, message: ${quote(output)}`);
   }
   if (httpGet === undefined) {

@@ -19,12 +19,20 @@ export async function fetchManifests(url: string, signal: AbortSignal): Promise<
   const response = await get(new URL(url), AbortSignal.any([signal, AbortSignal.timeout(RESPONSE_MS_MAX)]));
   const tooLong = `the read limit of ${MANIFEST_BYTES_MAX} bytes is reached`;
   const bytes = await readAtMost(response, MANIFEST_BYTES_MAX, tooLong);
-  if (response.statusCode !== 200) throw new Error(`${url}: ${response.statusCode} ${response.statusMessage}`);
-  if (bytes.length === 0) return [];
+  if (response.statusCode !== 200) {
+    throw new Error(`${url}: ${response.statusCode} ${response.statusMessage}`);
+  }
+  if (bytes.length === 0) {
+    return [];
+  }
   const document = (parseTypedFile(bytes).value ?? null) as Json;
-  if (document === null || !isObject(document) || document['kind'] !== 'PodList') return [document];
+  if (document === null || !isObject(document) || document['kind'] !== 'PodList') {
+    return [document];
+  }
   const items = document['items'] ?? [];
-  if (!isList(items)) throw new Error(`${url}: the items of the PodList are not a list`);
+  if (!isList(items)) {
+    throw new Error(`${url}: the items of the PodList are not a list`);
+  }
   return items.map((item) => (item !== null && isObject(item) ? { apiVersion: 'v1', kind: 'Pod', ...item } : item));
 }
 

@@ -18,7 +18,9 @@ export class MergedPodSource implements PodSource {
   get(key: string): BoundPod | undefined {
     const apiPod = this.#api.get(key);
     const staticPod = this.#statics.get(key);
-    if (staticPod !== undefined) return withMirror(staticPod, apiPod);
+    if (staticPod !== undefined) {
+      return withMirror(staticPod, apiPod);
+    }
     return apiPod !== undefined && isMirrorPod(apiPod) ? undefined : apiPod;
   }
 
@@ -30,7 +32,9 @@ export class MergedPodSource implements PodSource {
   /** For a static pod, the UID of its mirror, if it has one. */
   uidInApi(key: string, uid: string): string | undefined {
     const staticPod = this.#statics.get(key);
-    if (staticPod === undefined) return uid;
+    if (staticPod === undefined) {
+      return uid;
+    }
     const mirror = this.#api.get(key);
     return mirror !== undefined && isMirrorOf(mirror, staticPod) ? mirror.metadata.uid : undefined;
   }
@@ -47,7 +51,9 @@ export class MergedPodSource implements PodSource {
         return;
       }
       const staticPod = this.#statics.get(change.key);
-      if (staticPod === undefined || change.kind === 'deleted') return;
+      if (staticPod === undefined || change.kind === 'deleted') {
+        return;
+      }
       handler({ kind: 'updated', key: change.key, object: withMirror(staticPod, change.object), previous: undefined });
     });
   }

@@ -44,7 +44,9 @@ export function keepMirrorPods(options: MirrorPodsOptions): void {
     // Before the manifests are read every mirror would seem to be left over.
     await statics.synced;
     pods.onChange(({ key, object }) => {
-      if (isMirrorPod(object)) queue.add(key);
+      if (isMirrorPod(object)) {
+        queue.add(key);
+      }
     });
     const reconcile = (key: string, until: AbortSignal) => reconcileMirror(key, options, queue, until);
     runWorkers({ name: 'mirror-pods', queue, workers: 4, scope, logger, reconcile });
@@ -61,14 +63,19 @@ async function reconcileMirror(
   const staticPod = statics.get(key);
   const mirror = pods.get(key);
   // An ordinary pod has the name.
-  if (mirror !== undefined && !isMirrorPod(mirror)) return;
+  if (mirror !== undefined && !isMirrorPod(mirror)) {
+    return;
+  }
   const logAs = (message: string) => (error: unknown) => {
-    if (!isNotFound(error) && !isConflict(error) && !isAlreadyExists(error))
+    if (!isNotFound(error) && !isConflict(error) && !isAlreadyExists(error)) {
       logger.warn({ err: error, pod: key }, message);
+    }
     throw error;
   };
   if (mirror !== undefined) {
-    if (staticPod !== undefined && isMirrorOf(mirror, staticPod)) return;
+    if (staticPod !== undefined && isMirrorOf(mirror, staticPod)) {
+      return;
+    }
     // Upstream: HandlePodCleanups. So the mirrors of etcd and of the API server outlast a stop of the control plane.
     if (staticPod === undefined && options.isTerminating(key)) {
       queue.addAfter(key, TERMINATION_CHECK_MS);
@@ -83,7 +90,9 @@ async function reconcileMirror(
     }
     return;
   }
-  if (staticPod === undefined) return;
+  if (staticPod === undefined) {
+    return;
+  }
   const present = node();
   if (present?.metadata?.uid === undefined) {
     const err = options.nodeProblem();

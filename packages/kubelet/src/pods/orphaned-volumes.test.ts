@@ -12,7 +12,9 @@ it('volumes and claims of pods that are gone are removed, also when their driver
     pods: async () => ['runs', 'files', 'driver'],
     tearDown: async (uid: string) => {
       asked.push(uid);
-      if (uid === 'driver' && !isDriverThere) throw new Error('not found in the list of registered CSI drivers');
+      if (uid === 'driver' && !isDriverThere) {
+        throw new Error('not found in the list of registered CSI drivers');
+      }
     },
   };
   const unprepared: string[] = [];

@@ -20,7 +20,9 @@ export async function removeOrphanedVolumes(
   do {
     const failed: string[] = [];
     const remove = async (uid: string): Promise<void> => {
-      if (isKnown(uid)) return;
+      if (isKnown(uid)) {
+        return;
+      }
       try {
         // First, since only the pod's directory shows that these logs are this kubelet's.
         await logs?.removePod(uid);

@@ -64,17 +64,23 @@ export class PodAdmission {
     take: (reservation: Reservation) => void,
     hasDevices: boolean,
   ): Promise<Rejection | undefined> {
-    if (this.#options.isShuttingDown()) return shutdownRejection;
+    if (this.#options.isShuttingDown()) {
+      return shutdownRejection;
+    }
     const reservation = reservationOf(pod);
     const needed = hasDevices ? withoutExtendedResources(reservation) : reservation;
     const pressures = this.#options.pressures();
     const check = (node: Node) => {
       const rejection = admissionRejection(pod, needed, { ...this.#options, node, others: others(), pressures });
-      if (rejection === undefined) take(reservation);
+      if (rejection === undefined) {
+        take(reservation);
+      }
       return rejection;
     };
     const rejection = check(this.#options.node());
-    if (rejection === undefined || !staleNodeReasons.includes(rejection.reason)) return rejection;
+    if (rejection === undefined || !staleNodeReasons.includes(rejection.reason)) {
+      return rejection;
+    }
     return check(await this.#options.freshNode());
   }
 }

@@ -10,14 +10,18 @@ it.each(['before', 'meanwhile'])(
     process.removeAllListeners('unhandledRejection').on('unhandledRejection', note);
     const work = Promise.withResolvers<void>();
     const stop = new AbortController();
-    if (when === 'before') stop.abort(new Error('too late'));
+    if (when === 'before') {
+      stop.abort(new Error('too late'));
+    }
     const outcome = orAborted(work.promise, stop.signal);
     stop.abort(new Error('too late'));
     await expect(outcome).rejects.toThrow('too late');
     work.reject(new Error('killed'));
     await new Promise((later) => setTimeout(later, 10));
     process.off('unhandledRejection', note);
-    for (const other of others) process.on('unhandledRejection', other);
+    for (const other of others) {
+      process.on('unhandledRejection', other);
+    }
     expect(unhandled).toEqual([]);
   },
 );

@@ -34,7 +34,9 @@ async function run(options: Omit<TestPodOptions, 'name'>, logger = silentLogger)
   });
   const advanceUntil = async (holds: () => unknown) => {
     for (let steps = 0; !holds(); steps++) {
-      if (steps > 2_000) throw new Error(`never came true: ${holds}`);
+      if (steps > 2_000) {
+        throw new Error(`never came true: ${holds}`);
+      }
       await clock.advance(100);
     }
   };
@@ -195,7 +197,9 @@ it('an engine that goes down while a pod terminates causes warnings, not errors'
   await advanceUntil(() => containerOf(api, 'a')?.ready);
   api.delete('pods', 'default', 'a', 30);
   await advanceUntil(() => vi.mocked(runtime.stopContainer).mock.calls.length > 0);
-  for (const method of ['pod', 'stopContainer']) vi.spyOn(runtime, method).mockRejectedValue(new Error('down'));
+  for (const method of ['pod', 'stopContainer']) {
+    vi.spyOn(runtime, method).mockRejectedValue(new Error('down'));
+  }
   api.delete('pods', 'default', 'a', 10);
   const warnings = () => logger.warn.mock.calls.map(([, message]) => message);
   await advanceUntil(() => logger.error.mock.calls.length > 0 || warnings().includes('Error syncing pod, skipping'));

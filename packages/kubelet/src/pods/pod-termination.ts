@@ -59,7 +59,9 @@ export async function killContainer(
   signal: AbortSignal,
 ): Promise<void> {
   const { cache, clock, events, logger, hostIps, runtime } = environment;
-  if (pod !== undefined) events.container(pod, kill.name, 'Normal', 'Killing', kill.message);
+  if (pod !== undefined) {
+    events.container(pod, kill.name, 'Normal', 'Killing', kill.message);
+  }
   noteExit(state, kill.name, kill.id);
   const startedAtMs = clock.monotonicMs();
   const interrupted = AbortSignal.any([signal, state.graceOver.signal]);
@@ -99,7 +101,9 @@ export async function killContainer(
   try {
     await orAborted(stopping, interrupted);
   } catch (error) {
-    if (signal.aborted || !interrupted.aborted) throw error;
+    if (signal.aborted || !interrupted.aborted) {
+      throw error;
+    }
     // A shortened grace period is over. No second SIGTERM is sent, which many programs take as an order to exit at once.
     const leftMs = Math.max(0, signalledAtMs + GRACE_AFTER_HOOK_MS_MIN - clock.monotonicMs());
     await waitAtMost(clock, leftMs, stopping, signal);
@@ -118,8 +122,12 @@ function isSelected(pod: BoundPod, environment: PodEnvironment): boolean {
   const labels = pod.metadata.labels ?? {};
   return environment.services().some((service) => {
     const selector = service.spec?.selector;
-    if (selector === undefined || Object.keys(selector).length === 0) return false;
-    if (service.metadata?.namespace !== pod.metadata.namespace) return false;
+    if (selector === undefined || Object.keys(selector).length === 0) {
+      return false;
+    }
+    if (service.metadata?.namespace !== pod.metadata.namespace) {
+      return false;
+    }
     return labelSelectorMatches({ matchLabels: selector }, labels);
   });
 }
@@ -151,7 +159,9 @@ export async function resetContainers(
 
 /** The pod's current grace period. */
 export function currentGraceMs(state: PodState, runtime: RuntimePod | undefined): number {
-  if (state.pod !== undefined) return Math.min(podGraceSeconds(state.pod) * 1000, state.graceMsMax);
+  if (state.pod !== undefined) {
+    return Math.min(podGraceSeconds(state.pod) * 1000, state.graceMsMax);
+  }
   return Math.max(1, runtime?.containers[0]?.graceSeconds ?? 1) * 1000;
 }
 
@@ -186,7 +196,9 @@ export async function stopAllContainers(
  */
 function podOfHooks({ uid, name, namespace, containers: found }: RuntimePod): BoundPod | undefined {
   const running = found.filter(({ phase }) => phase === 'running');
-  if (running.every(({ preStop }) => preStop === undefined)) return undefined;
+  if (running.every(({ preStop }) => preStop === undefined)) {
+    return undefined;
+  }
   const containers = running.map(({ name, preStop }) => ({ name, ...(preStop && { lifecycle: { preStop } }) }));
   return { metadata: { uid, name, namespace }, spec: { containers } };
 }
@@ -215,8 +227,9 @@ export async function syncTerminatingPod(
   const after = await readRuntimeState(state, environment);
   await network?.detachByCni(uid).catch((error: Error) => {
     const why = `failed to "KillPodSandbox" for "${uid}" with KillPodSandboxError: ${JSON.stringify(error.message)}`;
-    if (state.pod !== undefined)
+    if (state.pod !== undefined) {
       environment.events.pod(state.pod, 'Warning', 'FailedKillPod', `error killing pod: ${why}`);
+    }
     throw error;
   });
   // The next version of a static pod starts before this one is removed, and may need its host ports.
@@ -227,7 +240,9 @@ export async function syncTerminatingPod(
   }
   // Before the final status, which lets the devices go to another claim.
   await environment.claims.tearDown(uid);
-  if (state.pod === undefined || state.removed) return;
+  if (state.pod === undefined || state.removed) {
+    return;
+  }
   if (isPodTerminal(state.pod) && after.containers.length === 0) {
     // The pod was terminal before this kubelet started, so its status is already final.
     status.set(state.pod, state.pod.status ?? {});
@@ -251,19 +266,27 @@ function withAllocation(pod: BoundPod, { allocation }: PodState): BoundPod {
 /** Updates the status of a terminating pod: which containers still run, and whether they are ready. */
 export async function reportTerminating(state: PodState, environment: PodEnvironment): Promise<void> {
   const now = await readRuntimeState(state, environment);
-  if (state.phase !== 'terminating' || state.pod === undefined || state.removed || isPodTerminal(state.pod)) return;
+  if (state.phase !== 'terminating' || state.pod === undefined || state.removed || isPodTerminal(state.pod)) {
+    return;
+  }
   // The final status follows at once.
-  if (!now.containers.some(({ phase }) => phase === 'running')) return;
+  if (!now.containers.some(({ phase }) => phase === 'running')) {
+    return;
+  }
   const next = computeStatus(withAllocation(state.pod, state), now, environment, {
     pendingResize: state.pendingResize,
   });
   // A terminal phase is reported only when all containers have stopped.
-  if (next.phase === 'Running' || next.phase === 'Pending') environment.status.set(state.pod, next);
+  if (next.phase === 'Running' || next.phase === 'Pending') {
+    environment.status.set(state.pod, next);
+  }
 }
 
 /** Releases the volumes of a terminated pod that still exists in the API, so that other pods can use them. */
 export async function releaseVolumes(state: PodState, { volumes }: PodEnvironment): Promise<void> {
-  if (state.released) return;
+  if (state.released) {
+    return;
+  }
   await volumes.release(state.identity.uid);
   state.released = true;
 }
@@ -274,7 +297,9 @@ export async function releaseVolumes(state: PodState, { volumes }: PodEnvironmen
 export async function removePod(state: PodState, environment: PodEnvironment): Promise<void> {
   const { network, volumes, status, cache } = environment;
   const { uid } = state.identity;
-  if (state.cleaned) return;
+  if (state.cleaned) {
+    return;
+  }
   await environment.claims.tearDown(uid);
   await volumes.tearDown(uid);
   state.released = true;
@@ -295,7 +320,9 @@ export async function removeContainers(state: PodState, { cache, runtime, logs }
   const { containers, sandboxes } = cache.get(state.identity.uid) ?? (await cache.refresh(state.identity));
   const left = [...containers, ...sandboxes];
   await Promise.all(left.map(({ id }) => runtime.remove(id)));
-  for (const container of containers) await logs?.removeContainer(state.identity, container);
+  for (const container of containers) {
+    await logs?.removeContainer(state.identity, container);
+  }
   await cache.refresh(state.identity);
   return left.length > 0;
 }

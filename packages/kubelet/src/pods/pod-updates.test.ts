@@ -79,9 +79,13 @@ describe.runIf(process.platform === 'linux')('a changed ConfigMap', () => {
 
   it('is reported for each volume once deleted, and does not hold up an ephemeral container', async () => {
     const { api, run, change, putMap, specsOf, events } = await start(withFiles);
-    for (const name of ['m', 'n']) putMap(name, 'kept');
+    for (const name of ['m', 'n']) {
+      putMap(name, 'kept');
+    }
     await run({ name: 'a', container: mounts('m', 'n'), spec: { volumes } });
-    for (const name of ['m', 'n']) api.delete('configmaps', 'default', name);
+    for (const name of ['m', 'n']) {
+      api.delete('configmaps', 'default', name);
+    }
     change('a', debug(mounts('m', 'unused')));
     await until('all three are reported', () => events(/FailedMount/).length === 3, 30_000);
     expect(statusOf(api, 'a').ephemeralContainerStatuses[0].state).toEqual({
@@ -150,8 +154,9 @@ describe('a resize', () => {
   it('that was deferred goes to the pod with the highest priority, and then to the one that waits longest', async () => {
     const { api, run, change } = await start();
     const priorities = { low: 0, late: 5, early: 5 };
-    for (const [name, priority] of Object.entries(priorities))
+    for (const [name, priority] of Object.entries(priorities)) {
       await run({ name, container: asks({ cpu: '100m' }), spec: { priority } });
+    }
     await run({ name: 'large', container: asks({ cpu: '1500m' }) });
     for (const name of ['low', 'early', 'late']) {
       change(name, resized({ cpu: '1' }));

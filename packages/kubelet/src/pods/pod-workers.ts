@@ -87,7 +87,9 @@ export class PodWorkers {
     });
     // One listener for all pods: `AbortSignal.any` for each sync is slow, and its memory is freed late.
     options.scope.signal.addEventListener('abort', () => {
-      for (const { cancelSync } of this.#states.values()) cancelSync.abort(options.scope.signal.reason);
+      for (const { cancelSync } of this.#states.values()) {
+        cancelSync.abort(options.scope.signal.reason);
+      }
     });
     const { clock, logger } = environment;
     this.#queue = new SyncQueue({
@@ -104,7 +106,9 @@ export class PodWorkers {
   wake(podUid: string): void {
     const state = this.#states.get(podUid);
     // The worker of a terminating pod is busy until the last container stops, so the status is updated separately.
-    if (state?.phase === 'terminating' && !state.isReporting) this.#report(state);
+    if (state?.phase === 'terminating' && !state.isReporting) {
+      this.#report(state);
+    }
     this.#queue.wake(podUid);
   }
 
@@ -131,13 +135,17 @@ export class PodWorkers {
   }
 
   wakeAll(): void {
-    for (const uid of this.#states.keys()) this.wake(uid);
+    for (const uid of this.#states.keys()) {
+      this.wake(uid);
+    }
   }
 
   /** Terminates a pod for good. Its status shows the reason. */
   evict(podUid: string, termination: TerminationReason, graceMs: number): void {
     const state = this.#states.get(podUid);
-    if (state?.pod === undefined || state.phase !== 'running') return;
+    if (state?.pod === undefined || state.phase !== 'running') {
+      return;
+    }
     this.#environment.events.pod(state.pod, 'Warning', termination.reason, termination.message);
     state.termination = termination;
     state.graceMsMax = graceMs;
@@ -196,9 +204,13 @@ export class PodWorkers {
     }
 
     const found = await this.#firstList(signal);
-    if (found === undefined) return;
+    if (found === undefined) {
+      return;
+    }
     network?.recover(found);
-    if (network !== undefined) scope.run('remove orphaned pod networks', () => network.removeOrphans(found));
+    if (network !== undefined) {
+      scope.run('remove orphaned pod networks', () => network.removeOrphans(found));
+    }
 
     const follow = ({ kind, object }: { readonly kind: string; readonly object: BoundPod }) =>
       kind === 'deleted' ? this.#removed(object) : this.#updated(object);
@@ -217,13 +229,17 @@ export class PodWorkers {
     }
 
     // Where not all pods fit, the older ones are admitted.
-    for (const pod of pods.list().toSorted(byCreation)) this.#updated(pod);
+    for (const pod of pods.list().toSorted(byCreation)) {
+      this.#updated(pod);
+    }
     pods.onChange(follow);
     // Until the manifests can be read, a running static pod would look like an orphan.
     await statics?.synced;
     this.#hasPodList = true;
 
-    for (const pod of found) this.wake(pod.uid);
+    for (const pod of found) {
+      this.wake(pod.uid);
+    }
     const isKnown = (uid: string) => this.#states.has(uid) || this.#environment.cache.get(uid) !== undefined;
     this.#environment.checkpoints?.retain(isKnown);
     scope.run('remove orphaned volumes', (stop) => removeOrphanedVolumes(isKnown, this.#environment, stop));
@@ -252,22 +268,32 @@ export class PodWorkers {
     }
     const state = known ?? newPodState(identityOf(pod), pod, this.#environment.clock.monotonicMs());
     this.#states.set(uid, state);
-    if (known === undefined) this.#allocations.adopt(state, pod);
+    if (known === undefined) {
+      this.#allocations.adopt(state, pod);
+    }
     const statusOnly = known?.pod !== undefined && !needsSync(known.pod, pod);
     state.pod = pod;
-    if (pod.metadata.deletionTimestamp !== undefined) this.#deleting(state);
+    if (pod.metadata.deletionTimestamp !== undefined) {
+      this.#deleting(state);
+    }
     // Mostly the echo of our own status update. After an outage, though, the node controller has marked the pod as not
     // ready.
     this.#environment.status.seen(pod);
-    if (statusOnly) return;
-    if (state.operation === 'sync') state.operation = 'update';
+    if (statusOnly) {
+      return;
+    }
+    if (state.operation === 'sync') {
+      state.operation = 'update';
+    }
     state.changedAtMs = this.#environment.clock.monotonicMs();
     this.wake(uid);
   }
 
   #removed(pod: BoundPod): void {
     const state = this.#states.get(pod.metadata.uid);
-    if (state === undefined) return;
+    if (state === undefined) {
+      return;
+    }
     state.pod = pod;
     state.removed = true;
     this.#deleting(state);
@@ -277,34 +303,48 @@ export class PodWorkers {
 
   #deleting(state: PodState): void {
     state.cancelSync.abort();
-    if (state.phase !== 'terminating') return;
+    if (state.phase !== 'terminating') {
+      return;
+    }
     const graceMs = state.removed
       ? REMOVED_GRACE_MS
       : currentGraceMs(state, this.#environment.cache.get(state.identity.uid));
-    if (graceMs >= state.graceMs) return;
+    if (graceMs >= state.graceMs) {
+      return;
+    }
     state.graceMs = graceMs;
     this.#options.scope.run('shorten grace period', async (signal) => {
-      if (await pause(this.#environment.clock, graceMs, signal)) state.graceOver.abort();
+      if (await pause(this.#environment.clock, graceMs, signal)) {
+        state.graceOver.abort();
+      }
     });
   }
 
   async #sync(uid: string, stop: AbortSignal): Promise<number | undefined> {
     if (this.#environment.cache.holdsSyncs) {
       const held = this.#states.get(uid);
-      if (held !== undefined) logPodDifference(held, this.#environment, UNHEALTHY_RUNTIME);
+      if (held !== undefined) {
+        logPodDifference(held, this.#environment, UNHEALTHY_RUNTIME);
+      }
       return UNHEALTHY_RUNTIME.ms;
     }
     const state = this.#states.get(uid) ?? this.#orphan(uid);
-    if (state === undefined) return undefined;
+    if (state === undefined) {
+      return undefined;
+    }
     if (state.phase === 'running') {
       await waitForNextList(state, LIST_BEFORE_SYNC, this.#environment, stop);
       const outcome = await this.#run(state, stop);
-      if (outcome !== undefined && outcome !== 'rejected') return outcome;
+      if (outcome !== undefined && outcome !== 'rejected') {
+        return outcome;
+      }
       state.phase = outcome === 'rejected' ? 'terminated' : 'terminating';
     }
     if (state.phase === 'terminating') {
       // Reports the new observedGeneration, unless the final status comes first.
-      if (!state.isReporting) this.#report(state);
+      if (!state.isReporting) {
+        this.#report(state);
+      }
       await waitForNextList(state, LIST_BEFORE_TERMINATION, this.#environment, stop);
       await syncTerminatingPod(state, this.#environment, stop);
       state.phase = 'terminated';
@@ -318,7 +358,9 @@ export class PodWorkers {
   /** A pod that the runtime has and the API does not is an orphan, and is terminated. */
   #orphan(uid: string): PodState | undefined {
     const found = this.#environment.cache.get(uid);
-    if (found === undefined || !this.#hasPodList) return undefined;
+    if (found === undefined || !this.#hasPodList) {
+      return undefined;
+    }
     const identity: PodIdentity = { uid, name: found.name, namespace: found.namespace };
     this.#environment.logger.info({ pod: identity }, 'terminating an orphaned pod');
     const state = newPodState(identity, undefined, this.#environment.clock.monotonicMs());
@@ -330,16 +372,24 @@ export class PodWorkers {
   /** @returns milliseconds until the next sync, or undefined once the pod must terminate */
   async #run(state: PodState, stop: AbortSignal): Promise<number | 'rejected' | undefined> {
     const { pod } = state;
-    if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) return undefined;
+    if (pod === undefined || state.removed || state.termination !== undefined || !isPodActive(pod)) {
+      return undefined;
+    }
     if (this.#hasPredecessor(state)) {
       logPodDifference(state, this.#environment, STATIC_PREDECESSOR);
       return STATIC_PREDECESSOR.ms;
     }
 
     const admitted = await this.#allocations.admit(state, pod);
-    if (admitted === 'stopping') return undefined;
-    if (admitted === 'rejected') return 'rejected';
-    if (admitted === 'preempting') return PREEMPTION_CHECK_MS;
+    if (admitted === 'stopping') {
+      return undefined;
+    }
+    if (admitted === 'rejected') {
+      return 'rejected';
+    }
+    if (admitted === 'preempting') {
+      return PREEMPTION_CHECK_MS;
+    }
 
     assert(state.phase === 'running', () => `Pod ${pod.metadata.uid} is synced, but is ${state.phase}`);
     assert(state.reservation !== undefined, () => `Pod ${pod.metadata.uid} is synced without a reservation`);
@@ -355,8 +405,12 @@ export class PodWorkers {
       hasActed = outcome.kind === 'again' && outcome.hasActed;
       return outcome.kind === 'terminated' ? undefined : outcome.afterMs;
     } catch (error) {
-      if (state.cancelSync.signal.aborted && !stop.aborted) return undefined;
-      if (!stop.aborted) this.#recordFailure(pod, error);
+      if (state.cancelSync.signal.aborted && !stop.aborted) {
+        return undefined;
+      }
+      if (!stop.aborted) {
+        this.#recordFailure(pod, error);
+      }
       throw error;
     } finally {
       record();
@@ -392,7 +446,9 @@ export class PodWorkers {
     return () => {
       const nowMs = clock.monotonicMs();
       worker.observe((nowMs - startMs) / 1000);
-      if (state.pendingSinceMs === undefined || status.get(state.identity.uid)?.phase !== 'Running') return;
+      if (state.pendingSinceMs === undefined || status.get(state.identity.uid)?.phase !== 'Running') {
+        return;
+      }
       timings.start.observe((nowMs - state.pendingSinceMs) / 1000);
       state.pendingSinceMs = undefined;
     };
@@ -403,7 +459,9 @@ export class PodWorkers {
    * may use the same ports. It does not wait for the removal of dead containers, which the runtime may refuse.
    */
   #hasPredecessor(state: PodState): boolean {
-    if (state.reservation !== undefined || state.pod === undefined || !isStaticPod(state.pod)) return false;
+    if (state.reservation !== undefined || state.pod === undefined || !isStaticPod(state.pod)) {
+      return false;
+    }
     const { namespace, name } = state.identity;
     return [...this.#states.values()].some(
       (other) =>
@@ -417,27 +475,35 @@ export class PodWorkers {
     const deleting = state.pod?.metadata.deletionTimestamp !== undefined;
     if (!state.removed && !deleting) {
       await releaseVolumes(state, this.#environment);
-      if (state.termination?.isEviction === true) await removeContainers(state, this.#environment);
+      if (state.termination?.isEviction === true) {
+        await removeContainers(state, this.#environment);
+      }
       return;
     }
     try {
       await removePod(state, this.#environment);
     } catch (error) {
-      if (!state.released || this.#returned(state) === undefined) throw error;
+      if (!state.released || this.#returned(state) === undefined) {
+        throw error;
+      }
       this.#environment.logger.warn(
         { err: error, pod: state.identity },
         'a pod starts again beside its dead containers',
       );
     }
     // While finalizers keep the object, its state is kept too, so that the pod is not started again.
-    if (!state.removed) return;
+    if (!state.removed) {
+      return;
+    }
     const returned = this.#returned(state);
     const isSafe = state.cleaned || returned !== undefined;
     assert(isSafe, () => `Pod ${uid} is forgotten before its containers, volumes and address are removed`);
     this.#environment.status.forget(uid);
     this.#environment.checkpoints?.forget(uid);
     this.#states.delete(uid);
-    if (returned !== undefined) this.#updated(returned);
+    if (returned !== undefined) {
+      this.#updated(returned);
+    }
   }
 
   /** A pod that was removed and is wanted again under the same UID, as when a static pod's manifest is moved back. */

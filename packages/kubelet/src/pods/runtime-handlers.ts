@@ -14,11 +14,15 @@ export function runtimeHandlers(client: ApiClient, clock: Clock): RuntimeHandler
   const classes = new ObjectCache(client, clock, resources.runtimeclasses);
   return async (pod) => {
     const name = pod.spec?.runtimeClassName;
-    if (name === undefined || name === '') return undefined;
+    if (name === undefined || name === '') {
+      return undefined;
+    }
     // The handler is immutable, so any cached class will do. Only a cached "not found" is read again.
     const known = await classes.get('', name, Number.NEGATIVE_INFINITY);
     const found = known ?? (await classes.get('', name, clock.monotonicMs()));
-    if (found === undefined) throw new Error(`failed to get sandbox runtime: RuntimeClass "${name}" not found`);
+    if (found === undefined) {
+      throw new Error(`failed to get sandbox runtime: RuntimeClass "${name}" not found`);
+    }
     return found.handler;
   };
 }

@@ -93,7 +93,9 @@ export async function beginSandbox(
 ): Promise<SandboxInUse | undefined> {
   const { events, logger, counters } = environment;
   const reportFailure = (error: unknown): void => {
-    if (signal.aborted && error === signal.reason) return;
+    if (signal.aborted && error === signal.reason) {
+      return;
+    }
     counters.sandboxFailed();
     const message = inGoWording(messageOf(error));
     logger.warn({ err: error, pod: identityOf(pod) }, 'Failed to create sandbox for pod');
@@ -145,11 +147,17 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
     await writeResolvConf(pod, resolver, environment);
     // Containers need the addresses for their environment, so they wait for CNI plugins.
     let wired = await runtime.wiredAddresses?.(id);
-    if (wired !== undefined) await network?.adopt(uid, wired);
-    else if (cni !== undefined)
+    if (wired !== undefined) {
+      await network?.adopt(uid, wired);
+    } else if (cni !== undefined) {
       wired = await network?.attachByCni(pod, { id, pid: await runtime.startSandbox(id, signal) }, cni);
-    if (wired !== undefined) return { id, podIps: wired, started: Promise.resolve() };
-    if (hasOwnNetwork && ips === undefined) throw new Error(`failed to find network info for sandbox "${id}"`);
+    }
+    if (wired !== undefined) {
+      return { id, podIps: wired, started: Promise.resolve() };
+    }
+    if (hasOwnNetwork && ips === undefined) {
+      throw new Error(`failed to find network info for sandbox "${id}"`);
+    }
   } catch (error) {
     // The next sync removes a sandbox that is left. The pod's event must have the first error.
     await runtime
@@ -159,7 +167,9 @@ async function createSandbox(pod: BoundPod, attempt: number, environment: PodEnv
   }
   const start = async (): Promise<void> => {
     const pid = await runtime.startSandbox(id, signal);
-    if (ips !== undefined) await network?.attach(pod, { id, pid, ips });
+    if (ips !== undefined) {
+      await network?.attach(pod, { id, pid, ips });
+    }
   };
   return { id, podIps, started: start() };
 }
@@ -175,7 +185,9 @@ function logTruncatedHostname(pod: BoundPod, { dns, logger }: PodEnvironment): v
 /** The resolver of a new sandbox. Its problems become events. Undefined on hollow nodes. */
 async function sandboxResolver(pod: BoundPod, environment: PodEnvironment): Promise<ResolverConfig | undefined> {
   const { files, dns, events, logger } = environment;
-  if (files === undefined) return undefined;
+  if (files === undefined) {
+    return undefined;
+  }
   const { resolver, problems } = truncateResolver(podResolver(pod, dns, await files.hostResolver()));
   if (dns.nameservers.length === 0 && wantsClusterDns(pod)) {
     const why = 'kubelet does not have ClusterDNS IP configured and cannot create Pod using "ClusterFirst" policy.';
@@ -195,7 +207,9 @@ async function writeResolvConf(
   resolver: ResolverConfig | undefined,
   { files, runtime }: PodEnvironment,
 ): Promise<void> {
-  if (resolver === undefined || runtime.providesResolvConf === true) return;
+  if (resolver === undefined || runtime.providesResolvConf === true) {
+    return;
+  }
   await files?.write(pod.metadata.uid, 'resolvConf', formatResolvConf(resolver));
 }
 
@@ -205,7 +219,9 @@ export async function writeHostsFile(
   podIps: readonly string[],
   { files, dns }: PodEnvironment,
 ): Promise<void> {
-  if (files === undefined) return;
+  if (files === undefined) {
+    return;
+  }
   const hosts =
     pod.spec?.hostNetwork === true
       ? nodeHostsFile(pod, await files.hostHosts())

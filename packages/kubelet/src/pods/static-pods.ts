@@ -52,8 +52,12 @@ export class StaticPods {
 
   constructor(options: StaticPodsOptions) {
     this.#options = options;
-    if (options.path === undefined) this.#ofFiles = [];
-    if (options.url === undefined) this.#ofUrl = [];
+    if (options.path === undefined) {
+      this.#ofFiles = [];
+    }
+    if (options.url === undefined) {
+      this.#ofUrl = [];
+    }
   }
 
   /** @param key `namespace/name` */
@@ -68,7 +72,9 @@ export class StaticPods {
   /** Calls the handler for each existing pod, and then for each change. */
   onChange(handler: (change: StaticPodChange) => void): void {
     this.#handlers.add(handler);
-    for (const object of this.#pods.values()) handler({ kind: 'updated', object });
+    for (const object of this.#pods.values()) {
+      handler({ kind: 'updated', object });
+    }
   }
 
   /** Resolves after the first read, also if the path cannot be read. */
@@ -95,8 +101,12 @@ export class StaticPods {
         this.#ofUrl = (await fetchManifests(url, signal)).map((manifest) => staticPod(manifest, origin));
         this.#publish();
       } catch (error) {
-        if (!signal.aborted) logger.warn({ err: error }, 'Failed to read pods from URL');
-        if (this.#ofFiles !== undefined) this.#firstAttempt.resolve();
+        if (!signal.aborted) {
+          logger.warn({ err: error }, 'Failed to read pods from URL');
+        }
+        if (this.#ofFiles !== undefined) {
+          this.#firstAttempt.resolve();
+        }
       }
     } while (await pause(clock, Math.max(CHECK_MS_MIN, urlCheckMs), signal));
   }
@@ -126,7 +136,11 @@ export class StaticPods {
   /** Resolves when the path changes, or after a short delay if it does not exist. */
   async #changed(path: string, signal: AbortSignal): Promise<void> {
     try {
-      for await (const { filename } of watch(path, { signal })) if (!filename?.startsWith('.')) return;
+      for await (const { filename } of watch(path, { signal })) {
+        if (!filename?.startsWith('.')) {
+          return;
+        }
+      }
     } catch (error) {
       // The path does not exist yet, inotify is used up, or the wait was aborted.
       if (hasCode(error, 'EMFILE', 'ENOSPC') && !this.#hasReportedInotify) {
@@ -142,7 +156,9 @@ export class StaticPods {
     const pods: BoundPod[] = [];
     for (const file of await this.#files()) {
       const pod = await this.#podIn(file);
-      if (pod !== undefined) pods.push(pod);
+      if (pod !== undefined) {
+        pods.push(pod);
+      }
     }
     this.#ofFiles = pods;
     this.#publish();
@@ -154,31 +170,46 @@ export class StaticPods {
     for (const [key, pod] of this.#pods) {
       const next = found.get(key);
       // A manifest that states its UID keeps it when it changes.
-      if (next?.metadata.uid === pod.metadata.uid && jsonEqual(next.spec, pod.spec)) continue;
+      if (next?.metadata.uid === pod.metadata.uid && jsonEqual(next.spec, pod.spec)) {
+        continue;
+      }
       this.#pods.delete(key);
       this.#notify({ kind: 'deleted', object: pod });
     }
     for (const [key, pod] of found) {
-      if (this.#pods.has(key)) continue;
+      if (this.#pods.has(key)) {
+        continue;
+      }
       this.#pods.set(key, pod);
       this.#notify({ kind: 'updated', object: pod });
     }
-    if (this.#ofFiles !== undefined && this.#ofUrl !== undefined) this.#firstRead.resolve();
+    if (this.#ofFiles !== undefined && this.#ofUrl !== undefined) {
+      this.#firstRead.resolve();
+    }
   }
 
   #notify(change: StaticPodChange): void {
-    for (const handler of this.#handlers) handler(change);
+    for (const handler of this.#handlers) {
+      handler(change);
+    }
   }
 
   async #files(): Promise<readonly string[]> {
     const { path, logger } = this.#options;
-    if (path === undefined) return [];
+    if (path === undefined) {
+      return [];
+    }
     const stats = await stat(path).catch(unlessMissing);
-    if (stats === undefined && !this.#isMissing)
+    if (stats === undefined && !this.#isMissing) {
       logger.warn({ err: 'path does not exist, ignoring', path }, 'Unable to read config path');
+    }
     this.#isMissing = stats === undefined;
-    if (stats === undefined) return [];
-    if (!stats.isDirectory()) return [path];
+    if (stats === undefined) {
+      return [];
+    }
+    if (!stats.isDirectory()) {
+      return [path];
+    }
     // As upstream, any extension will do, so a backup copy of a manifest counts too.
     const names = (await readdir(path)).filter((name) => !name.startsWith('.'));
     return names.sort().map((name) => join(path, name));
@@ -205,8 +236,12 @@ export class StaticPods {
 }
 
 function readManifest(file: string, stats: Stats): Json {
-  if (!stats.isFile()) throw new Error('Manifest path is not a directory or file');
-  if (stats.size > MANIFEST_BYTES_MAX) throw new Error(`the read limit of ${MANIFEST_BYTES_MAX} bytes is reached`);
+  if (!stats.isFile()) {
+    throw new Error('Manifest path is not a directory or file');
+  }
+  if (stats.size > MANIFEST_BYTES_MAX) {
+    throw new Error(`the read limit of ${MANIFEST_BYTES_MAX} bytes is reached`);
+  }
   const bytes = readBytes(file, MANIFEST_BYTES_MAX);
   try {
     return (parseTypedFile(bytes).value ?? null) as Json;

@@ -32,9 +32,13 @@ async function start() {
   const [{ id: stuck, sandboxId }] = await containers();
   const remove = runtime.remove.bind(runtime);
   vi.spyOn(runtime, 'remove').mockImplementation(async (id) => {
-    if (id === stuck) throw new RuntimeError('refused', 'cannot remove snapshot with child');
+    if (id === stuck) {
+      throw new RuntimeError('refused', 'cannot remove snapshot with child');
+    }
     // A CRI runtime keeps a sandbox that has containers.
-    if (id !== sandboxId) await remove(id);
+    if (id !== sandboxId) {
+      await remove(id);
+    }
   });
   return { file, write, shown };
 }

@@ -91,14 +91,17 @@ export class StatusManager {
   set(pod: BoundPod, status: PodStatus): void {
     const { uid } = pod.metadata;
     const entry = this.#entries.get(uid);
-    if (entry !== undefined) entry.status = status;
-    else {
+    if (entry !== undefined) {
+      entry.status = status;
+    } else {
       const { namespace, name } = pod.metadata;
       const nodeName = pod.spec?.nodeName ?? '';
       const progress = { finished: false, removed: false, written: undefined };
       this.#entries.set(uid, { namespace, name, nodeName, status, ...progress });
     }
-    if (statusPatch(this.#current(uid)?.status, status) === undefined) return;
+    if (statusPatch(this.#current(uid)?.status, status) === undefined) {
+      return;
+    }
     this.#queue.add(uid);
     this.#retries.changed(pod.spec?.nodeName ?? '');
   }
@@ -106,7 +109,9 @@ export class StatusManager {
   /** Marks the pod as terminated and cleaned up, so that its object may be deleted. */
   finish(uid: string): void {
     const entry = this.#entries.get(uid);
-    if (entry === undefined) return;
+    if (entry === undefined) {
+      return;
+    }
     entry.finished = true;
     this.#queue.add(uid);
   }
@@ -122,22 +127,36 @@ export class StatusManager {
    */
   seen(pod: BoundPod): void {
     const entry = this.#entries.get(pod.metadata.uid);
-    if (entry === undefined) return;
+    if (entry === undefined) {
+      return;
+    }
     const known = apiStateOf(pod);
-    if (entry.written !== undefined && entry.written.revision > known.revision) return;
+    if (entry.written !== undefined && entry.written.revision > known.revision) {
+      return;
+    }
     entry.written = undefined;
     // A terminal phase that another client set is final.
-    if (isPodTerminal(pod) && entry.status.phase !== known.status?.phase) return;
-    if (statusPatch(known.status, entry.status) !== undefined) this.#retries.overwritten(pod.metadata.uid);
+    if (isPodTerminal(pod) && entry.status.phase !== known.status?.phase) {
+      return;
+    }
+    if (statusPatch(known.status, entry.status) !== undefined) {
+      this.#retries.overwritten(pod.metadata.uid);
+    }
     // Shares the API's copy to save memory, unless it has conditions of other clients.
-    else if (known.status?.conditions?.length === entry.status.conditions?.length) entry.status = known.status ?? {};
+    else if (known.status?.conditions?.length === entry.status.conditions?.length) {
+      entry.status = known.status ?? {};
+    }
   }
 
   /** The newest state known: the informer's, or what a write returned before the informer saw it. */
   #current(uid: string): ApiState | undefined {
     const entry = this.#entries.get(uid);
-    if (entry === undefined) return undefined;
-    if (entry.written !== undefined) return entry.written;
+    if (entry === undefined) {
+      return undefined;
+    }
+    if (entry.written !== undefined) {
+      return entry.written;
+    }
     const cached = this.#options.pods.get(`${entry.namespace}/${entry.name}`);
     return cached?.metadata.uid === uid ? apiStateOf(cached) : undefined;
   }
@@ -145,13 +164,17 @@ export class StatusManager {
   async #write(uid: string): Promise<void> {
     const entry = this.#entries.get(uid);
     const current = this.#current(uid);
-    if (entry === undefined || entry.removed || current === undefined) return;
+    if (entry === undefined || entry.removed || current === undefined) {
+      return;
+    }
     // `finished` is read now: a pod that finishes during this write has a newer status, which must precede its deletion.
     const { namespace, name, nodeName, finished } = entry;
     const { uidInApi } = this.#options;
     const apiUid = uidInApi === undefined ? uid : uidInApi(`${namespace}/${name}`, uid);
     // A new mirror causes a sync of its pod, which sets the status again.
-    if (apiUid === undefined) return;
+    if (apiUid === undefined) {
+      return;
+    }
     const client = this.#options.client(nodeName);
     try {
       const patch = statusPatch(current.status, entry.status);
@@ -168,15 +191,21 @@ export class StatusManager {
         );
         // The informer may already be ahead of this response.
         const seen = this.#current(uid);
-        if (seen === undefined || written.revision > seen.revision) entry.written = written;
+        if (seen === undefined || written.revision > seen.revision) {
+          entry.written = written;
+        }
       }
-      if (!finished || this.#current(uid)?.deleted !== true) return;
+      if (!finished || this.#current(uid)?.deleted !== true) {
+        return;
+      }
       await client.delete(resources.pods, name, { namespace, gracePeriodSeconds: 0, preconditions: { uid } });
       entry.removed = true;
     } catch (error) {
       const stillExists = this.#options.pods.get(`${namespace}/${name}`)?.metadata.uid === uid;
       // The pod is gone, or another one has its name, so there is nothing to update.
-      if (isNotFound(error) || (isConflict(error) && !stillExists)) return;
+      if (isNotFound(error) || (isConflict(error) && !stillExists)) {
+        return;
+      }
       this.#retries.failed(uid, nodeName, error);
     }
   }

@@ -45,7 +45,9 @@ export class PeriodicRetries implements StatusRetries {
   }
 
   changed(nodeName: string): void {
-    for (const uid of this.#failed.get(nodeName) ?? []) this.#queue.add(uid);
+    for (const uid of this.#failed.get(nodeName) ?? []) {
+      this.#queue.add(uid);
+    }
     this.#failed.delete(nodeName);
   }
 

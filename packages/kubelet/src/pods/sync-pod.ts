@@ -62,7 +62,9 @@ export async function syncPod(
 
   // Step 2: Report the status, and stop if the pod is terminal or past its activeDeadlineSeconds.
   const phase = reportStatus(state, pod, runtime, environment);
-  if (phase === 'Succeeded' || phase === 'Failed') return { kind: 'terminated' };
+  if (phase === 'Succeeded' || phase === 'Failed') {
+    return { kind: 'terminated' };
+  }
   const deadlineMs = untilDeadline(pod, environment);
   if (deadlineMs !== undefined && deadlineMs <= 0) {
     state.termination = {
@@ -78,9 +80,13 @@ export async function syncPod(
   // Step 3: Compute the sandbox and container changes.
   const reported = withReported(pod, environment.status.get(state.identity.uid));
   const actions = computePodActions(reported, runtime, environment.probes);
-  if (!isEmpty(actions)) logActions(state, pod, actions, environment);
+  if (!isEmpty(actions)) {
+    logActions(state, pod, actions, environment);
+  }
   const retryMs = await executeActions(state, pod, runtime, actions, environment, signal);
-  if (state.termination !== undefined) return { kind: 'terminated' };
+  if (state.termination !== undefined) {
+    return { kind: 'terminated' };
+  }
 
   const { pacing, resyncMs, needsResync } = environment;
   const periodMs = needsResync?.(pod) === false ? NEVER : pacing.afterPeriod(resyncMs);
@@ -97,7 +103,9 @@ export function reportProbes(state: PodState, environment: PodEnvironment): void
 }
 
 function podIpsOf(pod: BoundPod, runtime: RuntimePod, environment: PodEnvironment): readonly string[] {
-  if (pod.spec?.hostNetwork === true) return environment.hostIps;
+  if (pod.spec?.hostNetwork === true) {
+    return environment.hostIps;
+  }
   return readySandbox(runtime)?.ips ?? [];
 }
 
@@ -131,7 +139,9 @@ function reportAddress(
   sandbox: { readonly id: string; readonly ips: readonly string[]; readonly attempt: number },
   environment: PodEnvironment,
 ): void {
-  if (pod.spec?.hostNetwork === true || environment.files === undefined) return;
+  if (pod.spec?.hostNetwork === true || environment.files === undefined) {
+    return;
+  }
   const createdAtMs = environment.clock.now();
   const starting = { ...sandbox, podUid: state.identity.uid, ready: true, hostNetwork: false, createdAtMs };
   reportStatus(state, pod, { ...runtime, sandboxes: [starting, ...runtime.sandboxes] }, environment);
@@ -139,7 +149,9 @@ function reportAddress(
 
 function untilDeadline(pod: BoundPod, environment: PodEnvironment): number | undefined {
   const seconds = pod.spec?.activeDeadlineSeconds;
-  if (seconds === undefined) return undefined;
+  if (seconds === undefined) {
+    return undefined;
+  }
   const known = environment.status.get(pod.metadata.uid)?.startTime ?? pod.status?.startTime;
   const startMs = parseApiTime(known ?? rfc3339(environment.clock.now())) ?? environment.clock.now();
   return startMs + seconds * 1000 - environment.clock.now();
@@ -214,15 +226,21 @@ async function executeActions(
     await environment.network?.release(state.identity.uid, runtime.sandboxes);
     // If there was nothing to kill, as for a damaged pod without containers, the next sync would plan the same.
     const hasChanged = runtime.sandboxes.length + runtime.containers.length > 0;
-    if (!actions.createSandbox) return hasChanged ? 0 : NEVER;
+    if (!actions.createSandbox) {
+      return hasChanged ? 0 : NEVER;
+    }
   }
   const now = await killContainers(state, pod, runtime, actions, environment, signal);
 
   // Step 5: Set up or refresh the volumes. A container that starts later than the pod gets current ConfigMaps and Secrets.
   const isLater = runtime.containers.length > 0 || state.startFailures.size > 0;
-  if (isLater && containersToStart(actions).length > 0) state.changedAtMs = environment.clock.monotonicMs();
+  if (isLater && containersToStart(actions).length > 0) {
+    state.changedAtMs = environment.clock.monotonicMs();
+  }
   const mounted = await syncVolumes(state, pod, environment, signal);
-  if (mounted.kind === 'waiting') return mounted.retryAfterMs;
+  if (mounted.kind === 'waiting') {
+    return mounted.retryAfterMs;
+  }
   const { volumes } = mounted;
   environment.probes.addPod(pod);
 
@@ -230,7 +248,9 @@ async function executeActions(
   const isResizing = state.resizeInProgress !== undefined || actions.update.length > 0;
   const resizeWaitMs = await resize(state, pod, actions, environment);
   if (!actions.createSandbox && containersToStart(actions).length === 0) {
-    if (isResizing) reportStatus(state, pod, await readRuntimeState(state, environment), environment);
+    if (isResizing) {
+      reportStatus(state, pod, await readRuntimeState(state, environment), environment);
+    }
     await pruneContainers(runtime, environment);
     return resizeWaitMs;
   }
@@ -253,20 +273,26 @@ async function executeActions(
     : { id: actions.sandboxId ?? '', podIps: podIpsOf(pod, runtime, environment), runs: Promise.resolve(true) };
   const sandboxMs = environment.clock.monotonicMs() - begunMs;
   logPodWait(state, environment, { ...STARTING, ms: sandboxMs });
-  if (sandbox === undefined) return sandboxRetryMs(state, pod, environment);
+  if (sandbox === undefined) {
+    return sandboxRetryMs(state, pod, environment);
+  }
 
   try {
     // Step 8: Start the ephemeral, init and regular containers, in this order.
     const inputs = { runtime: now, planned: runtime, volumes, sandbox, sandboxMs };
     const waitMs = await startContainers(state, pod, actions, inputs, environment, signal);
-    if (!(await sandbox.runs)) return sandboxRetryMs(state, pod, environment);
+    if (!(await sandbox.runs)) {
+      return sandboxRetryMs(state, pod, environment);
+    }
 
     // Step 9: Remove old containers. The new state, and the reason of a failed start, are left to the next sync.
     await pruneContainers(now, environment);
     return Math.min(waitMs, resizeWaitMs);
   } finally {
     // Awaited even if the sync is cancelled, so that termination never meets a sandbox that is still starting.
-    if (!(await sandbox.runs)) await environment.runtime.remove(sandbox.id);
+    if (!(await sandbox.runs)) {
+      await environment.runtime.remove(sandbox.id);
+    }
   }
 }
 
@@ -295,7 +321,9 @@ async function startContainers(
   for (const [index, name] of containersToStart(actions).entries()) {
     signal.throwIfAborted();
     const container = containerNamed(pod, name);
-    if (container === undefined) continue;
+    if (container === undefined) {
+      continue;
+    }
 
     // An ephemeral container may use a volume that no other has needed.
     const isEphemeral = actions.startEphemeral.includes(name);
@@ -311,11 +339,15 @@ async function startContainers(
       sandboxMs: index === 0 ? sandboxMs : undefined,
     };
     const outcome = await startContainer(state, { ...inputs, ...inSandbox, pod, container }, environment, signal);
-    if (!(await sandbox.runs)) break;
+    if (!(await sandbox.runs)) {
+      break;
+    }
     reportStart(state, pod, name, environment);
     if (outcome.kind === 'failed') {
       waits.push(outcome.retryAfterMs);
-      if (actions.startInit.includes(name) && !isSidecar(container)) break;
+      if (actions.startInit.includes(name) && !isSidecar(container)) {
+        break;
+      }
     }
   }
   return Math.min(...waits);
@@ -364,8 +396,12 @@ async function resize(
   try {
     await resizeInOrder(actions, environment.runtime);
   } catch (error) {
-    if (!(error instanceof RuntimeError)) throw error;
-    if (!isCurrent()) return 0;
+    if (!(error instanceof RuntimeError)) {
+      throw error;
+    }
+    if (!isCurrent()) {
+      return 0;
+    }
     const known = state.resizeInProgress;
     state.resizeInProgress = { generation: known?.generation ?? pod.metadata.generation, error: error.message };
     if (known?.error !== error.message) {
@@ -394,18 +430,26 @@ async function resizeInOrder(actions: PodActions, runtime: Runtime): Promise<voi
     ...(podResize === undefined ? [] : [change('pod', podResize.after, runtime.podUsage(sandboxId)?.memory)]),
     ...update.map(({ id, name, cgroup }) => change(`container "${name}"`, cgroup, runtime.usage(id)?.memory)),
   ]);
-  if (rejection !== undefined) throw new RuntimeError('refused', rejection);
+  if (rejection !== undefined) {
+    throw new RuntimeError('refused', rejection);
+  }
 
-  if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.before);
+  if (podResize !== undefined) {
+    await runtime.resizePod(sandboxId, podResize.before);
+  }
   for (const { id, name, cgroup } of update) {
     try {
       await runtime.updateContainer(id, cgroup);
     } catch (error) {
-      if (!(error instanceof RuntimeError)) throw error;
+      if (!(error instanceof RuntimeError)) {
+        throw error;
+      }
       throw new RuntimeError(error.failure, `failed to resize container "${name}": ${error.message}`, { cause: error });
     }
   }
-  if (podResize !== undefined) await runtime.resizePod(sandboxId, podResize.after);
+  if (podResize !== undefined) {
+    await runtime.resizePod(sandboxId, podResize.after);
+  }
 }
 
 /** @returns whether the claims are prepared */
@@ -435,5 +479,7 @@ async function pruneContainers(runtime: RuntimePod, environment: PodEnvironment)
     .filter((container) => container.phase !== 'running');
   const sandboxes = runtime.sandboxes.slice(1).filter((sandbox) => !sandbox.ready);
   await Promise.all([...excess, ...sandboxes].map(({ id }) => environment.runtime.remove(id)));
-  for (const container of excess) await environment.logs?.removeContainer(runtime, container);
+  for (const container of excess) {
+    await environment.logs?.removeContainer(runtime, container);
+  }
 }

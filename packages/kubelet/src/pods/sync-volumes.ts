@@ -98,18 +98,27 @@ async function setUpVolumes(
   }
 
   for (const error of failures) {
-    if (error.cause instanceof VolumeInProgress) continue;
+    if (error.cause instanceof VolumeInProgress) {
+      continue;
+    }
     const isEventDue = !(error instanceof VolumePending) || state.volumeFailures >= SILENT_PENDING_ATTEMPTS;
     logVolumeFailure(logger, state.identity, error, isEventDue);
-    if (isEventDue) events.pod(pod, 'Warning', 'FailedMount', error.message);
+    if (isEventDue) {
+      events.pod(pod, 'Warning', 'FailedMount', error.message);
+    }
   }
 
   state.volumesPending = failures.every((error) => error instanceof VolumePending);
   state.volumesAwait = failures[0] && awaitedByPod(state, failures[0]);
   state.volumeFailures = failures.length === 0 ? 0 : state.volumeFailures + 1;
-  if (state.volumePaths === undefined && hasWaitedForVolumes(state)) logUnmountedVolumes(logger, pod, ready);
-  if (failures.length === 0) state.volumePaths = ready;
-  else if (state.volumePaths !== undefined) state.volumePaths = new Map([...state.volumePaths, ...ready]);
+  if (state.volumePaths === undefined && hasWaitedForVolumes(state)) {
+    logUnmountedVolumes(logger, pod, ready);
+  }
+  if (failures.length === 0) {
+    state.volumePaths = ready;
+  } else if (state.volumePaths !== undefined) {
+    state.volumePaths = new Map([...state.volumePaths, ...ready]);
+  }
   return state.volumePaths;
 }
 

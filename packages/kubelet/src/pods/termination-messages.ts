@@ -20,7 +20,9 @@ async function logTail(runtime: Runtime, id: string): Promise<Buffer> {
   try {
     let tail = Buffer.alloc(0);
     const log = await runtime.logs(id, options, new AbortController().signal);
-    for await (const chunk of log) tail = Buffer.concat([tail, chunk]).subarray(-LOG_BYTES_MAX);
+    for await (const chunk of log) {
+      tail = Buffer.concat([tail, chunk]).subarray(-LOG_BYTES_MAX);
+    }
     return tail;
   } catch (error) {
     return Buffer.from(`Error on reading termination message from logs: ${messageOf(error)}`);
@@ -35,7 +37,9 @@ async function readMessage(
 ): Promise<Buffer> {
   const written = (await files.terminationMessage(container, FILE_BYTES_MAX)) ?? Buffer.alloc(0);
   const failed = (container.exitCode ?? 0) !== 0;
-  if (written.length > 0 || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') return written;
+  if (written.length > 0 || !failed || spec?.terminationMessagePolicy !== 'FallbackToLogsOnError') {
+    return written;
+  }
   return logTail(runtime, container.id);
 }
 
@@ -46,10 +50,14 @@ export async function withTerminationMessages(
   runtime: Runtime,
   files: PodFiles | undefined,
 ): Promise<RuntimePod> {
-  if (files === undefined) return pod;
+  if (files === undefined) {
+    return pod;
+  }
   const containers = await Promise.all(
     pod.containers.map(async (container) => {
-      if (container.phase !== 'exited' || container.message !== undefined) return container;
+      if (container.phase !== 'exited' || container.message !== undefined) {
+        return container;
+      }
       let message = state.messages.get(container.id);
       if (message === undefined) {
         const spec = containerNamed(state.pod, container.name);
@@ -60,7 +68,10 @@ export async function withTerminationMessages(
       return message === '' ? container : { ...container, message };
     }),
   );
-  for (const id of state.messages.keys())
-    if (!pod.containers.some((container) => container.id === id)) state.messages.delete(id);
+  for (const id of state.messages.keys()) {
+    if (!pod.containers.some((container) => container.id === id)) {
+      state.messages.delete(id);
+    }
+  }
   return { ...pod, containers };
 }

@@ -62,8 +62,12 @@ function referred({ kind, input }: KeyedKind, { name = '', optional }: ConfigMap
 function keyValue(of: KeyedKind, source: ConfigMapKeySelector, inputs: EnvironmentInputs): string | undefined {
   const object = referred(of, source, inputs);
   const value = ownValue(object?.data, source.key);
-  if (value !== undefined) return of.decode(value);
-  if (source.optional === true) return undefined;
+  if (value !== undefined) {
+    return of.decode(value);
+  }
+  if (source.optional === true) {
+    return undefined;
+  }
   const key = `${object?.metadata?.namespace ?? ''}/${source.name ?? ''}`;
   throw new ContainerConfigError(`couldn't find key ${source.key} in ${of.kind} ${key}`);
 }
@@ -81,7 +85,9 @@ function valueFrom(source: EnvVarSource, container: Container, inputs: Environme
   if (source.fieldRef !== undefined) {
     const path = source.fieldRef.fieldPath;
     const value = podField(inputs.pod, path, inputs);
-    if (value === undefined) throw new ContainerConfigError(`unsupported fieldPath: ${path}`);
+    if (value === undefined) {
+      throw new ContainerConfigError(`unsupported fieldPath: ${path}`);
+    }
     return value;
   }
   if (source.resourceFieldRef !== undefined) {
@@ -91,9 +97,15 @@ function valueFrom(source: EnvVarSource, container: Container, inputs: Environme
     }
     return value;
   }
-  if (source.configMapKeyRef !== undefined) return keyValue(configMaps, source.configMapKeyRef, inputs);
-  if (source.secretKeyRef !== undefined) return keyValue(secrets, source.secretKeyRef, inputs);
-  if (source.fileKeyRef !== undefined) return fileValue(source.fileKeyRef, inputs);
+  if (source.configMapKeyRef !== undefined) {
+    return keyValue(configMaps, source.configMapKeyRef, inputs);
+  }
+  if (source.secretKeyRef !== undefined) {
+    return keyValue(secrets, source.secretKeyRef, inputs);
+  }
+  if (source.fileKeyRef !== undefined) {
+    return fileValue(source.fileKeyRef, inputs);
+  }
   throw new ContainerConfigError('an environment variable has a source of an unknown kind');
 }
 
@@ -101,10 +113,16 @@ function addEnvFrom(container: Container, inputs: EnvironmentInputs, into: Map<s
   for (const { prefix = '', configMapRef, secretRef } of container.envFrom ?? []) {
     const add = (of: KeyedKind, source: ConfigMapEnvSource) => {
       const { data = {} } = referred(of, source, inputs) ?? {};
-      for (const [key, value] of Object.entries(data)) into.set(prefix + key, of.decode(value));
+      for (const [key, value] of Object.entries(data)) {
+        into.set(prefix + key, of.decode(value));
+      }
     };
-    if (configMapRef !== undefined) add(configMaps, configMapRef);
-    if (secretRef !== undefined) add(secrets, secretRef);
+    if (configMapRef !== undefined) {
+      add(configMaps, configMapRef);
+    }
+    if (secretRef !== undefined) {
+      add(secrets, secretRef);
+    }
   }
 }
 
@@ -118,24 +136,36 @@ export function serviceEnvironment(pod: BoundPod, services: readonly Service[]):
   for (const service of services) {
     const name = service.metadata?.name ?? '';
     const isMaster = name === 'kubernetes' && service.metadata?.namespace === 'default';
-    if (!isMaster && (!links || service.metadata?.namespace !== namespace)) continue;
+    if (!isMaster && (!links || service.metadata?.namespace !== namespace)) {
+      continue;
+    }
     const host = service.spec?.clusterIP;
-    if (host === undefined || host === '' || host === 'None') continue;
-    if (!isMaster || !byName.has(name)) byName.set(name, [host, service]);
+    if (host === undefined || host === '' || host === 'None') {
+      continue;
+    }
+    if (!isMaster || !byName.has(name)) {
+      byName.set(name, [host, service]);
+    }
   }
-  for (const [name, [host, service]] of byName) addService(name, host, service, result);
+  for (const [name, [host, service]] of byName) {
+    addService(name, host, service, result);
+  }
   return result;
 }
 
 function addService(name: string, host: string, service: Service, into: Map<string, string>): void {
   const ports = service.spec?.ports ?? [];
   const first = ports[0];
-  if (first === undefined) return;
+  if (first === undefined) {
+    return;
+  }
   const upper = name.toUpperCase().replaceAll('-', '_');
   into.set(`${upper}_SERVICE_HOST`, host);
   into.set(`${upper}_SERVICE_PORT`, String(first.port));
   for (const port of ports) {
-    if (port.name) into.set(`${upper}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
+    if (port.name) {
+      into.set(`${upper}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port));
+    }
   }
   const url = (protocol: string, port: number) => `${protocol}://${formatHostPort(host, port)}`;
   into.set(`${upper}_PORT`, url((first.protocol ?? 'TCP').toLowerCase(), first.port));
@@ -161,11 +191,17 @@ export function containerEnvironment(container: Container, inputs: EnvironmentIn
   let chars = 0;
   for (const { name, value: text = '', valueFrom: source } of container.env ?? []) {
     const value = source === undefined ? expand(text, lookUp) : valueFrom(source, container, inputs);
-    if (value === undefined) continue;
+    if (value === undefined) {
+      continue;
+    }
     chars += value.length;
     checkExpandedSize(chars);
     result.set(name, value);
   }
-  for (const [name, value] of services) if (!result.has(name)) result.set(name, value);
+  for (const [name, value] of services) {
+    if (!result.has(name)) {
+      result.set(name, value);
+    }
+  }
   return result;
 }

@@ -11,7 +11,9 @@ const EXPANDED_CHARS_MAX = 6 << 20;
 
 /** @throws ContainerConfigError above the limit */
 export function checkExpandedSize(chars: number): void {
-  if (chars <= EXPANDED_CHARS_MAX) return;
+  if (chars <= EXPANDED_CHARS_MAX) {
+    return;
+  }
   throw new ContainerConfigError(`environment or arguments are longer than ${EXPANDED_CHARS_MAX} characters`);
 }
 

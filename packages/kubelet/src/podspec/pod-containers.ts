@@ -30,7 +30,11 @@ export function everyStatus(pod: Pod): readonly ContainerStatus[] {
 export function fieldOfContainer(pod: Pod, name: string): string {
   const holds = (list: readonly { readonly name: string }[] | undefined) =>
     list?.some((container) => container.name === name);
-  if (holds(pod.spec?.initContainers) === true) return `spec.initContainers{${name}}`;
-  if (holds(pod.spec?.ephemeralContainers) === true) return `spec.ephemeralContainers{${name}}`;
+  if (holds(pod.spec?.initContainers) === true) {
+    return `spec.initContainers{${name}}`;
+  }
+  if (holds(pod.spec?.ephemeralContainers) === true) {
+    return `spec.ephemeralContainers{${name}}`;
+  }
   return `spec.containers{${name}}`;
 }

@@ -45,12 +45,16 @@ export function processUser(
   const userKey = userText ? (numericId(userText) ?? userText) : 0;
   const account = findEntry(parseEntries(accounts.passwd), userKey);
   const uid = typeof userKey === 'number' ? userKey : account?.id;
-  if (uid === undefined) return { problem: `unable to find user ${userKey}: no matching entries in passwd file` };
+  if (uid === undefined) {
+    return { problem: `unable to find user ${userKey}: no matching entries in passwd file` };
+  }
   const groups = parseEntries(accounts.group);
   const groupKey =
     security.group ?? (groupText ? (numericId(groupText) ?? groupText) : numericId(account?.fourthField ?? ''));
   const gid = typeof groupKey === 'string' ? findEntry(groups, groupKey)?.id : (groupKey ?? 0);
-  if (gid === undefined) return { problem: `unable to find group ${groupKey}: no matching entries in group file` };
+  if (gid === undefined) {
+    return { problem: `unable to find group ${groupKey}: no matching entries in group file` };
+  }
   const ofImage =
     security.strictGroups === true || account === undefined
       ? []
@@ -59,6 +63,8 @@ export function processUser(
         );
   const all = [...new Set([gid, ...ofImage.map(({ id }) => id), ...security.supplementalGroups])];
   const invalid = [uid, ...all].find((id) => id < 0 || id > USER_ID_MAX);
-  if (invalid !== undefined) return { problem: `user or group id ${invalid} is out of range (0-${USER_ID_MAX})` };
+  if (invalid !== undefined) {
+    return { problem: `user or group id ${invalid} is out of range (0-${USER_ID_MAX})` };
+  }
   return { uid, gid, supplementalGroups: all.sort((left, right) => left - right) };
 }

@@ -27,13 +27,19 @@ export function qosClass(pod: Pod): QosClass {
     for (const name of counted) {
       const request = positive(resources?.requests, name);
       const limit = positive(resources?.limits, name);
-      if (request !== undefined || limit !== undefined) any = true;
+      if (request !== undefined || limit !== undefined) {
+        any = true;
+      }
       // A request that is absent defaults to the limit.
       const equal = limit !== undefined && quantityToNumber(request ?? limit) === quantityToNumber(limit);
-      if (!equal) guaranteed = false;
+      if (!equal) {
+        guaranteed = false;
+      }
     }
   }
-  if (!any) return 'BestEffort';
+  if (!any) {
+    return 'BestEffort';
+  }
   return guaranteed ? 'Guaranteed' : 'Burstable';
 }
 
@@ -44,7 +50,9 @@ function memoryRequestBytes({ resources }: Container): number {
 /** Each container's part of the memory that the pod as a whole requests beyond its containers. */
 function spareBytes({ spec }: Pod): number {
   const whole = spec?.resources?.requests?.['memory'];
-  if (spec === undefined || whole === undefined) return 0;
+  if (spec === undefined || whole === undefined) {
+    return 0;
+  }
   const { containers, initContainers = [] } = spec;
   const requested = podRequests({ spec: { containers, initContainers } })['memory'] ?? 0;
   return (quantityToNumber(whole) - requested) / (containers.length + initContainers.length);
@@ -52,7 +60,9 @@ function spareBytes({ spec }: Pod): number {
 
 /** A container's `oom_score_adj`: the larger its memory request, the later it is killed. */
 export function oomScoreAdjust(pod: Pod, container: Container, memoryCapacityBytes: number): number {
-  if (pod.spec?.priorityClassName === 'system-node-critical') return -997;
+  if (pod.spec?.priorityClassName === 'system-node-critical') {
+    return -997;
+  }
   switch (qosClass(pod)) {
     case 'Guaranteed':
       return -997;

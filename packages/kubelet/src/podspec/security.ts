@@ -37,12 +37,16 @@ export interface EffectiveSecurity {
 }
 
 function seccompOf(profile: SeccompProfile | undefined): EffectiveSecurity['seccomp'] {
-  if (profile?.type === 'RuntimeDefault') return 'runtime';
+  if (profile?.type === 'RuntimeDefault') {
+    return 'runtime';
+  }
   return profile?.type === 'Localhost' ? { file: profile.localhostProfile ?? '' } : 'unconfined';
 }
 
 function appArmorOf(profile: AppArmorProfile | undefined): string | undefined {
-  if (profile?.type === 'Unconfined') return 'unconfined';
+  if (profile?.type === 'Unconfined') {
+    return 'unconfined';
+  }
   return profile?.type === 'Localhost' ? profile.localhostProfile : undefined;
 }
 
@@ -86,16 +90,24 @@ export function commonUser(pod: Pod): number | undefined {
 
 /** Upstream's message if `runAsNonRoot` forbids the container; undefined if it may run. */
 export function nonRootViolation(security: EffectiveSecurity, imageUser: string): string | undefined {
-  if (!security.nonRoot) return undefined;
+  if (!security.nonRoot) {
+    return undefined;
+  }
   if (security.user !== undefined) {
     return security.user === 0 ? "container's runAsUser breaks non-root policy" : undefined;
   }
   const name = imageUser.split(':')[0] ?? '';
   const uid = name === '' ? 0 : numericId(name);
   const start = 'container has runAsNonRoot and image';
-  if (uid === undefined) return `${start} has non-numeric user (${name}), cannot verify user is non-root`;
-  if (uid === 0) return `${start} will run as root`;
-  if (uid > 0 && uid <= USER_ID_MAX) return undefined;
+  if (uid === undefined) {
+    return `${start} has non-numeric user (${name}), cannot verify user is non-root`;
+  }
+  if (uid === 0) {
+    return `${start} will run as root`;
+  }
+  if (uid > 0 && uid <= USER_ID_MAX) {
+    return undefined;
+  }
   const range = `(Must be 1-(${USER_ID_MAX})): must be between 0 and ${USER_ID_MAX}, inclusive`;
   return `${start} has an invalid user id (${name}). ${range}`;
 }

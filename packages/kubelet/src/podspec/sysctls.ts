@@ -29,7 +29,9 @@ const NAMESPACED = /^(net\.|fs\.mqueue\.|kernel\.(sem|shm(all|max|mni|_rmid_forc
 /** @throws Error unless the pattern of --allowed-unsafe-sysctls matches only sysctls that a pod has for itself */
 export function checkAllowedSysctl(pattern: string): void {
   const [name = ''] = normalSysctl(pattern).split('*');
-  if (!NAMESPACED.test(name)) throw new Error(`the sysctls "${name}" are not known to be namespaced`);
+  if (!NAMESPACED.test(name)) {
+    throw new Error(`the sysctls "${name}" are not known to be namespaced`);
+  }
 }
 
 function isAllowed(name: string, patterns: readonly string[]): boolean {
@@ -39,7 +41,9 @@ function isAllowed(name: string, patterns: readonly string[]): boolean {
 /** Names may be written with slashes in place of dots; then dots stand for slashes. */
 export function normalSysctl(name: string): string {
   const separator = /[./]/.exec(name)?.[0];
-  if (separator !== '/') return name;
+  if (separator !== '/') {
+    return name;
+  }
   return name.replace(/[./]/g, (sign) => (sign === '/' ? '.' : '/'));
 }
 
@@ -47,10 +51,14 @@ export function normalSysctl(name: string): string {
 export function forbiddenSysctl(pod: Pod, allowedUnsafe: readonly string[]): string | undefined {
   for (const { name: given } of pod.spec?.securityContext?.sysctls ?? []) {
     const name = normalSysctl(given);
-    if (!isAllowed(name, [...safeSysctls, ...allowedUnsafe])) return `"${name}" not allowlisted`;
+    if (!isAllowed(name, [...safeSysctls, ...allowedUnsafe])) {
+      return `"${name}" not allowlisted`;
+    }
     const namespace = namespaceOf(name);
     const isShared = namespace === 'ipc' ? pod.spec?.hostIPC === true : pod.spec?.hostNetwork === true;
-    if (isShared) return `"${name}" not allowed with host ${namespace} enabled`;
+    if (isShared) {
+      return `"${name}" not allowed with host ${namespace} enabled`;
+    }
   }
   return undefined;
 }

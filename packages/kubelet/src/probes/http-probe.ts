@@ -15,14 +15,20 @@ import { type HttpRequest, type HttpResponse, redirected, requestText, requestUr
 const REQUESTS_MAX = 10;
 const redirects: readonly number[] = [301, 302, 303, 307, 308];
 function headErrorMessage(error: unknown, { host, port }: HttpRequest, socket: Socket | undefined): string {
-  if (error instanceof MalformedResponse) return `net/http: HTTP/1.x transport connection broken: ${error.message}`;
+  if (error instanceof MalformedResponse) {
+    return `net/http: HTTP/1.x transport connection broken: ${error.message}`;
+  }
   const message = connectionMessage(error);
-  if (socket === undefined || !(error instanceof Error && 'syscall' in error)) return message;
+  if (socket === undefined || !(error instanceof Error && 'syscall' in error)) {
+    return message;
+  }
   return `${error.syscall === 'read' ? 'read' : 'dial'} tcp ${formatHostPort(host, port)}: ${message}`;
 }
 
 function open({ scheme, host, port }: HttpRequest): Socket {
-  if (scheme !== 'https') return connect({ host, port });
+  if (scheme !== 'https') {
+    return connect({ host, port });
+  }
   const name = isIP(host) === 0 && { servername: host };
   return connectTls({ host, port, rejectUnauthorized: false, ...tlsDefaults(), ...name });
 }
@@ -54,9 +60,13 @@ export async function httpGet(first: HttpRequest, signal: AbortSignal): Promise<
       const head = await reader.head();
       const location = redirects.includes(head.status) ? head.location : undefined;
       const next = location === undefined ? undefined : redirected(first, request, location);
-      if (next === undefined) return await readBody(reader, head, signal);
+      if (next === undefined) {
+        return await readBody(reader, head, signal);
+      }
       shownUrl = location ?? shownUrl;
-      if (count >= REQUESTS_MAX) throw new Error(`stopped after ${REQUESTS_MAX} redirects`);
+      if (count >= REQUESTS_MAX) {
+        throw new Error(`stopped after ${REQUESTS_MAX} redirects`);
+      }
       request = next;
     } catch (cause) {
       const reason = signal.aborted ? HEADERS_TIMEOUT : headErrorMessage(cause, request, socket);

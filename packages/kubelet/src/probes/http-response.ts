@@ -37,11 +37,15 @@ export class ResponseReader {
 
   /** The final response; informational ones before it are skipped. */
   async head(): Promise<ResponseHead> {
-    if (!(await this.#fill())) throw new Error('EOF');
+    if (!(await this.#fill())) {
+      throw new Error('EOF');
+    }
     for (;;) {
       const status = parseStatusLine(await this.#line());
       const headers = await this.#headers();
-      if (status >= 100 && status < 200 && status !== 101) continue;
+      if (status >= 100 && status < 200 && status !== 101) {
+        continue;
+      }
       return { status, location: headers.get('location')?.[0] || undefined, framing: framingOf(status, headers) };
     }
   }
@@ -49,9 +53,13 @@ export class ResponseReader {
   /** The first 10 KiB. */
   async body({ framing }: ResponseHead): Promise<string> {
     let bytes: string;
-    if (framing === 'chunked') bytes = await this.#chunked();
-    else if (framing === 'close') bytes = await this.#take(BODY_BYTES_MAX, true);
-    else bytes = await this.#take(Math.min(framing, BODY_BYTES_MAX), false);
+    if (framing === 'chunked') {
+      bytes = await this.#chunked();
+    } else if (framing === 'close') {
+      bytes = await this.#take(BODY_BYTES_MAX, true);
+    } else {
+      bytes = await this.#take(Math.min(framing, BODY_BYTES_MAX), false);
+    }
     return Buffer.from(bytes, 'latin1').toString('utf8');
   }
 
@@ -59,11 +67,17 @@ export class ResponseReader {
     let bytes = '';
     for (;;) {
       const size = /^([\da-f]{1,16})\s*(?:;|$)/i.exec(await this.#line())?.[1];
-      if (size === undefined) throw new MalformedResponse('invalid byte in chunk length');
+      if (size === undefined) {
+        throw new MalformedResponse('invalid byte in chunk length');
+      }
       const length = Number.parseInt(size, 16);
       bytes += await this.#take(Math.min(length, BODY_BYTES_MAX - bytes.length));
-      if (length === 0 || bytes.length === BODY_BYTES_MAX) return bytes;
-      if ((await this.#line()) !== '') throw new MalformedResponse('malformed chunked encoding');
+      if (length === 0 || bytes.length === BODY_BYTES_MAX) {
+        return bytes;
+      }
+      if ((await this.#line()) !== '') {
+        throw new MalformedResponse('malformed chunked encoding');
+      }
     }
   }
 
@@ -71,10 +85,16 @@ export class ResponseReader {
     const headers = new Map<string, string[]>();
     for (let line = await this.#line(); line !== ''; line = await this.#line()) {
       // The continuation of a folded value; none of the headers that matter here is folded.
-      if (/^[ \t]/.test(line) && headers.size > 0) continue;
+      if (/^[ \t]/.test(line) && headers.size > 0) {
+        continue;
+      }
       const colon = line.indexOf(':');
-      if (colon === -1) throw malformed('malformed MIME header: missing colon:', line);
-      if (colon === 0 || /[^\t -~\x80-\xff]/.test(line)) throw malformed('malformed MIME header line:', line);
+      if (colon === -1) {
+        throw malformed('malformed MIME header: missing colon:', line);
+      }
+      if (colon === 0 || /[^\t -~\x80-\xff]/.test(line)) {
+        throw malformed('malformed MIME header line:', line);
+      }
       const name = line.slice(0, colon).toLowerCase();
       const values = headers.get(name) ?? [];
       values.push(line.slice(colon + 1).trim());
@@ -87,7 +107,9 @@ export class ResponseReader {
   async #fill(): Promise<boolean> {
     if (this.#pending === '') {
       const next = await this.#chunks.next();
-      if (next.done !== true) this.#pending = next.value.toString('latin1');
+      if (next.done !== true) {
+        this.#pending = next.value.toString('latin1');
+      }
     }
     return this.#pending !== '';
   }
@@ -99,7 +121,9 @@ export class ResponseReader {
       this.#pending = this.#pending.slice(part.length);
       bytes += part;
     }
-    if (bytes.length < count && !mayEnd) throw new MalformedResponse('unexpected EOF');
+    if (bytes.length < count && !mayEnd) {
+      throw new MalformedResponse('unexpected EOF');
+    }
     return bytes;
   }
 
@@ -116,16 +140,24 @@ export class ResponseReader {
       }
       line += await this.#take(count);
     }
-    if (line === '') throw new MalformedResponse('unexpected EOF');
+    if (line === '') {
+      throw new MalformedResponse('unexpected EOF');
+    }
     return line.replace(/\r?\n$/, '');
   }
 }
 
 function parseStatusLine(line: string): number {
   const [, version, code = ''] = /^([^ ]*) +([^ ]*)/.exec(line) ?? [];
-  if (version === undefined) throw malformed('malformed HTTP response', line);
-  if (!/^\d{3}$/.test(code)) throw malformed('malformed HTTP status code', code);
-  if (!/^HTTP\/\d\.\d$/.test(version)) throw malformed('malformed HTTP version', version);
+  if (version === undefined) {
+    throw malformed('malformed HTTP response', line);
+  }
+  if (!/^\d{3}$/.test(code)) {
+    throw malformed('malformed HTTP status code', code);
+  }
+  if (!/^HTTP\/\d\.\d$/.test(version)) {
+    throw malformed('malformed HTTP version', version);
+  }
   return Number(code);
 }
 
@@ -135,9 +167,17 @@ function framingOf(status: number, headers: ReadonlyMap<string, readonly string[
   if (encoding !== undefined && encoding.toLowerCase() !== 'chunked') {
     throw malformed('unsupported transfer encoding:', encoding);
   }
-  if (others.length > 0) throw new MalformedResponse('http: message cannot contain multiple Content-Length headers');
-  if (length !== undefined && !/^\d+$/.test(length)) throw malformed('bad Content-Length', length);
-  if (status === 101 || status === 204 || status === 304) return 0;
-  if (encoding !== undefined) return 'chunked';
+  if (others.length > 0) {
+    throw new MalformedResponse('http: message cannot contain multiple Content-Length headers');
+  }
+  if (length !== undefined && !/^\d+$/.test(length)) {
+    throw malformed('bad Content-Length', length);
+  }
+  if (status === 101 || status === 204 || status === 304) {
+    return 0;
+  }
+  if (encoding !== undefined) {
+    return 'chunked';
+  }
   return length === undefined ? 'close' : Number(length);
 }

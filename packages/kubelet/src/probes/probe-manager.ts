@@ -36,7 +36,9 @@ export class ProbeManager implements ProbeStatuses {
     this.#options = options;
     this.#bornAtMs = options.clock.now();
     options.scope.signal.addEventListener('abort', () => {
-      for (const worker of this.#allWorkers()) worker.stop();
+      for (const worker of this.#allWorkers()) {
+        worker.stop();
+      }
     });
   }
 
@@ -68,7 +70,9 @@ export class ProbeManager implements ProbeStatuses {
   /** Starts the tickers of the pod's probes. */
   addPod(pod: BoundPod): void {
     const nowMs = this.#options.clock.monotonicMs();
-    for (const subject of subjectsOf(pod)) this.#workerOf(subject, nowMs);
+    for (const subject of subjectsOf(pod)) {
+      this.#workerOf(subject, nowMs);
+    }
   }
 
   removePod(podUid: string): void {
@@ -99,7 +103,9 @@ export class ProbeManager implements ProbeStatuses {
       worker.update(subject, podIp, nowMs);
       if (this.#mayRun(worker)) {
         worker.resume(nowMs);
-        if (kind === 'readiness' && worker.status !== 'success') worker.trigger(nowMs);
+        if (kind === 'readiness' && worker.status !== 'success') {
+          worker.trigger(nowMs);
+        }
       }
     }
   }
@@ -110,13 +116,17 @@ export class ProbeManager implements ProbeStatuses {
       const { kind } = worker.subject;
       // A successful startup status is kept, because readiness depends on it.
       const isNeeded = kind === 'readiness' || (kind === 'startup' && worker.status === 'success');
-      if (!isNeeded) this.#detach(worker);
+      if (!isNeeded) {
+        this.#detach(worker);
+      }
     }
   }
 
   /** Stops the pod's probes until its next sync. Their tickers go on. */
   stop(podUid: string): void {
-    for (const worker of this.#workersOf(podUid)) this.#detach(worker);
+    for (const worker of this.#workersOf(podUid)) {
+      this.#detach(worker);
+    }
   }
 
   #workersOf(podUid: string): Iterable<ProbeWorker> {
@@ -135,7 +145,9 @@ export class ProbeManager implements ProbeStatuses {
       const firstTickMs = nowMs + this.#startJitterMs(subject);
       const worker = new ProbeWorker(subject, firstTickMs, this.#options, () => this.#statusChanged(uid));
       // A sync can still be under way when the kubelet stops.
-      if (!scope.signal.aborted) scope.run('probe', () => worker.run());
+      if (!scope.signal.aborted) {
+        scope.run('probe', () => worker.run());
+      }
       return worker;
     });
   }
@@ -156,7 +168,9 @@ export class ProbeManager implements ProbeStatuses {
   #statusChanged(podUid: string): void {
     const nowMs = this.#options.clock.monotonicMs();
     for (const worker of this.#workersOf(podUid)) {
-      if (this.#mayRun(worker)) worker.resume(nowMs);
+      if (this.#mayRun(worker)) {
+        worker.resume(nowMs);
+      }
     }
     this.#options.onStatusChange(podUid);
   }

@@ -270,7 +270,9 @@ export class ProbeWorker {
       this.#services.events.container(pod, container.name, 'Warning', reason, `${probeLabels[kind]} probe ${what}`);
     switch (result.kind) {
       case 'success':
-        if (result.warning !== undefined) warn('ProbeWarning', `warning: ${result.warning}`);
+        if (result.warning !== undefined) {
+          warn('ProbeWarning', `warning: ${result.warning}`);
+        }
         break;
       case 'failure':
         warn('Unhealthy', `failed: ${result.output}`);
@@ -286,7 +288,11 @@ function reportedStatus(pod: BoundPod, kind: ProbeKind, containerId: string): Pr
   const status = everyStatus(pod).find((candidate) => candidate.containerID?.endsWith(`://${containerId}`) === true);
   // The node controller marks only the pod as not ready while its kubelet is silent.
   const isReady = status?.ready === true && isConditionTrue(pod.status?.conditions, 'Ready');
-  if (kind === 'readiness' && isReady) return 'success';
-  if (kind === 'startup' && status?.started === true) return 'success';
+  if (kind === 'readiness' && isReady) {
+    return 'success';
+  }
+  if (kind === 'startup' && status?.started === true) {
+    return 'success';
+  }
   return undefined;
 }

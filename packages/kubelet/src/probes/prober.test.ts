@@ -86,7 +86,9 @@ it('an exec probe expands the literal variables of its container', async () => {
 
 describe('gRPC probes', () => {
   afterEach(() => {
-    for (const server of servers.splice(0)) server.close();
+    for (const server of servers.splice(0)) {
+      server.close();
+    }
     asked.splice(0);
   });
 
@@ -125,7 +127,9 @@ describe('gRPC probes', () => {
     subscribe('net.client.socket', note);
     onTestFinished(() => {
       unsubscribe('net.client.socket', note);
-      for (const socket of accepted) socket.destroy();
+      for (const socket of accepted) {
+        socket.destroy();
+      }
       server.close();
     });
     await once(server, 'listening');

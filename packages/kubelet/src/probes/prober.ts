@@ -54,7 +54,9 @@ async function probeHttp(
   signal: AbortSignal,
 ): Promise<ProbeResult> {
   const action = probe.httpGet;
-  if (action === undefined) return { kind: 'error', message: 'no HTTP action' };
+  if (action === undefined) {
+    return { kind: 'error', message: 'no HTTP action' };
+  }
   const request = httpRequest(action, target.container, target.podIp, 'probe');
   return withDeadline(clock, probeTiming(probe).timeoutMs, signal, (inner) =>
     httpGet(request, inner).then(httpResult, (error: unknown) => {
@@ -65,9 +67,15 @@ async function probeHttp(
 }
 
 function httpResult({ status, body, bodyError }: HttpResponse): ProbeResult {
-  if (bodyError !== undefined) return { kind: 'error', state: 'failure', message: bodyError };
-  if (status < 200 || status >= 400) return { kind: 'failure', output: `HTTP probe failed with statuscode: ${status}` };
-  if (status < 300) return { kind: 'success', output: body };
+  if (bodyError !== undefined) {
+    return { kind: 'error', state: 'failure', message: bodyError };
+  }
+  if (status < 200 || status >= 400) {
+    return { kind: 'failure', output: `HTTP probe failed with statuscode: ${status}` };
+  }
+  if (status < 300) {
+    return { kind: 'success', output: body };
+  }
   const warning = `Probe terminated redirects, Response body: ${body}`;
   return { kind: 'success', output: warning, warning };
 }
@@ -79,7 +87,9 @@ async function probeTcp(
   signal: AbortSignal,
 ): Promise<ProbeResult> {
   const action = probe.tcpSocket;
-  if (action === undefined) return { kind: 'error', message: 'no TCP action' };
+  if (action === undefined) {
+    return { kind: 'error', message: 'no TCP action' };
+  }
   const host = action.host ? action.host : target.podIp;
   const port = portNumber(target.container, action.port);
   try {
@@ -106,7 +116,9 @@ async function onceConnected<T>(call: () => Promise<T>, clock: Clock, signal: Ab
       return await call();
     } catch (error) {
       const isRefused = error instanceof Error && 'syscall' in error && error.syscall === 'connect';
-      if (!(isRefused || error instanceof DialError)) throw error;
+      if (!(isRefused || error instanceof DialError)) {
+        throw error;
+      }
     }
     await clock.sleep(RECONNECT_MS, signal);
   }
@@ -128,7 +140,9 @@ async function probeGrpc(
     const serving = await withDeadline(clock, timeoutMs, signal, (inner) =>
       onceConnected(() => checkHealth(request, clock, inner), clock, inner),
     );
-    if (serving === 1) return { kind: 'success', output: 'service healthy' };
+    if (serving === 1) {
+      return { kind: 'success', output: 'service healthy' };
+    }
     return failure(`service unhealthy (responded with "${servingNames[serving] ?? serving}")`);
   } catch (error) {
     signal.throwIfAborted();
@@ -137,7 +151,9 @@ async function probeGrpc(
         `timeout: failed to connect service "${address}" within ${timeoutMs / 1000}s: context deadline exceeded`,
       );
     }
-    if (error instanceof RpcError) return failure(failedCallOutput(error, timeoutMs));
+    if (error instanceof RpcError) {
+      return failure(failedCallOutput(error, timeoutMs));
+    }
     return failure(`error: failed to connect service at "${address}": ${connectionMessage(error)}`);
   }
 }
@@ -146,7 +162,9 @@ function failedCallOutput({ code, details, message }: RpcError, timeoutMs: numbe
   if (code === codes.unimplemented) {
     return `error: this server does not implement the grpc health protocol (grpc.health.v1.Health): ${details}`;
   }
-  if (code === codes.deadlineExceeded) return `timeout: health rpc did not complete within ${timeoutMs / 1000}s`;
+  if (code === codes.deadlineExceeded) {
+    return `timeout: health rpc did not complete within ${timeoutMs / 1000}s`;
+  }
   return `error: health rpc probe failed: ${message}`;
 }
 
@@ -172,10 +190,18 @@ export function realProber(runtime: Runtime, clock: Clock, sockets: ProbeSockets
   const dialer = { ...sockets, clock };
   const runOnce: RunProbe = async (probe, target, signal) => {
     try {
-      if (probe.exec !== undefined) return await probeExec(probe, target, runtime);
-      if (probe.httpGet !== undefined) return await probeHttp(probe, target, dialer, signal);
-      if (probe.tcpSocket !== undefined) return await probeTcp(probe, target, dialer, signal);
-      if (probe.grpc !== undefined) return await probeGrpc(probe, target, dialer, signal);
+      if (probe.exec !== undefined) {
+        return await probeExec(probe, target, runtime);
+      }
+      if (probe.httpGet !== undefined) {
+        return await probeHttp(probe, target, dialer, signal);
+      }
+      if (probe.tcpSocket !== undefined) {
+        return await probeTcp(probe, target, dialer, signal);
+      }
+      if (probe.grpc !== undefined) {
+        return await probeGrpc(probe, target, dialer, signal);
+      }
       return { kind: 'error', message: 'missing probe handler' };
     } catch (error) {
       signal.throwIfAborted();
@@ -185,7 +211,9 @@ export function realProber(runtime: Runtime, clock: Clock, sockets: ProbeSockets
   return async (probe, target, signal) => {
     for (let tries = 1; ; tries++) {
       const result = await runOnce(probe, target, signal);
-      if (result.kind !== 'error' || tries === TRIES_MAX || signal.aborted) return result;
+      if (result.kind !== 'error' || tries === TRIES_MAX || signal.aborted) {
+        return result;
+      }
     }
   };
 }

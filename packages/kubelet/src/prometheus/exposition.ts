@@ -34,7 +34,9 @@ function escaped(value: string): string {
 
 function formatSample(name: string, { labels, value, atMs }: Sample): string {
   let pairs = '';
-  for (const label in labels) pairs += `${pairs === '' ? '' : ','}${label}="${escaped(labels[label] ?? '')}"`;
+  for (const label in labels) {
+    pairs += `${pairs === '' ? '' : ','}${label}="${escaped(labels[label] ?? '')}"`;
+  }
   const set = pairs === '' ? '' : `{${pairs}}`;
   return `${name}${set} ${value}${atMs === undefined ? '' : ` ${Math.round(atMs)}`}\n`;
 }

@@ -9,7 +9,9 @@ const ANSWER_MS_MAX = 10_000;
  * @throws when nothing listens there
  */
 export async function speaksCri(endpoint: string): Promise<boolean> {
-  if (!endpoint.startsWith('unix://') && !endpoint.startsWith('/')) return false;
+  if (!endpoint.startsWith('unix://') && !endpoint.startsWith('/')) {
+    return false;
+  }
   using short = shortSocketPath(endpoint.replace(/^unix:\/\//, ''));
   const socket = connect({ path: short.path, signal: AbortSignal.timeout(ANSWER_MS_MAX) });
   socket.write('GET /_ping HTTP/1.0\r\n\r\n');

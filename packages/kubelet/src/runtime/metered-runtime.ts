@@ -78,17 +78,25 @@ export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, 
   );
   const handlers = new Set<string>();
   const observeSandbox = ({ runtimeHandler = '' }: SandboxSpec, seconds: number, hasFailed: boolean): void => {
-    if (handlers.size < HANDLERS_MAX) handlers.add(runtimeHandler);
+    if (handlers.size < HANDLERS_MAX) {
+      handlers.add(runtimeHandler);
+    }
     const runtime_handler = handlers.has(runtimeHandler) ? runtimeHandler : 'other';
     sandboxDuration.observe({ runtime_handler }, seconds);
-    if (hasFailed) sandboxErrors.inc({ runtime_handler });
+    if (hasFailed) {
+      sandboxErrors.inc({ runtime_handler });
+    }
   };
   return new Proxy(runtime, {
     get(target, key) {
       const member: unknown = Reflect.get(target, key);
-      if (typeof member !== 'function') return member;
+      if (typeof member !== 'function') {
+        return member;
+      }
       const operation_type = operations[key];
-      if (operation_type === undefined) return member.bind(target);
+      if (operation_type === undefined) {
+        return member.bind(target);
+      }
       return (...args: unknown[]) =>
         timed(
           clock,
@@ -97,11 +105,14 @@ export function meteredRuntime<T extends Runtime>(runtime: T, metrics: Metrics, 
             total.inc({ operation_type });
             errors.inc({ operation_type }, failure === undefined ? 0 : 1);
             duration.observe({ operation_type }, seconds);
-            if (key === 'createSandbox') observeSandbox(args[0] as SandboxSpec, seconds, failure !== undefined);
+            if (key === 'createSandbox') {
+              observeSandbox(args[0] as SandboxSpec, seconds, failure !== undefined);
+            }
             const method = criMethods[key] ?? '';
             const message = failureMessages[method];
-            if (failure?.error instanceof RuntimeError && message !== undefined)
+            if (failure?.error instanceof RuntimeError && message !== undefined) {
               logger?.warn({ err: failure.error.message, ...failureFields(method, args[0], args[1]) }, message);
+            }
           },
         );
     },

@@ -18,7 +18,9 @@ export function kubeletAccess(client: ApiClient, clock: Clock, flags?: AccessFla
     deniedMs: flags['authorization-webhook-cache-unauthorized-ttl'],
   };
   const access = new DelegatedAccess(client, clock, ages ?? accessAges, []);
-  if (flags === undefined) return access;
+  if (flags === undefined) {
+    return access;
+  }
   // Without the webhook a token is ignored, so it does not count as a wrong one either.
   const withToken = flags['anonymous-auth'] ? ANONYMOUS : undefined;
   return {
@@ -43,11 +45,18 @@ const debuggingSegments = ['run', 'exec', 'attach', 'portForward', 'containerLog
 /** The answers of the endpoints that are switched off, by the first segment of their paths. */
 export function disabledEndpoints(flags: AccessFlags): ReadonlyMap<string, HttpError> {
   const disabled = new Map<string, HttpError>();
-  if (!flags['enable-system-log-handler']) disabled.set('logs', new HttpError(405, 'logs endpoint is disabled.'));
-  if (flags['enable-debugging-handlers']) return disabled;
-  for (const segment of debuggingSegments) disabled.set(segment, new HttpError(405, 'Debug endpoints are disabled.'));
-  for (const segment of ['checkpoint', 'configz', 'flagz'])
+  if (!flags['enable-system-log-handler']) {
+    disabled.set('logs', new HttpError(405, 'logs endpoint is disabled.'));
+  }
+  if (flags['enable-debugging-handlers']) {
+    return disabled;
+  }
+  for (const segment of debuggingSegments) {
+    disabled.set(segment, new HttpError(405, 'Debug endpoints are disabled.'));
+  }
+  for (const segment of ['checkpoint', 'configz', 'flagz']) {
     disabled.set(segment, new HttpError(404, '404 page not found'));
+  }
   return disabled;
 }
 
@@ -122,22 +131,30 @@ export async function authorize(
   access: Access,
   disabled?: ReadonlyMap<string, HttpError>,
 ): Promise<void> {
-  if (caller === undefined) throw new HttpError(401, 'Unauthorized');
+  if (caller === undefined) {
+    throw new HttpError(401, 'Unauthorized');
+  }
   const { method = 'GET' } = request;
   const url = urlOf(request);
   const segment = firstSegment(url);
   // A review passes admission, which may call a webhook through such a tunnel, which would need another review.
   // Skipping it grants nothing, because an API server allows this group everything.
   const isExempt = isPodTunnel(url) && caller.groups.includes('system:masters');
-  if (!isExempt) await review(caller, verbs.get(method) ?? '', segment, nodeName, access);
+  if (!isExempt) {
+    await review(caller, verbs.get(method) ?? '', segment, nodeName, access);
+  }
   const refusal = disabled?.get(segment);
-  if (refusal !== undefined) throw refusal;
+  if (refusal !== undefined) {
+    throw refusal;
+  }
   checkMethod(segment, method);
 }
 
 /** @throws HttpError 405 */
 export function checkMethod(segment: string, method: string): void {
-  if (methods.get(segment)?.includes(method) === false) throw new HttpError(405, '405: Method Not Allowed');
+  if (methods.get(segment)?.includes(method) === false) {
+    throw new HttpError(405, '405: Method Not Allowed');
+  }
 }
 
 async function review(caller: Caller, verb: string, segment: string, nodeName: string, access: Access): Promise<void> {
@@ -145,7 +162,9 @@ async function review(caller: Caller, verb: string, segment: string, nodeName: s
   for (const subresource of wanted) {
     const resourceAttributes = { verb, resource: 'nodes', subresource, name: nodeName, version: 'v1' };
     const { allowed } = await access.permit(caller, { resourceAttributes });
-    if (allowed) return;
+    if (allowed) {
+      return;
+    }
   }
   const attributes = `user=${caller.name}, verb=${verb}, resource=nodes, subresource(s)=[${wanted.join(' ')}]`;
   throw new HttpError(403, `Forbidden (${attributes})`);

@@ -32,7 +32,9 @@ export class ChannelSocket {
       // The callback fires when the kernel has the bytes. Waiting for it after every message would cost an event loop
       // turn each.
       this.#socket.send(message, { binary: !this.#isText }, held ? () => resolve() : undefined);
-      if (!held) resolve();
+      if (!held) {
+        resolve();
+      }
     });
   }
 
@@ -74,6 +76,8 @@ function encodeBinary(channel: number, payload: Uint8Array): Buffer {
 }
 
 function toBuffer(data: RawData): Buffer {
-  if (Array.isArray(data)) return Buffer.concat(data);
+  if (Array.isArray(data)) {
+    return Buffer.concat(data);
+  }
   return data instanceof ArrayBuffer ? Buffer.from(data) : data;
 }

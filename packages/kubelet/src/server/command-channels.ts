@@ -33,7 +33,9 @@ export async function channelClient(
     send: (stream, payload) => socket.send(channel[stream], payload),
     finish: async (status) => {
       const text = knowsStatus ? JSON.stringify(status) : errorText(status);
-      if (text !== '') await socket.send(channel.error, Buffer.from(text));
+      if (text !== '') {
+        await socket.send(channel.error, Buffer.from(text));
+      }
       socket.close();
     },
   };
@@ -48,13 +50,17 @@ function listen(socket: ChannelSocket, input: CommandInput): void {
     (number, payload) => {
       switch (number) {
         case channel.stdin:
-          if (!input.stdin(payload)) socket.pause();
+          if (!input.stdin(payload)) {
+            socket.pause();
+          }
           break;
         case channel.resize:
           input.resize(payload);
           break;
         case channel.close:
-          if (payload[0] === channel.stdin) input.stdinEnd();
+          if (payload[0] === channel.stdin) {
+            input.stdinEnd();
+          }
           break;
         default:
           break;

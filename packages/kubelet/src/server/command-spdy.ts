@@ -19,10 +19,18 @@ type Streams = ReadonlyMap<StreamName, SpdyStream>;
 
 function expected({ stdin, stdout, stderr, tty }: RemoteStreams): readonly StreamName[] {
   const names: StreamName[] = ['error'];
-  if (stdin) names.push('stdin');
-  if (stdout) names.push('stdout');
-  if (stderr) names.push('stderr');
-  if (tty) names.push('resize');
+  if (stdin) {
+    names.push('stdin');
+  }
+  if (stdout) {
+    names.push('stdout');
+  }
+  if (stderr) {
+    names.push('stderr');
+  }
+  if (tty) {
+    names.push('resize');
+  }
   return names;
 }
 
@@ -42,7 +50,9 @@ export async function serveCommandSpdy(
       throw new SpdyError(`invalid stream type "${stream.headers.get('streamtype') ?? ''}"`);
     }
     streams.set(name, stream);
-    if (streams.size === names.length) all.resolve();
+    if (streams.size === names.length) {
+      all.resolve();
+    }
   });
   const timeout = clock.setTimer(STREAMS_MS_MAX, () =>
     all.reject(new SpdyError('timed out waiting for client to create streams')),
@@ -83,20 +93,30 @@ function spdyClient(streams: Streams, transport: Duplex): CommandClient {
 }
 
 async function write(stream: SpdyStream | undefined, payload: Uint8Array): Promise<void> {
-  if (stream === undefined || stream.destroyed || stream.write(payload)) return;
+  if (stream === undefined || stream.destroyed || stream.write(payload)) {
+    return;
+  }
   await Promise.race([once(stream, 'drain'), once(stream, 'close')]);
 }
 
 function listen(streams: Streams, transport: Duplex, input: CommandInput): void {
   const stdin = streams.get('stdin');
   stdin?.on('data', (chunk: Buffer) => {
-    if (!input.stdin(chunk)) stdin.pause();
+    if (!input.stdin(chunk)) {
+      stdin.pause();
+    }
   });
   stdin?.on('end', () => input.stdinEnd());
   streams.get('resize')?.on('data', (chunk: Buffer) => {
     // While a terminal is being resized, a chunk may hold several sizes, one on each line.
-    for (const line of chunk.toString('utf8').split('\n')) if (line !== '') input.resize(Buffer.from(line));
+    for (const line of chunk.toString('utf8').split('\n')) {
+      if (line !== '') {
+        input.resize(Buffer.from(line));
+      }
+    }
   });
-  for (const name of ['stdout', 'stderr', 'error'] as const) streams.get(name)?.resume();
+  for (const name of ['stdout', 'stderr', 'error'] as const) {
+    streams.get(name)?.resume();
+  }
   transport.once('close', () => input.gone());
 }

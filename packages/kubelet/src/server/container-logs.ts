@@ -6,10 +6,13 @@ import { findContainer, loggedContainer } from './pod-lookup.ts';
 
 function integerParameter(query: URLSearchParams, name: string, min: number): number | undefined {
   const text = query.get(name);
-  if (text === null || text === '') return undefined;
+  if (text === null || text === '') {
+    return undefined;
+  }
   const value = Number(text);
-  if (!Number.isInteger(value) || value < min)
+  if (!Number.isInteger(value) || value < min) {
     throw new HttpError(400, `invalid ${name}: "${text}" must be a whole number of at least ${min}`);
+  }
   return value;
 }
 
@@ -24,7 +27,9 @@ async function* firstBytes(source: AsyncIterable<Buffer>, count: number): AsyncG
   for await (const chunk of source) {
     yield chunk.subarray(0, left);
     left -= chunk.length;
-    if (left <= 0) return;
+    if (left <= 0) {
+      return;
+    }
   }
 }
 
@@ -50,7 +55,9 @@ export async function containerLogs(
   const sinceTime = query.get('sinceTime');
   const sinceMs =
     sinceSeconds !== undefined ? request.nowMs - sinceSeconds * 1000 : sinceTime ? Date.parse(sinceTime) : undefined;
-  if (sinceMs !== undefined && Number.isNaN(sinceMs)) throw new HttpError(400, `invalid sinceTime: "${sinceTime}"`);
+  if (sinceMs !== undefined && Number.isNaN(sinceMs)) {
+    throw new HttpError(400, `invalid sinceTime: "${sinceTime}"`);
+  }
   const found = findContainer(directory, request.namespace, request.pod, request.container);
   const container = loggedContainer(found, flag(query, 'previous'));
   const follow = flag(query, 'follow') && container.phase === 'running';

@@ -25,9 +25,13 @@ export async function serveHostLogs(
     index: false,
     cacheControl: false,
   });
-  if (type === 'error') throw new HttpError(statusCode, statusCode === 404 ? '404 page not found' : 'cannot be read');
+  if (type === 'error') {
+    throw new HttpError(statusCode, statusCode === 404 ? '404 page not found' : 'cannot be read');
+  }
   // Relative, because clients may reach this server through a proxy.
-  if (type === 'directory') headers.location = `${posix.basename(path)}/`;
+  if (type === 'directory') {
+    headers.location = `${posix.basename(path)}/`;
+  }
   response.writeHead(statusCode, headers);
   await pipeline(stream, response);
 }

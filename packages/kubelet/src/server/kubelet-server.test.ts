@@ -34,7 +34,9 @@ class EchoRuntime extends HollowRuntime {
     stdin.on('data', (chunk: Buffer) => {
       stdout.write(chunk);
       stderr.write(chunk.toString().toUpperCase());
-      if (options?.command[0] === 'head') stdin.end();
+      if (options?.command[0] === 'head') {
+        stdin.end();
+      }
     });
     stdin.on('end', () => {
       stdout.end();
@@ -123,13 +125,21 @@ const description = { name: 'n1', cpuMillis: 1000, memoryBytes: 1000, ...nowhere
 /** Knows one token, which may read metrics and health. The API server and superusers may do everything. */
 const access: Access = {
   async authenticate(token) {
-    if (token === 'unreviewed') throw new Error('connect ECONNREFUSED');
-    if (token === 'outage' || token === 'bug') return { name: token, groups: [] };
+    if (token === 'unreviewed') {
+      throw new Error('connect ECONNREFUSED');
+    }
+    if (token === 'outage' || token === 'bug') {
+      return { name: token, groups: [] };
+    }
     return token === 'scrape' ? { name: 'scraper', groups: [] } : undefined;
   },
   permit: ({ name, groups }, { resourceAttributes }) => {
-    if (name === 'outage') throw new Error('connect ECONNREFUSED');
-    if (name === 'bug') throw new TypeError('undefined is not a function');
+    if (name === 'outage') {
+      throw new Error('connect ECONNREFUSED');
+    }
+    if (name === 'bug') {
+      throw new TypeError('undefined is not a function');
+    }
     const isAllowed =
       name === 'kube-apiserver-kubelet-client' ||
       groups.includes('system:masters') ||
@@ -183,14 +193,18 @@ function exchange(
     const socket = new WebSocket(`wss://127.0.0.1:${port}${path}`, [...protocols], { ca: authority.cert, ...caller });
     const channels = new Map<number, string>();
     socket.on('open', () => {
-      for (const one of messages) socket.send(one);
+      for (const one of messages) {
+        socket.send(one);
+      }
     });
     socket.on('message', (data: Buffer) => {
       const channel = (data[0] ?? -1) - (isText ? 0x30 : 0);
       const payload = isText ? Buffer.from(data.toString('latin1', 1), 'base64') : data.subarray(1);
       channels.set(channel, (channels.get(channel) ?? '') + payload.toString('latin1'));
       // A port-forward never ends by itself, so close it once the echo has arrived.
-      if (protocols[0] === 'portforward.k8s.io' && channels.get(0)?.endsWith('ping') === true) socket.close();
+      if (protocols[0] === 'portforward.k8s.io' && channels.get(0)?.endsWith('ping') === true) {
+        socket.close();
+      }
     });
     socket.on('close', () => resolve({ channels, protocol: socket.protocol }));
     socket.on('unexpected-response', (_request, response) => reject(new Error(`status ${response.statusCode}`)));
@@ -427,8 +441,9 @@ describe('KubeletServer', () => {
     expect(listed).toContain('<pre>\n<a href="a%23b.log">a#b.log</a>\n<a href="pods/">pods/</a>\n</pre>');
     expect((await get('/logs/a%23b.log')).body).toBe('something happened\n');
     expect((await get('/logs/pods/')).body).toContain('one.log');
-    for (const path of ['/logs/gone', '/logs/gone/', '/logs/%2e%2e/%2e%2e/%2e%2e/etc/passwd'])
+    for (const path of ['/logs/gone', '/logs/gone/', '/logs/%2e%2e/%2e%2e/%2e%2e/etc/passwd']) {
       expect((await get(path)).status).toBeGreaterThanOrEqual(400);
+    }
     expect((await get('/logs/..%2f..%2f/')).body).toBe(listed);
     expect((await get('/%6Cogs/..%2f..%2f/')).body).toBe(listed);
   });
@@ -470,8 +485,11 @@ describe('KubeletServer', () => {
     const received = await exchange(path, protocol === '' ? [] : [protocol], [stdin], isText);
     expect(received.protocol).toBe(protocol);
     expect(received.channels.get(1)).toBe('hello');
-    if (words === undefined) expect(statusIn(received)).toMatchObject({ reason: 'NonZeroExitCode' });
-    else expect(received.channels.get(3)).toBe(words);
+    if (words === undefined) {
+      expect(statusIn(received)).toMatchObject({ reason: 'NonZeroExitCode' });
+    } else {
+      expect(received.channels.get(3)).toBe(words);
+    }
   });
 
   it('reports the exit code of a failed command', async () => {
@@ -508,8 +526,9 @@ describe('KubeletServer', () => {
     const path = '/exec/default/web/c?command=cat&command=4&input=1&output=1&error=1';
     const client = await upgradeToSpdy(path, 'v4.channel.k8s.io');
     const streams = new Map<string, number>();
-    for (const streamtype of ['error', 'stdin', 'stdout', 'stderr'])
+    for (const streamtype of ['error', 'stdin', 'stdout', 'stderr']) {
       streams.set(streamtype, await client.open({ streamtype }));
+    }
     const of = (name: string): number => streams.get(name) ?? 0;
     client.send(of('stdin'), 'hello', true);
     expect(await client.received(of('stdout'))).toEqual({ text: 'hello', reset: false });

@@ -95,7 +95,9 @@ export class KubeletServer {
     );
     this.#server.prependListener('secureConnection', readPeerCertificates);
     this.#close = closerOf(this.#server);
-    if (options.certificates !== undefined) this.#selectCertificateByAddress(options.certificates);
+    if (options.certificates !== undefined) {
+      this.#selectCertificateByAddress(options.certificates);
+    }
     this.#tunnels.on('headers', (headers) => {
       headers.push(`Sec-WebSocket-Protocol: ${tunnelledPortForwardProtocol}`);
     });
@@ -114,7 +116,9 @@ export class KubeletServer {
     let inUse: KeyPair | undefined;
     this.#server.prependListener('connection', (socket) => {
       const pair = certificates.get(dialledAddress(socket as Socket));
-      if (pair === undefined || pair === inUse) return;
+      if (pair === undefined || pair === inUse) {
+        return;
+      }
       inUse = pair;
       this.useCertificate(pair);
       this.#server.setTicketKeys(ticketKeys);
@@ -143,7 +147,9 @@ export class KubeletServer {
 
   #fail(response: ServerResponse, error: unknown): void {
     const status = statusOf(error);
-    if (status === 500) this.#options.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
+    if (status === 500) {
+      this.#options.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
+    }
     if (response.headersSent) {
       response.destroy();
       return;
@@ -155,7 +161,9 @@ export class KubeletServer {
   /** Rejects an upgrade with an ordinary HTTP response. */
   #refuse(socket: Duplex, error: unknown): void {
     const status = statusOf(error);
-    if (status === 500) this.#options.logger[levelOfFailure(error)]({ err: error }, 'an upgrade failed');
+    if (status === 500) {
+      this.#options.logger[levelOfFailure(error)]({ err: error }, 'an upgrade failed');
+    }
     const body = messageOf(error);
     const length = Buffer.byteLength(body);
     socket.end(
@@ -193,12 +201,17 @@ export class KubeletServer {
       return;
     }
     const left = new AbortController();
-    if (kind === 'containerLogs') response.on('close', () => left.abort());
+    if (kind === 'containerLogs') {
+      response.on('close', () => left.abort());
+    }
     const { status, contentType, body } = await answer(url, served, this.#options, left.signal, request.headers.accept);
     response.statusCode = status;
     response.setHeader('content-type', contentType);
-    if (typeof body === 'string') response.end(body);
-    else await stream(body, response, left.signal);
+    if (typeof body === 'string') {
+      response.end(body);
+    } else {
+      await stream(body, response, left.signal);
+    }
   }
 
   async #upgrade(request: IncomingMessage, socket: Duplex, head: Buffer): Promise<void> {
@@ -206,7 +219,9 @@ export class KubeletServer {
     const served = await this.#authorized(request);
     const url = urlOf(request);
     const [kind = '', namespace = '', podName = '', ...rest] = segmentsOf(url);
-    if (kind !== 'exec' && kind !== 'attach' && kind !== 'portForward') throw new HttpError(404, '404 page not found');
+    if (kind !== 'exec' && kind !== 'attach' && kind !== 'portForward') {
+      throw new HttpError(404, '404 page not found');
+    }
     const { upgrade, protocol } = negotiate(request, kind);
     if (kind === 'portForward') {
       const options = this.#forwardOptions(served, namespace, podName, isPodTunnel(url));
@@ -294,8 +309,12 @@ async function stream(body: AsyncIterable<Buffer>, response: ServerResponse, lef
     await pipeline(body instanceof Readable ? body : Readable.from(body), response);
   } catch (error) {
     // A client that disconnects is not an error.
-    if (!response.writableEnded && !response.destroyed) response.end();
-    if (!left.aborted && !hasCode(error, 'ERR_STREAM_PREMATURE_CLOSE')) throw error;
+    if (!response.writableEnded && !response.destroyed) {
+      response.end();
+    }
+    if (!left.aborted && !hasCode(error, 'ERR_STREAM_PREMATURE_CLOSE')) {
+      throw error;
+    }
   }
 }
 
@@ -310,9 +329,13 @@ async function openSession(
   const found = findContainer(directory, namespace, podName, name);
   const { id } = runningContainer(found);
   const { tty, stdin } = streamsOf(query);
-  if (kind === 'attach') return runtime.attach(id, { tty: found.spec.tty === true, stdin });
+  if (kind === 'attach') {
+    return runtime.attach(id, { tty: found.spec.tty === true, stdin });
+  }
   const command = query.getAll('command');
-  if (command.length === 0) throw new HttpError(400, 'query parameter "command" is required');
+  if (command.length === 0) {
+    throw new HttpError(400, 'query parameter "command" is required');
+  }
   return runtime.openExec(id, { command, tty, stdin });
 }
 
@@ -320,17 +343,21 @@ async function openSession(
 function forwardTarget({ directory, isHollow }: ServedNode, pod: Pod, isTunnel: boolean): ForwardTarget {
   const found = directory.runtimePod(pod.metadata?.uid ?? '');
   const sandbox = found === undefined ? undefined : readySandbox(found);
-  if (sandbox === undefined)
+  if (sandbox === undefined) {
     throw new HttpError(
       400,
       `unable to forward port because pod is not running. Current status=${pod.status?.phase ?? 'Unknown'}`,
     );
-  if (isHollow)
+  }
+  if (isHollow) {
     throw new HttpError(
       400,
       `unable to forward port because pod "${pod.metadata?.name}" is simulated (its node is hollow)`,
     );
-  if (pod.spec?.hostNetwork !== true) return { addresses: sandbox.ips ?? [], pid: isTunnel ? undefined : sandbox.pid };
+  }
+  if (pod.spec?.hostNetwork !== true) {
+    return { addresses: sandbox.ips ?? [], pid: isTunnel ? undefined : sandbox.pid };
+  }
   const nodeAddresses = (pod.status?.podIPs ?? []).map(({ ip }) => ip);
   return { addresses: isTunnel ? nodeAddresses : ['127.0.0.1', '::1'], pid: undefined };
 }

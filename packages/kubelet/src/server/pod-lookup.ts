@@ -24,7 +24,9 @@ export function runningPods(pods: readonly RuntimePod[]): readonly Pod[] {
 
 export function findPod(directory: PodDirectory, namespace: string, name: string): Pod {
   const pod = directory.find(namespace, name);
-  if (pod === undefined) throw new HttpError(404, `pod "${name}" not found in namespace "${namespace}"`);
+  if (pod === undefined) {
+    throw new HttpError(404, `pod "${name}" not found in namespace "${namespace}"`);
+  }
   return pod;
 }
 
@@ -36,7 +38,9 @@ export function findContainer(
 ): FoundContainer {
   const pod = findPod(directory, namespace, podName);
   const spec = containerNamed(pod, name);
-  if (spec === undefined) throw new HttpError(404, `container not found ("${name}") in pod "${podName}"`);
+  if (spec === undefined) {
+    throw new HttpError(404, `container not found ("${name}") in pod "${podName}"`);
+  }
   const uid = pod.metadata?.uid ?? '';
   const runtime = directory.runtimePod(uid) ?? { uid, name: podName, namespace, sandboxes: [], containers: [] };
   return { pod, spec, runtime };
@@ -44,7 +48,9 @@ export function findContainer(
 
 export function runningContainer(found: FoundContainer): RuntimeContainer {
   const running = found.runtime.containers.find(({ name, phase }) => name === found.spec.name && phase === 'running');
-  if (running === undefined) throw new HttpError(404, `container not found ("${found.spec.name}")`);
+  if (running === undefined) {
+    throw new HttpError(404, `container not found ("${found.spec.name}")`);
+  }
   return running;
 }
 
@@ -67,11 +73,19 @@ export function loggedContainer(found: FoundContainer, previous: boolean): Runti
   const waits = state?.waiting !== undefined;
   // While a container waits for a restart, its last run is both the previous one and the only one with a log.
   const run = begun[previous && !waits ? 1 : 0];
-  if (run !== undefined) return run;
-  if (previous) throw new HttpError(400, `previous terminated container "${name}" in pod "${podName}" not found`);
+  if (run !== undefined) {
+    return run;
+  }
+  if (previous) {
+    throw new HttpError(400, `previous terminated container "${name}" in pod "${podName}" not found`);
+  }
   const subject = `container "${name}" in pod "${podName}"`;
-  if (state?.terminated !== undefined) throw new HttpError(400, `${subject} is terminated`);
-  if (state === undefined && isPodTerminal(found.pod)) throw new HttpError(400, `${subject} is not available`);
+  if (state?.terminated !== undefined) {
+    throw new HttpError(400, `${subject} is terminated`);
+  }
+  if (state === undefined && isPodTerminal(found.pod)) {
+    throw new HttpError(400, `${subject} is not available`);
+  }
   const reason = state?.waiting?.reason ?? 'ContainerCreating';
   const detail = pullFailures.get(reason) ?? reason;
   throw new HttpError(400, `${subject} is waiting to start: ${detail}`);

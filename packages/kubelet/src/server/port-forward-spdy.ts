@@ -37,9 +37,13 @@ function parseStreamHeaders(stream: SpdyStream): {
 } {
   const text = stream.headers.get('port') ?? '';
   const port = Number(text);
-  if (!/^\d+$/.test(text) || port < 1 || port > 65_535) throw new Error(`unable to parse "${text}" as a port`);
+  if (!/^\d+$/.test(text) || port < 1 || port > 65_535) {
+    throw new Error(`unable to parse "${text}" as a port`);
+  }
   const type = stream.headers.get('streamtype');
-  if (type !== 'error' && type !== 'data') throw new Error(`invalid stream type "${type ?? ''}"`);
+  if (type !== 'error' && type !== 'data') {
+    throw new Error(`invalid stream type "${type ?? ''}"`);
+  }
   // Old clients send no request id; their data stream is the one after the error stream, and ids are odd.
   const requestId = stream.headers.get('requestid') ?? String(type === 'error' ? stream.id : stream.id - 2);
   return { type, requestId, port };
@@ -51,7 +55,9 @@ export async function servePortForwardSpdy(transport: Duplex, options: ForwardOp
   const connection = new SpdyConnection(transport, (stream) => {
     const { type, requestId, port } = parseStreamHeaders(stream);
     const known = pairs.get(requestId);
-    if (known?.[type] !== undefined) throw new Error(`${type} stream already assigned`);
+    if (known?.[type] !== undefined) {
+      throw new Error(`${type} stream already assigned`);
+    }
     const pair: Pair = { ...known, [type]: stream };
     if (pair.error !== undefined && pair.data !== undefined) {
       pairs.delete(requestId);
@@ -60,13 +66,17 @@ export async function servePortForwardSpdy(transport: Duplex, options: ForwardOp
     }
     pairs.set(requestId, pair);
     const timeout = options.clock.setTimer(PAIR_MS_MAX, () => {
-      if (pairs.get(requestId) !== pair) return;
+      if (pairs.get(requestId) !== pair) {
+        return;
+      }
       pairs.delete(requestId);
       stream.destroy();
     });
     stream.once('close', () => {
       timeout.cancel();
-      if (pairs.get(requestId) === pair) pairs.delete(requestId);
+      if (pairs.get(requestId) === pair) {
+        pairs.delete(requestId);
+      }
     });
   });
   await connection.run();
@@ -83,8 +93,11 @@ async function forward(data: SpdyStream, errors: SpdyStream, port: number, optio
     data.end();
     // A connection that either side reset is not reported, because clients abort the whole command on any error
     // message. Only a failure to connect is.
-    if (isReset(error)) errors.end();
-    else errors.end(`error forwarding port ${port} to pod ${pod.name}, uid ${pod.uid}: ${messageOf(error)}`);
+    if (isReset(error)) {
+      errors.end();
+    } else {
+      errors.end(`error forwarding port ${port} to pod ${pod.name}, uid ${pod.uid}: ${messageOf(error)}`);
+    }
     onProblem(error);
   }
 }

@@ -28,10 +28,16 @@ const PORTS_MAX = 64;
 export function portsOf(query: URLSearchParams): readonly number[] {
   const texts = [...query.getAll('port'), ...query.getAll('ports')].flatMap((text) => text.split(','));
   const ports = texts.map(Number);
-  if (ports.length === 0) throw new HttpError(400, 'query parameter "port" is required');
+  if (ports.length === 0) {
+    throw new HttpError(400, 'query parameter "port" is required');
+  }
   const bad = ports.findIndex((port) => !Number.isInteger(port) || port < 1 || port > 65_535);
-  if (bad !== -1) throw new HttpError(400, `invalid port "${texts[bad]}"`);
-  if (ports.length > PORTS_MAX) throw new HttpError(400, `too many ports: ${ports.length}, at most ${PORTS_MAX}`);
+  if (bad !== -1) {
+    throw new HttpError(400, `invalid port "${texts[bad]}"`);
+  }
+  if (ports.length > PORTS_MAX) {
+    throw new HttpError(400, `too many ports: ${ports.length}, at most ${PORTS_MAX}`);
+  }
   return ports;
 }
 
@@ -77,8 +83,11 @@ function dialInside(pid: number, port: number): Duplex {
   child.stdin.on('error', () => undefined);
   child.on('error', (error) => outer.destroy(error));
   child.on('close', (code) => {
-    if (code === 0) inner.end();
-    else outer.destroy(new Error(Buffer.concat(stderr).toString('utf8') || `the relay ended with ${code}`));
+    if (code === 0) {
+      inner.end();
+    } else {
+      outer.destroy(new Error(Buffer.concat(stderr).toString('utf8') || `the relay ended with ${code}`));
+    }
   });
   // The client may have left by then.
   outer.on('error', () => undefined);
@@ -96,7 +105,9 @@ export async function dialPod({ addresses, pid }: ForwardTarget, port: number): 
       errors.push(error);
     }
   }
-  if (pid === undefined) throw errors[0] ?? new Error('the pod has no address');
+  if (pid === undefined) {
+    throw errors[0] ?? new Error('the pod has no address');
+  }
   return dialInside(pid, port);
 }
 
@@ -104,7 +115,9 @@ async function forwardOne(socket: ChannelSocket, index: number, port: number, op
   const data = index * 2;
   try {
     const stream = await opening;
-    for await (const chunk of stream as AsyncIterable<Buffer>) await socket.send(data, chunk);
+    for await (const chunk of stream as AsyncIterable<Buffer>) {
+      await socket.send(data, chunk);
+    }
   } catch (error) {
     const message = messageOf(error);
     await socket.send(data + 1, Buffer.from(`error forwarding port ${port} to pod: ${message}`));
@@ -122,13 +135,17 @@ export async function servePortForward(
   let order = Promise.resolve();
   const receive = (channel: number | undefined, payload: Buffer): void => {
     const stream = streams.get(channel ?? -1);
-    if (stream === undefined) return;
+    if (stream === undefined) {
+      return;
+    }
     socket.pause();
     // Writes one message at a time, in order, with backpressure.
     order = order.then(async () => {
       try {
         const open = await stream;
-        if (!open.destroyed) await new Promise<void>((resolve) => open.write(payload, () => resolve()));
+        if (!open.destroyed) {
+          await new Promise<void>((resolve) => open.write(payload, () => resolve()));
+        }
       } catch {
         // `forwardOne` has reported this on the error channel.
       } finally {
@@ -137,11 +154,12 @@ export async function servePortForward(
     });
   };
   socket.listen(receive, () => {
-    for (const opening of openings)
+    for (const opening of openings) {
       opening.then(
         (stream) => stream.destroy(),
         () => undefined,
       );
+    }
   });
   for (const [index, port] of ports.entries()) {
     const header = Buffer.from([port & 0xff, port >> 8]);

@@ -31,14 +31,18 @@ async function answerReadOnly(request: IncomingMessage, serving: Serving): Promi
   try {
     const url = urlOf(request);
     const [segment = ''] = segmentsOf(url);
-    if (!readOnlySegments.includes(segment)) throw new HttpError(404, '404 page not found');
+    if (!readOnlySegments.includes(segment)) {
+      throw new HttpError(404, '404 page not found');
+    }
     checkMethod(segment, request.method ?? 'GET');
     // Only container logs, which are not served here, would use the signal.
     const node = servedNode(serving, request.socket.localAddress ?? '');
     return await answer(url, node, serving, AbortSignal.abort(), request.headers.accept);
   } catch (error) {
     const status = statusOf(error);
-    if (status === 500) serving.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
+    if (status === 500) {
+      serving.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
+    }
     return { status, contentType: PLAIN_TEXT, body: messageOf(error) };
   }
 }

@@ -47,7 +47,9 @@ export function streamsOf(query: URLSearchParams): RemoteStreams {
 }
 
 function exitStatus(exitCode: number): Status {
-  if (exitCode === 0) return { metadata: {}, status: 'Success' };
+  if (exitCode === 0) {
+    return { metadata: {}, status: 'Success' };
+  }
   return {
     metadata: {},
     status: 'Failure',
@@ -84,7 +86,9 @@ function onResize(session: Session, payload: Buffer, onProblem: (error: unknown)
     onProblem(error);
     return;
   }
-  if (typeof size !== 'object' || size === null || !('Width' in size) || !('Height' in size)) return;
+  if (typeof size !== 'object' || size === null || !('Width' in size) || !('Height' in size)) {
+    return;
+  }
   // A process that has ended meanwhile has no window to resize.
   session.resize(Number(size.Width), Number(size.Height)).catch(onProblem);
 }
@@ -101,7 +105,9 @@ function receive(
     stdin: (chunk) => !streams.stdin || session.stdin.write(chunk),
     stdinEnd: () => session.stdin.end(),
     resize: (payload) => {
-      if (streams.tty) onResize(session, payload, onProblem);
+      if (streams.tty) {
+        onResize(session, payload, onProblem);
+      }
     },
     gone: () => {
       session.stdin.end();
@@ -116,7 +122,11 @@ async function forward(
   wanted: boolean,
   output: AsyncIterable<Buffer>,
 ): Promise<void> {
-  for await (const chunk of output) if (wanted) await client.send(stream, chunk);
+  for await (const chunk of output) {
+    if (wanted) {
+      await client.send(stream, chunk);
+    }
+  }
 }
 
 /**
@@ -139,7 +149,9 @@ export async function serveSession(
     ]);
     status = exitStatus(attached ? 0 : await session.exitCode());
   } catch (error) {
-    if (!client.open) return;
+    if (!client.open) {
+      return;
+    }
     status = internalError(`error executing command in container: ${errorText(error)}`);
   }
   await client.finish(status);

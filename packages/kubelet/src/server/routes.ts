@@ -70,7 +70,9 @@ export async function answer(
     const request = { namespace, pod, container, query: url.searchParams, nowMs: clock.now() };
     return ok(PLAIN_TEXT, await containerLogs(request, directory, runtime, signal));
   }
-  if (url.pathname === '/metrics/slis') return ok(registry.contentType, health.slis());
+  if (url.pathname === '/metrics/slis') {
+    return ok(registry.contentType, health.slis());
+  }
   if (kind === 'metrics' && names.length === 0) {
     const ofProcess = await registry.metrics();
     const ofVolumes = await stats.volumes();
@@ -80,9 +82,13 @@ export async function answer(
     const items = kind === 'pods' ? directory.list() : runningPods(await runtime.list());
     return json({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items });
   }
-  if (kind === 'configz') return json({ kubeletconfig: configuration });
+  if (kind === 'configz') {
+    return json({ kubeletconfig: configuration });
+  }
   const page = zPages?.answer(url.pathname, accept, LISTED_PATHS);
-  if (page !== undefined) return page;
+  if (page !== undefined) {
+    return page;
+  }
   if (kind === 'checkpoint') {
     const [namespace = '', pod = '', container = ''] = names;
     findContainer(directory, namespace, pod, container);
@@ -90,12 +96,16 @@ export async function answer(
     throw new HttpError(501, `checkpointing of ${namespace}/${pod}/${container} failed (${reason})`);
   }
   const measured = await stats.answer(url);
-  if (measured !== undefined) return ok(measured.contentType, measured.body);
+  if (measured !== undefined) {
+    return ok(measured.contentType, measured.body);
+  }
   if (kind === 'exec' || kind === 'attach' || kind === 'portForward') {
     throw new HttpError(400, `you must specify at least one supported protocol: ${kind} needs a WebSocket upgrade`);
   }
   const checked = await health.answer(url.pathname, url.searchParams.has('verbose'));
-  if (checked === undefined) throw new HttpError(404, '404 page not found');
+  if (checked === undefined) {
+    throw new HttpError(404, '404 page not found');
+  }
   return { status: checked.status, contentType: PLAIN_TEXT, body: checked.body };
 }
 
@@ -105,14 +115,24 @@ export const segmentsOf = ({ pathname }: URL): readonly string[] =>
 /** @throws HttpError if no node has the address */
 export function servedNode({ servedAt }: Serving, address: string): ServedNode {
   const node = servedAt(address);
-  if (node === undefined) throw new HttpError(404, `no node has the address ${address}`);
+  if (node === undefined) {
+    throw new HttpError(404, `no node has the address ${address}`);
+  }
   return node;
 }
 
 export function statusOf(error: unknown): number {
-  if (error instanceof HttpError) return error.status;
-  if (error instanceof URIError) return 400;
-  if (!(error instanceof RuntimeError)) return 500;
-  if (error.failure === 'not-found') return 404;
+  if (error instanceof HttpError) {
+    return error.status;
+  }
+  if (error instanceof URIError) {
+    return 400;
+  }
+  if (!(error instanceof RuntimeError)) {
+    return 500;
+  }
+  if (error.failure === 'not-found') {
+    return 404;
+  }
   return error.failure === 'refused' ? 400 : 500;
 }

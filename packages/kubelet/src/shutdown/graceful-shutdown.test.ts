@@ -15,7 +15,9 @@ import type { ShutdownInhibitor } from './graceful-shutdown.ts';
 
 const running: TestKubelet[] = [];
 afterEach(async () => {
-  for (const kubelet of running.splice(0)) await kubelet[Symbol.asyncDispose]();
+  for (const kubelet of running.splice(0)) {
+    await kubelet[Symbol.asyncDispose]();
+  }
 });
 
 /** A fake inhibitor: the test triggers the shutdown, and it records the locks. */
@@ -50,8 +52,11 @@ it('terminates pods before a shutdown, critical ones last, and admits no others'
   const order: string[] = [];
   inhibitor.say(true);
   await until('both have ended', () => {
-    for (const name of ['ordinary', 'critical'])
-      if (statusOf(api, name).phase === 'Failed' && !order.includes(name)) order.push(name);
+    for (const name of ['ordinary', 'critical']) {
+      if (statusOf(api, name).phase === 'Failed' && !order.includes(name)) {
+        order.push(name);
+      }
+    }
     return order.length === 2;
   });
   expect(order).toEqual(['ordinary', 'critical']);

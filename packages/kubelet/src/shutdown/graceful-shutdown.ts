@@ -62,22 +62,29 @@ export class GracefulShutdown {
         const onChange = (isShuttingDown: boolean): void => {
           this.#changed(isShuttingDown, held, signal);
           // The shutdown was cancelled after the lock was released, so a new one is needed.
-          if (!isShuttingDown) round.abort();
+          if (!isShuttingDown) {
+            round.abort();
+          }
         };
         await inhibitor.follow(onChange, AbortSignal.any([signal, round.signal]));
       } catch (error) {
-        if (!hasWarned)
+        if (!hasWarned) {
           logger.warn({ err: error }, 'cannot take the inhibitor lock: a shutdown will not wait for pods');
+        }
         hasWarned = true;
       }
       // During a shutdown the lock is released once the pods have terminated.
-      if (!this.isShuttingDown) release?.();
+      if (!this.isShuttingDown) {
+        release?.();
+      }
     } while (await pause(clock, RETRY_MS, signal));
   }
 
   #changed(isShuttingDown: boolean, release: () => void, signal: AbortSignal): void {
     const { logger, onChange } = this.#options;
-    if (isShuttingDown === this.isShuttingDown) return;
+    if (isShuttingDown === this.isShuttingDown) {
+      return;
+    }
     if (!isShuttingDown) {
       this.#ending?.abort();
       this.#ending = undefined;
@@ -99,9 +106,13 @@ export class GracefulShutdown {
     for (const wave of shutdownWaves(workers.active(), grace)) {
       const untilMs = clock.monotonicMs() + wave.graceMs;
       const uids = wave.pods.map(({ metadata }) => metadata.uid);
-      for (const uid of uids) workers.evict(uid, termination, wave.graceMs);
+      for (const uid of uids) {
+        workers.evict(uid, termination, wave.graceMs);
+      }
       while (!uids.every((uid) => workers.isOver(uid)) && clock.monotonicMs() < untilMs) {
-        if (!(await pause(clock, POLL_MS, signal))) return;
+        if (!(await pause(clock, POLL_MS, signal))) {
+          return;
+        }
       }
     }
   }

@@ -41,15 +41,21 @@ export class Logind implements ShutdownInhibitor {
     child.on('error', () => undefined);
     for await (const line of createInterface({ input: child.stdout })) {
       const isShuttingDown = parseShutdownSignal(line);
-      if (isShuttingDown !== undefined) onChange(isShuttingDown);
+      if (isShuttingDown !== undefined) {
+        onChange(isShuttingDown);
+      }
     }
-    if (!signal.aborted) throw new Error('busctl stopped monitoring for a node shutdown');
+    if (!signal.aborted) {
+      throw new Error('busctl stopped monitoring for a node shutdown');
+    }
   }
 
   /** Raises logind's maximum delay, which is five seconds by default. */
   async #raiseDelayLimit(graceMs: number): Promise<void> {
     const allowed = await this.#run('busctl', ['--system', 'get-property', ...manager, 'InhibitDelayMaxUSec']);
-    if (Number(allowed.split(' ')[1]) >= graceMs * 1000) return;
+    if (Number(allowed.split(' ')[1]) >= graceMs * 1000) {
+      return;
+    }
     await makeFolders(dirname(this.#settingsFile));
     const seconds = Math.ceil(graceMs / 1000);
     await writeAtomically(

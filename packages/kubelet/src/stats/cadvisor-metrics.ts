@@ -100,7 +100,9 @@ function groupsOf(node: MeasuredNode, directory: PodDirectory): readonly Group[]
           limits: container.cgroup,
         };
       });
-      if (total === undefined) return inside;
+      if (total === undefined) {
+        return inside;
+      }
       const startedAtMs = Math.min(...inside.map((item) => item.startedAtMs));
       const limits = sandboxOf(pod, directory)?.cgroup;
       return [

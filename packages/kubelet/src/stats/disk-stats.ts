@@ -28,7 +28,9 @@ async function diskParts(measured: MeasuredPod, disks: NodeDisks, system: FileSy
     found.volumes.map(async ({ name, path, use, system: ofVolume }) => {
       // The volume may have been removed meanwhile.
       const own = ofVolume ?? (await fileSystemOf(path).catch(unlessSystemError));
-      if (own === undefined) return [];
+      if (own === undefined) {
+        return [];
+      }
       const volume = measured.pod.spec?.volumes?.find((item) => item.name === name);
       const claim = volume && claimNameOf(measured.pod, volume);
       const reference = { name: claim, namespace: measured.pod.metadata.namespace };

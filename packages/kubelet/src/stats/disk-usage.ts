@@ -52,12 +52,16 @@ export class DiskUsage {
   #cached(key: string, measure: () => Promise<DiskUse>): Promise<DiskUse> {
     const atMs = this.#clock.now();
     const known = this.#cache.get(key);
-    if (known !== undefined && atMs - known.atMs < CACHE_MS) return known.use;
+    if (known !== undefined && atMs - known.atMs < CACHE_MS) {
+      return known.use;
+    }
     const use = this.#walks.run(measure);
     this.#cache.delete(key);
     this.#cache.set(key, { atMs, use });
     for (const [oldest, result] of this.#cache) {
-      if (this.#cache.size <= CACHE_ENTRIES_MAX && atMs - result.atMs < CACHE_MS) break;
+      if (this.#cache.size <= CACHE_ENTRIES_MAX && atMs - result.atMs < CACHE_MS) {
+        break;
+      }
       this.#cache.delete(oldest);
     }
     return use;
@@ -78,7 +82,9 @@ export async function fileSystemOf(path: string): Promise<FileSystem> {
 
 async function walk(path: string): Promise<DiskUse> {
   const top = await lstat(path).catch(unlessSystemError);
-  if (top === undefined) return { bytes: 0, inodes: 0 };
+  if (top === undefined) {
+    return { bytes: 0, inodes: 0 };
+  }
   let bytes = top.blocks * BYTES_PER_BLOCK;
   let inodes = 1;
   const folders = top.isDirectory() ? [path] : [];
@@ -88,10 +94,14 @@ async function walk(path: string): Promise<DiskUse> {
       for await (const entry of await opendir(folder)) {
         const child = join(folder, entry.name);
         const stats = await lstat(child).catch(unlessSystemError);
-        if (stats === undefined || stats.dev !== top.dev) continue;
+        if (stats === undefined || stats.dev !== top.dev) {
+          continue;
+        }
         bytes += stats.blocks * BYTES_PER_BLOCK;
         inodes++;
-        if (stats.isDirectory()) folders.push(child);
+        if (stats.isDirectory()) {
+          folders.push(child);
+        }
       }
     } catch (error) {
       unlessSystemError(error);

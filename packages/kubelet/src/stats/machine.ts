@@ -31,7 +31,9 @@ export function linuxMachine(clock: Clock): Machine {
   return {
     total() {
       const root = groups.root(clock.now());
-      if (root !== undefined) return root;
+      if (root !== undefined) {
+        return root;
+      }
       const stat = readFileSync('/proc/stat', 'utf8');
       const memory = readFileSync('/proc/meminfo', 'utf8');
       const load = readFileSync('/proc/loadavg', 'utf8');

@@ -97,7 +97,9 @@ export class NodeMeter {
     const found = directory.runtimePod(uid);
     const containers = (found?.containers ?? []).flatMap((container) => {
       const usage = container.phase === 'running' ? runtime.usage(container.id) : undefined;
-      if (usage === undefined) return [];
+      if (usage === undefined) {
+        return [];
+      }
       return [{ container, ...this.#measured(container.id, usage, container.startedAtMs ?? container.createdAtMs) }];
     });
     const sandbox = found === undefined ? undefined : readySandbox(found);

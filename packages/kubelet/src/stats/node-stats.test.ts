@@ -85,8 +85,12 @@ const machine: Machine = {
 
 /** In the place of `stat` and `du`, which volume-meter.host.test.ts runs. */
 const runCommand: RunCommand = async (program, args) => {
-  if (args.includes('/not/there')) throw new CommandError(`${program} failed`);
-  if (program === 'stat') return '4096 100 50 30 20\n';
+  if (args.includes('/not/there')) {
+    throw new CommandError(`${program} failed`);
+  }
+  if (program === 'stat') {
+    return '4096 100 50 30 20\n';
+  }
   return `${args.includes('--inodes') ? 12 : 8192}\t${volumePath}\n`;
 };
 

@@ -67,8 +67,12 @@ export function nodeStats(options: NodeStatsOptions): NodeStats {
           cadvisorMetrics(node, directory, cpuMillis / 1000, place?.machine.disks() ?? []),
         );
       }
-      if (pathname === '/metrics/probes') return asText(probes());
-      if (pathname !== '/stats/summary') return undefined;
+      if (pathname === '/metrics/probes') {
+        return asText(probes());
+      }
+      if (pathname !== '/stats/summary') {
+        return undefined;
+      }
       const node = meter.measure();
       const isShort = searchParams.get('only_cpu_and_memory') === 'true' || disks === undefined;
       const summary = isShort ? cpuAndMemorySummary(node) : await disks.summary(node);

@@ -51,7 +51,9 @@ function sumUsage(uses: readonly DiskUse[]): DiskUse {
 async function containerDisks({ container }: MeasuredContainer, disks: NodeDisks): Promise<ContainerDisks> {
   const { writableLayer, log } = disks.runtime.disk(container.id);
   const layerUse = async (): Promise<DiskUse> => {
-    if (writableLayer === undefined) return zeroUsage;
+    if (writableLayer === undefined) {
+      return zeroUsage;
+    }
     return typeof writableLayer === 'string'
       ? disks.usage.use(writableLayer)
       : disks.usage.measured(container.id, writableLayer);

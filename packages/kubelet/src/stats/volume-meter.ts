@@ -37,7 +37,11 @@ export class VolumeMeter {
    */
   measure(path: string): Promise<VolumeStats | undefined> {
     const atMs = this.#clock.now();
-    for (const [known, entry] of this.#cache) if (atMs - entry.atMs >= CACHE_MS) this.#cache.delete(known);
+    for (const [known, entry] of this.#cache) {
+      if (atMs - entry.atMs >= CACHE_MS) {
+        this.#cache.delete(known);
+      }
+    }
     const entry = this.#cache.get(path) ?? { atMs, stats: this.#read(path) };
     this.#cache.set(path, entry);
     return entry.stats;
@@ -55,7 +59,9 @@ export class VolumeMeter {
       }));
       return { use, system };
     } catch (error) {
-      if (error instanceof CommandError) return undefined;
+      if (error instanceof CommandError) {
+        return undefined;
+      }
       throw error;
     }
   }
@@ -67,7 +73,9 @@ export class VolumeMeter {
     } catch (error) {
       // du fails for files that were removed meanwhile, but still prints the sum of the others.
       const sum = error instanceof CommandError && !error.timedOut ? Number.parseInt(error.output, 10) : Number.NaN;
-      if (Number.isNaN(sum)) throw error;
+      if (Number.isNaN(sum)) {
+        throw error;
+      }
       return sum;
     }
   }

@@ -24,9 +24,13 @@ async function measureClaims(pod: BoundPod, disks: NodeDisks): Promise<readonly 
     (pod.spec?.volumes ?? []).map(async (volume) => {
       const claim = claimNameOf(pod, volume);
       const place = persistent.get(volume.name);
-      if (claim === undefined || place?.kind !== 'files') return [];
+      if (claim === undefined || place?.kind !== 'files') {
+        return [];
+      }
       const stats = await unlessSlow(disks.volumes.measure(place.path), disks.clock);
-      if (stats === undefined) return [];
+      if (stats === undefined) {
+        return [];
+      }
       const labels = { namespace: pod.metadata.namespace, persistentvolumeclaim: claim };
       return [{ labels, ...stats }];
     }),

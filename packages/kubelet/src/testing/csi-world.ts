@@ -84,7 +84,9 @@ export class CsiWorld {
 
   deletePod(uid: string): void {
     const worker = this.pods.get(uid);
-    if (worker !== undefined) Object.assign(worker, { isDeleted: true, path: undefined });
+    if (worker !== undefined) {
+      Object.assign(worker, { isDeleted: true, path: undefined });
+    }
   }
 
   runs(uid: string): boolean {
@@ -112,16 +114,22 @@ export class CsiWorld {
   async run(ms: number): Promise<void> {
     for (let passedMs = 0; passedMs < ms; passedMs += TICK_MS) {
       const scope = this.#scope ?? (await this.#start());
-      for (const [uid, worker] of this.pods) scope.run('sync a pod', () => this.#sync(uid, worker));
+      for (const [uid, worker] of this.pods) {
+        scope.run('sync a pod', () => this.#sync(uid, worker));
+      }
       await this.clock.advance(TICK_MS);
-      if (this.controllerRuns) this.#attachAndDetach();
+      if (this.controllerRuns) {
+        this.#attachAndDetach();
+      }
     }
   }
 
   async until(what: string, holds: () => boolean): Promise<void> {
     const endMs = this.clock.now() + WAIT_MS_MAX;
     while (!holds()) {
-      if (this.clock.now() > endMs) throw new Error(`Timed out waiting until ${what}; kill at step ${this.killAtStep}`);
+      if (this.clock.now() > endMs) {
+        throw new Error(`Timed out waiting until ${what}; kill at step ${this.killAtStep}`);
+      }
       await this.run(TICK_MS);
     }
   }
@@ -150,9 +158,11 @@ export class CsiWorld {
       const isNeeded = [...this.pods.values()].some(
         ({ request, isDeleted }) => request.source.handle === handle && !isDeleted,
       );
-      if (disk.attachment === 'detaching') disk.attachment = 'none';
-      else if (isNeeded) disk.attachment = 'attached';
-      else if (disk.attachment === 'attached' && !this.inUse.includes(nameOf(handle))) {
+      if (disk.attachment === 'detaching') {
+        disk.attachment = 'none';
+      } else if (isNeeded) {
+        disk.attachment = 'attached';
+      } else if (disk.attachment === 'attached' && !this.inUse.includes(nameOf(handle))) {
         this.#require(!disk.isStaged && disk.targets.size === 0, 'detached while mounted');
         disk.attachment = 'detaching';
       }
@@ -161,12 +171,18 @@ export class CsiWorld {
   }
 
   #require(holds: boolean, violation: string): void {
-    if (!holds) this.violations.push(violation);
+    if (!holds) {
+      this.violations.push(violation);
+    }
   }
 
   async #step(scope: Scope): Promise<void> {
-    if (scope === this.#scope && ++this.steps === this.killAtStep) this.kill();
-    if (scope !== this.#scope) await Promise.withResolvers().promise;
+    if (scope === this.#scope && ++this.steps === this.killAtStep) {
+      this.kill();
+    }
+    if (scope !== this.#scope) {
+      await Promise.withResolvers().promise;
+    }
   }
 
   async #between(scope: Scope, effect: () => unknown): Promise<void> {
@@ -184,7 +200,9 @@ export class CsiWorld {
       updateLimit: async () => this.limitUpdates++,
     };
     const report = () => {
-      if (this.acceptsStatus) this.inUse = this.volumes.inUse;
+      if (this.acceptsStatus) {
+        this.inUse = this.volumes.inUse;
+      }
     };
     const disk: CsiDisk = {
       records: async () => [...this.records.values()],
@@ -249,7 +267,9 @@ export class CsiWorld {
     const call = async (name: Call, request: { readonly volumeId: string }, effect?: (disk: Disk) => void) => {
       await this.#step(scope);
       const own = { name, handle: request.volumeId };
-      if (name !== 'capabilities') this.calls.push(name);
+      if (name !== 'capabilities') {
+        this.calls.push(name);
+      }
       this.lastRequests[name] = request;
       for (const other of running) {
         const mayOverlap = other.name === name && (name === 'unpublish' || name === 'capabilities');
@@ -257,11 +277,17 @@ export class CsiWorld {
       }
       running.add(own);
       const fault = this.fault(name, own.handle);
-      if (fault === undefined || fault.hasEffect) effect?.(this.disk(own.handle));
+      if (fault === undefined || fault.hasEffect) {
+        effect?.(this.disk(own.handle));
+      }
       await this.#step(scope);
-      if (fault?.afterMs !== undefined) await pause(this.clock, fault.afterMs, scope.signal);
+      if (fault?.afterMs !== undefined) {
+        await pause(this.clock, fault.afterMs, scope.signal);
+      }
       running.delete(own);
-      if (fault !== undefined) throw new RpcError(fault.code, `${name} failed`);
+      if (fault !== undefined) {
+        throw new RpcError(fault.code, `${name} failed`);
+      }
     };
     const requireAttached = (handle: string) => {
       const isSafe = this.disk(handle).attachment === 'attached' && this.inUse.includes(nameOf(handle));

@@ -21,14 +21,18 @@ export const onDocker = suiteSocket === undefined;
 
 /** Gives containerd an image that a test has made in Docker. */
 export async function shareImage(image: string, socket = suiteSocket): Promise<void> {
-  if (socket === undefined) return;
+  if (socket === undefined) {
+    return;
+  }
   const script = 'ctr="ctr -a $1 -n k8s.io images"; $ctr list -q | grep -qF "$0" || docker save "$0" | $ctr import -';
   await runCommand('sh', ['-c', script, image, socket], { timeoutMs: 120_000 });
 }
 
 async function makeBusybox(): Promise<void> {
   const docker = new Docker();
-  if ((await docker.listImages({ filters: { reference: [busybox] } })).length > 0) return;
+  if ((await docker.listImages({ filters: { reference: [busybox] } })).length > 0) {
+    return;
+  }
   // Checked before the pipe, which would hide a missing file by producing an empty image.
   const archive = 'set -e; path=$(command -v busybox); tar -C "$(dirname "$path")" -ch busybox';
   const change = '--change \'ENTRYPOINT ["/busybox"]\'';
@@ -82,8 +86,9 @@ export class DockerNode {
       clock: systemClock,
       logger: options.logger ?? silentLogger,
     };
-    if (socket === undefined)
+    if (socket === undefined) {
       return new DockerNode(await connectDocker({ ...common, endpoint: await engineEndpoint() }));
+    }
     const ofCri = {
       endpoint: `unix://${socket}`,
       requestMs: 120_000,
@@ -110,12 +115,18 @@ export class DockerNode {
 
   /** Removes whatever a test left behind. */
   async cleanUp(): Promise<void> {
-    for (const test of this.#started) await test.stop();
+    for (const test of this.#started) {
+      await test.stop();
+    }
     for (const pod of await this.runtime.list()) {
-      for (const { id } of [...pod.containers, ...pod.sandboxes]) await this.runtime.remove(id);
+      for (const { id } of [...pod.containers, ...pod.sandboxes]) {
+        await this.runtime.remove(id);
+      }
     }
     for (const { api } of this.#started) {
-      for (const { metadata } of api.list('pods')) await this.runtime.releaseImages(metadata.uid ?? '');
+      for (const { metadata } of api.list('pods')) {
+        await this.runtime.releaseImages(metadata.uid ?? '');
+      }
     }
     for (const test of this.#started.splice(0)) {
       await unmountBelow(runCommand, test.rootDirectory);
@@ -129,24 +140,31 @@ export class DockerNode {
     const options = { follow: false, timestamps: false, tailLines: undefined, sinceMs: undefined };
     const chunks: string[] = [];
     if (container !== undefined) {
-      for await (const chunk of await this.runtime.logs(container.id, options, new AbortController().signal))
+      for await (const chunk of await this.runtime.logs(container.id, options, new AbortController().signal)) {
         chunks.push(String(chunk));
+      }
     }
-    if (chunks.join('').includes(last) || tries === 0) return chunks.join('');
+    if (chunks.join('').includes(last) || tries === 0) {
+      return chunks.join('');
+    }
     await systemClock.sleep(50);
     return this.log({ api }, name, last, tries - 1);
   }
 
   /** Deletes all pods and checks that nothing of them is left on this machine. */
   async end({ api }: Pick<TestKubelet, 'api'>): Promise<void> {
-    for (const pod of api.list('pods')) api.delete('pods', 'default', pod.metadata.name, 1);
+    for (const pod of api.list('pods')) {
+      api.delete('pods', 'default', pod.metadata.name, 1);
+    }
     await until('all pods are gone', () => api.list('pods').length === 0, 15_000);
     // A pod's object is deleted as soon as it cannot run any more; its containers follow.
     const left = async () => [
       ...(await this.runtime.list()),
       ...((await runCommand('ip', ['-o', 'link'])).match(/\bwh[0-9a-f]{11}/g) ?? []),
     ];
-    for (let tries = 0; tries < 100 && (await left()).length > 0; tries++) await systemClock.sleep(50);
+    for (let tries = 0; tries < 100 && (await left()).length > 0; tries++) {
+      await systemClock.sleep(50);
+    }
     expect(await left()).toEqual([]);
   }
 }

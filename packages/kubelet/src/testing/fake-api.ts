@@ -22,22 +22,29 @@ function isObject(value: unknown): value is Json {
 
 /** Merge patch, with the lists that the kubelet merges by key: conditions and addresses. */
 function merge(target: unknown, patch: unknown): unknown {
-  if (!isObject(patch)) return patch;
+  if (!isObject(patch)) {
+    return patch;
+  }
   const result: Json = isObject(target) ? { ...target } : {};
   for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete result[key];
-    else if ((key === 'conditions' || key === 'addresses') && Array.isArray(value) && Array.isArray(result[key])) {
+    if (value === null) {
+      delete result[key];
+    } else if ((key === 'conditions' || key === 'addresses') && Array.isArray(value) && Array.isArray(result[key])) {
       result[key] = mergeByType(result[key], value);
     } else if ((key === 'podIPs' || key === 'hostIPs') && Array.isArray(value)) {
       result[key] = value.filter((one: unknown) => !(isObject(one) && one['$patch'] === 'delete'));
-    } else result[key] = merge(result[key], value);
+    } else {
+      result[key] = merge(result[key], value);
+    }
   }
   return result;
 }
 
 function mergeByType(old: readonly unknown[], patch: readonly unknown[]): unknown[] {
   const isDirective = (one: unknown) => isObject(one) && one['$patch'] === 'replace';
-  if (patch.some(isDirective)) return patch.filter((one) => !isDirective(one));
+  if (patch.some(isDirective)) {
+    return patch.filter((one) => !isDirective(one));
+  }
   const typeOf = (value: unknown) => (isObject(value) ? value['type'] : undefined);
   const merged = old.map((one) => {
     const change = patch.find((other) => typeOf(other) === typeOf(one));
@@ -85,7 +92,9 @@ export class FakeApi implements Transport {
   delete(collection: string, namespace: string, name: string, graceSeconds?: number): Stored | undefined {
     const key = `${collection}/${namespace}/${name}`;
     const object = this.#objects.get(key);
-    if (object === undefined) return undefined;
+    if (object === undefined) {
+      return undefined;
+    }
     const spec = isObject(object['spec']) ? object['spec'] : {};
     const grace = graceSeconds ?? Number(spec['terminationGracePeriodSeconds'] ?? 30);
     if (collection === 'pods' && grace > 0) {
@@ -105,37 +114,52 @@ export class FakeApi implements Transport {
 
   #publish(collection: string, type: string, object: Stored): void {
     for (const watcher of this.#watchers) {
-      if (watcher.collection === collection && watcher.matches(object))
+      if (watcher.collection === collection && watcher.matches(object)) {
         watcher.push(`${JSON.stringify({ type, object })}\n`);
+      }
     }
   }
 
   async request(request: ApiRequest): Promise<ApiResponse> {
-    if (this.away) throw new Error('connect ECONNREFUSED');
+    if (this.away) {
+      throw new Error('connect ECONNREFUSED');
+    }
     const url = new URL(request.path, 'http://api');
     const [, namespace = '', collection = '', name, subresource] = pathPattern.exec(url.pathname) ?? [];
     this.requests.push(`${request.method} ${url.pathname}`);
     const actor = request.headers?.['impersonate-user'];
-    if (actor !== undefined) this.actors.add(`${actor} ${request.method} ${url.pathname}`);
+    if (actor !== undefined) {
+      this.actors.add(`${actor} ${request.method} ${url.pathname}`);
+    }
     const body: unknown = request.body === undefined ? {} : JSON.parse(String(request.body));
-    if (url.searchParams.get('watch') === 'true') return this.#watch(collection, url, request.signal);
+    if (url.searchParams.get('watch') === 'true') {
+      return this.#watch(collection, url, request.signal);
+    }
     if (subresource === 'token') {
       const expirationTimestamp = rfc3339(systemClock.now() + 3_600_000);
       return answer({ ...(body as Json), status: { token: `token-${name}`, expirationTimestamp } });
     }
-    if (request.method === 'POST') return this.#create(collection, namespace, body as Stored);
+    if (request.method === 'POST') {
+      return this.#create(collection, namespace, body as Stored);
+    }
     if (name === undefined) {
       const items = this.list(collection).filter(selector(url));
       return answer({ kind: 'List', apiVersion: 'v1', metadata: { resourceVersion: String(this.#revision) }, items });
     }
     const object = this.get(collection, namespace, name);
-    if (object === undefined) return failure(404, 'NotFound', `${collection} "${name}" not found`);
-    if (request.method === 'GET') return answer(object);
+    if (object === undefined) {
+      return failure(404, 'NotFound', `${collection} "${name}" not found`);
+    }
+    if (request.method === 'GET') {
+      return answer(object);
+    }
     if (request.method === 'DELETE') {
       const options = body as { gracePeriodSeconds?: number };
       return answer(this.delete(collection, namespace, name, options.gracePeriodSeconds));
     }
-    if (request.method === 'PUT') return answer(this.put(collection, body as Stored));
+    if (request.method === 'PUT') {
+      return answer(this.put(collection, body as Stored));
+    }
     const merged = merge(object, body) as Stored;
     // A patch that changes nothing is no write.
     return answer(jsonEqual(merged, object) ? object : this.put(collection, merged));
@@ -173,7 +197,9 @@ export class FakeApi implements Transport {
     async function* body(): AsyncGenerator<Uint8Array> {
       try {
         while (signal?.aborted !== true) {
-          for (const line of lines.splice(0)) yield Buffer.from(line);
+          for (const line of lines.splice(0)) {
+            yield Buffer.from(line);
+          }
           await wake.promise;
           wake = Promise.withResolvers<void>();
         }
@@ -187,7 +213,9 @@ export class FakeApi implements Transport {
 
 function selector(url: URL): (object: Stored) => boolean {
   const wanted = /^spec\.nodeName=(.*)$/.exec(url.searchParams.get('fieldSelector') ?? '')?.[1];
-  if (wanted === undefined) return () => true;
+  if (wanted === undefined) {
+    return () => true;
+  }
   return (object) => isObject(object['spec']) && object['spec']['nodeName'] === wanted;
 }
 

@@ -17,7 +17,9 @@ export interface RuntimeCase {
 }
 
 function expectThat(holds: boolean, what: string): asserts holds {
-  if (!holds) throw new Error(`Expected that ${what}`);
+  if (!holds) {
+    throw new Error(`Expected that ${what}`);
+  }
 }
 
 function identityOf(context: CaseContext): PodIdentity {
@@ -102,7 +104,9 @@ async function startPod(
 
 async function removeAll(context: CaseContext, pod: PodIdentity): Promise<void> {
   const { containers, sandboxes } = await context.runtime.pod(pod);
-  for (const { id } of [...containers, ...sandboxes]) await context.runtime.remove(id);
+  for (const { id } of [...containers, ...sandboxes]) {
+    await context.runtime.remove(id);
+  }
 }
 
 export const runtimeCases: readonly RuntimeCase[] = [
@@ -170,7 +174,9 @@ export const runtimeCases: readonly RuntimeCase[] = [
       const { sandbox } = await startPod(context, pod);
       await context.runtime.stopSandbox(sandbox);
       const isReady = async () => (await context.runtime.pod(pod)).sandboxes[0]?.ready;
-      for (let tries = 0; tries < 50 && (await isReady()) === true; tries++) await context.sleep(20);
+      for (let tries = 0; tries < 50 && (await isReady()) === true; tries++) {
+        await context.sleep(20);
+      }
       expectThat((await isReady()) === false, 'the sandbox is listed but not ready');
       await removeAll(context, pod);
       const left = await context.runtime.pod(pod);
@@ -201,13 +207,17 @@ export const runtimeCases: readonly RuntimeCase[] = [
       const hints: RuntimeHint[] = [];
       const controller = new AbortController();
       const watching = context.runtime.watch((hint) => hints.push(hint), controller.signal);
-      for (let tries = 0; tries < 50 && hints.length === 0; tries++) await context.sleep(20);
+      for (let tries = 0; tries < 50 && hints.length === 0; tries++) {
+        await context.sleep(20);
+      }
       const { container } = await startPod(context, pod);
       await context.runtime.stopContainer(container, 0);
       await removeAll(context, pod);
       const seen = () =>
         hints.flatMap((hint) => (hint.kind === 'container' && hint.id === container ? [hint.action] : []));
-      for (let tries = 0; tries < 50 && !seen().includes('destroy'); tries++) await context.sleep(20);
+      for (let tries = 0; tries < 50 && !seen().includes('destroy'); tries++) {
+        await context.sleep(20);
+      }
       controller.abort();
       await watching;
       expectThat(hints[0]?.kind === 'resync', 'a watch begins with a resync');

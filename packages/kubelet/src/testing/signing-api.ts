@@ -20,7 +20,9 @@ export class SigningApi implements Transport {
   }
 
   async request(request: ApiRequest): Promise<ApiResponse> {
-    if (this.decision === 'refuse') return answer(unauthorized().status, 401);
+    if (this.decision === 'refuse') {
+      return answer(unauthorized().status, 401);
+    }
     if (request.method === 'POST') {
       const created: CertificateSigningRequest = JSON.parse(String(request.body));
       this.requests.push({ ...created, metadata: { name: `csr-${this.requests.length}` } });
@@ -34,7 +36,9 @@ export class SigningApi implements Transport {
   async close(): Promise<void> {}
 
   async #decide(request: CertificateSigningRequest | undefined): Promise<CertificateSigningRequest['status']> {
-    if (this.decision === 'wait' || request === undefined) return {};
+    if (this.decision === 'wait' || request === undefined) {
+      return {};
+    }
     if (this.decision === 'deny') {
       return { conditions: [{ type: 'Denied', status: 'True', reason: 'Unknown', message: 'nobody knows it' }] };
     }

@@ -45,7 +45,9 @@ export class SpdyTestClient {
 
   received(id: number): Promise<Received> {
     const stream = this.#received.get(id);
-    if (stream === undefined) throw new Error(`stream ${id} was never opened`);
+    if (stream === undefined) {
+      throw new Error(`stream ${id} was never opened`);
+    }
     return stream.done.promise;
   }
 
@@ -57,12 +59,22 @@ export class SpdyTestClient {
     const reader = new FrameReader();
     for await (const chunk of this.#transport as AsyncIterable<Buffer>) {
       for (const frame of reader.push(chunk)) {
-        if (frame.kind === 'ping') this.pings += 1;
-        if (frame.kind === 'headers') await this.#headersIn.read(frame.headers);
-        if (frame.kind === 'reset') this.#settle(frame.streamId, true);
-        if (frame.kind !== 'data') continue;
+        if (frame.kind === 'ping') {
+          this.pings += 1;
+        }
+        if (frame.kind === 'headers') {
+          await this.#headersIn.read(frame.headers);
+        }
+        if (frame.kind === 'reset') {
+          this.#settle(frame.streamId, true);
+        }
+        if (frame.kind !== 'data') {
+          continue;
+        }
         this.#received.get(frame.streamId)?.parts.push(frame.payload);
-        if (frame.fin) this.#settle(frame.streamId, false);
+        if (frame.fin) {
+          this.#settle(frame.streamId, false);
+        }
       }
     }
   }
@@ -94,9 +106,13 @@ export function webSocketMessages(socket: Duplex): Duplex {
     for (;;) {
       const short = (held[1] ?? 0) & 0x7f;
       const start = short === 126 ? 4 : 2;
-      if (held.length < start) return;
+      if (held.length < start) {
+        return;
+      }
       const end = start + (short === 126 ? held.readUInt16BE(2) : short);
-      if (held.length < end) return;
+      if (held.length < end) {
+        return;
+      }
       messages.push(held.subarray(start, end));
       held = held.subarray(end);
     }

@@ -128,7 +128,9 @@ export async function startTestKubelet(options: TestKubeletOptions): Promise<Tes
     stop: () => scope.close(),
     [Symbol.asyncDispose]: async () => {
       await scope.close();
-      if (options.rootDirectory === undefined) await rm(rootDirectory, { recursive: true, force: true });
+      if (options.rootDirectory === undefined) {
+        await rm(rootDirectory, { recursive: true, force: true });
+      }
     },
   };
 }
@@ -197,7 +199,9 @@ export function isReady(api: FakeApi, name: string): boolean {
 export async function until(what: string, holds: () => unknown, timeoutMs = 60_000): Promise<void> {
   const endsAtMs = systemClock.monotonicMs() + timeoutMs;
   while (!holds()) {
-    if (systemClock.monotonicMs() > endsAtMs) throw new Error(`timed out waiting until ${what}`);
+    if (systemClock.monotonicMs() > endsAtMs) {
+      throw new Error(`timed out waiting until ${what}`);
+    }
     await systemClock.sleep(10);
   }
 }

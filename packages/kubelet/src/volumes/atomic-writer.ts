@@ -25,7 +25,9 @@ export interface AtomicWriteOptions {
 /** With a group the directory gets the setgid bit, so symlinks created in it get the group too. */
 async function makeFolder(path: string, mode: number, group: number | undefined): Promise<void> {
   await makeFolders(path);
-  if (group !== undefined) await chown(path, 0, group);
+  if (group !== undefined) {
+    await chown(path, 0, group);
+  }
   await chmod(path, group === undefined ? mode : mode | 0o2000);
 }
 
@@ -33,14 +35,20 @@ async function writeVersion(root: string, payload: Payload, group: number | unde
   const folders = new Set([root]);
   for (const path of payload.keys()) {
     const names = path.split('/');
-    for (let depth = 1; depth < names.length; depth++) folders.add(join(root, ...names.slice(0, depth)));
+    for (let depth = 1; depth < names.length; depth++) {
+      folders.add(join(root, ...names.slice(0, depth)));
+    }
   }
-  for (const folder of folders) await makeFolder(folder, 0o755, group);
+  for (const folder of folders) {
+    await makeFolder(folder, 0o755, group);
+  }
   for (const [path, file] of payload) {
     const target = join(root, path);
     await writeFile(target, file.content);
     const { user = 0 } = file;
-    if (group !== undefined || user !== 0) await chown(target, user, group ?? 0);
+    if (group !== undefined || user !== 0) {
+      await chown(target, user, group ?? 0);
+    }
     // After chown, which clears set-ID bits, and regardless of the umask.
     await chmod(target, file.mode);
   }
@@ -75,14 +83,22 @@ export async function syncLinks(directory: string, payload: Payload): Promise<vo
   const names = new Set([...payload.keys()].map((path) => path.split('/')[0] ?? path));
   for (const name of names) {
     const link = join(directory, name);
-    if (!(await lstat(link).catch(unlessMissing))) await symlink(join(DATA_LINK, name), link);
+    if (!(await lstat(link).catch(unlessMissing))) {
+      await symlink(join(DATA_LINK, name), link);
+    }
   }
   for (const entry of await readdir(directory, { withFileTypes: true })) {
     const { name } = entry;
-    if (name === DATA_LINK || name === version || names.has(name)) continue;
-    if (name.startsWith('..')) await rm(join(directory, name), { recursive: true, force: true });
+    if (name === DATA_LINK || name === version || names.has(name)) {
+      continue;
+    }
+    if (name.startsWith('..')) {
+      await rm(join(directory, name), { recursive: true, force: true });
+    }
     // An entry that is not a symlink is the mount point of a nested volume.
-    else if (entry.isSymbolicLink()) await unlink(join(directory, name));
+    else if (entry.isSymbolicLink()) {
+      await unlink(join(directory, name));
+    }
   }
 }
 

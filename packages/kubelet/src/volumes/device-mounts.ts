@@ -35,13 +35,17 @@ export async function mountDevice(
   await makeFolders(shared, 0o750);
   if (!(await mountsBelow(shared)).includes(shared)) {
     const present = await fileSystemOn(run, device);
-    if (present === undefined) await format(run, device, fsType);
+    if (present === undefined) {
+      await format(run, device, fsType);
+    }
     const options = ['defaults', ...mountOptions].join();
     await run('mount', ['-t', present ?? fsType, '-o', options, device, shared]);
   }
   const own = podPaths(rootDirectory, podUid).volume('local-volume', name);
   await makeFolders(own, 0o750);
-  if (!(await mountsBelow(own)).includes(own)) await run('mount', ['--bind', shared, own]);
+  if (!(await mountsBelow(own)).includes(own)) {
+    await run('mount', ['--bind', shared, own]);
+  }
   return own;
 }
 
@@ -49,14 +53,18 @@ export async function mountDevice(
 export async function releaseDevices(run: RunCommand, rootDirectory: string): Promise<void> {
   const folder = globalFolder(rootDirectory);
   const names = (await namesIn(folder)).filter((name) => !name.startsWith('.'));
-  if (names.length === 0) return;
+  if (names.length === 0) {
+    return;
+  }
   const table = await mountTable();
   const pods = `${podsRoot(rootDirectory)}/`;
   for (const name of names) {
     const shared = join(folder, name);
     const device = table.find(({ point }) => point === shared)?.device;
     if (device !== undefined) {
-      if (table.some((entry) => entry.device === device && entry.point.startsWith(pods))) continue;
+      if (table.some((entry) => entry.device === device && entry.point.startsWith(pods))) {
+        continue;
+      }
       await unmount(run, shared);
     }
     await rmdir(shared);
@@ -68,10 +76,14 @@ async function fileSystemOn(run: RunCommand, device: string): Promise<string | u
   try {
     const found = await run('blkid', ['-p', '-s', 'TYPE', '-s', 'PTTYPE', '-o', 'export', device]);
     const type = /^TYPE=(.+)$/m.exec(found)?.[1];
-    if (type !== undefined) return type;
+    if (type !== undefined) {
+      return type;
+    }
   } catch (error) {
     // Exit code 2 means that blkid found no signature.
-    if (error instanceof CommandError && error.message.includes('(exit code 2)')) return undefined;
+    if (error instanceof CommandError && error.message.includes('(exit code 2)')) {
+      return undefined;
+    }
     throw error;
   }
   throw new VolumeError(`device ${device} holds data that is not a file system and will not be formatted`);

@@ -28,13 +28,19 @@ export async function emptyDir(
   allocatableBytes: number,
 ): Promise<void> {
   const inMemory = medium === 'Memory';
-  if (medium.startsWith('HugePages')) throw new VolumeError(`storage medium "${medium}" is not supported`);
-  if (!inMemory && medium !== '') throw new VolumeError(`unknown storage medium "${medium}"`);
+  if (medium.startsWith('HugePages')) {
+    throw new VolumeError(`storage medium "${medium}" is not supported`);
+  }
+  if (!inMemory && medium !== '') {
+    throw new VolumeError(`unknown storage medium "${medium}"`);
+  }
   const group = pod.spec?.securityContext?.fsGroup;
   const mode = OPEN_TO_ALL | (inMemory ? STICKY : 0) | (group === undefined ? 0 : SETGID);
   if (inMemory) {
     // After a node restart the directory exists, but its tmpfs is gone.
-    if ((await mountsBelow(path)).includes(path)) return;
+    if ((await mountsBelow(path)).includes(path)) {
+      return;
+    }
     await makeFolders(path);
     const limit = sizeLimit === undefined ? 0 : quantityValue(sizeLimit);
     await mountTmpfs(run, path, memoryBytes(pod, limit, allocatableBytes));
@@ -60,7 +66,9 @@ export async function markReady({ plugins }: PodPaths, name: string): Promise<vo
 }
 
 async function setOwnership(path: string, mode: number, group: number | undefined): Promise<void> {
-  if (group !== undefined) await chown(path, 0, group);
+  if (group !== undefined) {
+    await chown(path, 0, group);
+  }
   await chmod(path, mode);
 }
 

@@ -38,7 +38,11 @@ it.each<readonly [string, string, string]>([
 });
 
 function kindOf(facts: Awaited<ReturnType<typeof stat>>): string {
-  if (facts.isDirectory()) return 'folder';
-  if (facts.isSocket()) return 'socket';
+  if (facts.isDirectory()) {
+    return 'folder';
+  }
+  if (facts.isSocket()) {
+    return 'socket';
+  }
   return facts.isCharacterDevice() ? 'device' : 'file';
 }

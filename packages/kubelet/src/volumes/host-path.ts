@@ -24,11 +24,21 @@ function isFileType(type: string): type is FileType {
 
 async function typeOf(path: string): Promise<FileType | 'other' | 'nothing'> {
   const stats = await stat(path).catch(unlessUnresolvable);
-  if (stats === undefined) return 'nothing';
-  if (stats.isDirectory()) return 'Directory';
-  if (stats.isFile()) return 'File';
-  if (stats.isSocket()) return 'Socket';
-  if (stats.isCharacterDevice()) return 'CharDevice';
+  if (stats === undefined) {
+    return 'nothing';
+  }
+  if (stats.isDirectory()) {
+    return 'Directory';
+  }
+  if (stats.isFile()) {
+    return 'File';
+  }
+  if (stats.isSocket()) {
+    return 'Socket';
+  }
+  if (stats.isCharacterDevice()) {
+    return 'CharDevice';
+  }
   return stats.isBlockDevice() ? 'BlockDevice' : 'other';
 }
 
@@ -40,7 +50,9 @@ async function typeOf(path: string): Promise<FileType | 'other' | 'nothing'> {
 export async function hostPath(source: HostPathVolumeSource, onMachine = source.path): Promise<string> {
   const { path, type = '' } = source;
   const required = type.replace(/OrCreate$/, '');
-  if (!isFileType(required)) return onMachine;
+  if (!isFileType(required)) {
+    return onMachine;
+  }
   const found = await typeOf(onMachine);
   if (type === 'DirectoryOrCreate' && found === 'nothing') {
     await makeFolders(onMachine, 0o755);

@@ -40,16 +40,23 @@ export async function unpackImage(archive: AsyncIterable<Buffer>, folder: string
   if (sent.status === 'rejected' || tar.exitCode !== 0) {
     throw new CommandError(`cannot unpack the image: ${stderr.trim() || (sent.status === 'rejected' && sent.reason)}`);
   }
-  for (const path of additions) await removeEmpty(join(folder, path));
+  for (const path of additions) {
+    await removeEmpty(join(folder, path));
+  }
 }
 
 /** A path with content belongs to the image and is kept. */
 async function removeEmpty(path: string): Promise<void> {
   try {
     const stats = await lstat(path);
-    if (stats.isDirectory()) await rmdir(path);
-    else if (stats.size === 0 || stats.isSymbolicLink()) await rm(path);
+    if (stats.isDirectory()) {
+      await rmdir(path);
+    } else if (stats.size === 0 || stats.isSymbolicLink()) {
+      await rm(path);
+    }
   } catch (error) {
-    if (!hasCode(error, 'ENOENT', 'ENOTEMPTY')) throw error;
+    if (!hasCode(error, 'ENOENT', 'ENOTEMPTY')) {
+      throw error;
+    }
   }
 }

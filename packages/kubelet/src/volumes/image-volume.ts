@@ -39,7 +39,9 @@ export async function copyLayers(
       own.push(copy);
     }
   } catch (error) {
-    if (error instanceof CommandError) return undefined;
+    if (error instanceof CommandError) {
+      return undefined;
+    }
     throw error;
   }
   return own;
@@ -57,7 +59,9 @@ export async function mountLayers(run: RunCommand, layers: readonly string[], ta
   // Mount options are limited to 4 KiB, which about forty layer paths fill, so each layer gets a short symlink.
   const names = await mkdtemp(join(dirname(target), '.layers-'));
   try {
-    for (const [index, layer] of layers.entries()) await symlink(layer, join(names, String(index)));
+    for (const [index, layer] of layers.entries()) {
+      await symlink(layer, join(names, String(index)));
+    }
     const lower = layers.map((_, index) => index).join(':');
     const mount = 'cd "$1" && LIBMOUNT_FORCE_MOUNT2=always exec mount -t overlay -o "$2" overlay "$3"';
     await run('sh', ['-c', mount, 'sh', names, `${OPTIONS},lowerdir=${lower}`, target]);

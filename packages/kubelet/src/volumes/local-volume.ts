@@ -34,20 +34,28 @@ export async function localVolume(
   located?: Located,
 ): Promise<HostVolume | undefined> {
   const named = spec?.local?.path ?? spec?.hostPath?.path;
-  if (named === undefined) return undefined;
+  if (named === undefined) {
+    return undefined;
+  }
   const path = located?.path ?? named;
   const readOnly = asksReadOnly || located?.readOnly === true;
-  if (spec?.hostPath !== undefined) await hostPath(spec.hostPath, path);
+  if (spec?.hostPath !== undefined) {
+    await hostPath(spec.hostPath, path);
+  }
   // Like a pod's own hostPath, it need not exist: the runtime creates a directory.
   if (spec?.hostPath !== undefined && spec.volumeMode !== 'Block') {
     return { ...located, ...files(path, readOnly), relabel: false, mayBeMissing: mayBeMissing(spec.hostPath) };
   }
   const stats = await stat(path).catch((error: unknown) => {
-    if (!hasCode(error, 'ENOENT')) throw error;
+    if (!hasCode(error, 'ENOENT')) {
+      throw error;
+    }
     throw new VolumeError(`path "${named}" does not exist`, { cause: error });
   });
   if (spec?.volumeMode === 'Block') {
-    if (stats.isBlockDevice()) return { path, kind: 'device', readOnly };
+    if (stats.isBlockDevice()) {
+      return { path, kind: 'device', readOnly };
+    }
     throw new VolumeError(`path "${named}" is not a block device`);
   }
   const { mountOptions = [] } = spec ?? {};
@@ -56,7 +64,9 @@ export async function localVolume(
   if (stats.isBlockDevice()) {
     return at(await mount.device({ name: metadata.name, device: path, fsType: spec?.local?.fsType, mountOptions }));
   }
-  if (!stats.isDirectory()) throw new VolumeError('only directory and block device are supported');
+  if (!stats.isDirectory()) {
+    throw new VolumeError('only directory and block device are supported');
+  }
   // A mount of the machine's folder would be writable in the pod's directory, whatever the container gets.
   const isBound = located?.isSystem !== true && (mountOptions.length > 0 || mount.bindsAll === true);
   return { ...located, ...at(isBound ? await mount.directory(path, mountOptions) : path) };
@@ -69,9 +79,13 @@ export async function localVolume(
 export async function reserveForPod(rootDirectory: string, podUid: string, name: string): Promise<void> {
   const folderOf = (uid: string, volume: string) => podPaths(rootDirectory, uid).volume('local-volume', volume);
   const hasVolume = async (uid: string) => (await namesIn(folderOf(uid, ''))).includes(name);
-  if (await hasVolume(podUid)) return;
+  if (await hasVolume(podUid)) {
+    return;
+  }
   for (const uid of await namesIn(podsRoot(rootDirectory))) {
-    if (await hasVolume(uid)) throw new VolumeError(IN_USE_BY_ANOTHER_POD);
+    if (await hasVolume(uid)) {
+      throw new VolumeError(IN_USE_BY_ANOTHER_POD);
+    }
   }
   await makeFolders(folderOf(podUid, name), 0o750);
 }
@@ -84,7 +98,11 @@ export async function bindWithOptions(
   target: string,
 ): Promise<string> {
   await makeFolders(target, 0o750);
-  if (!(await mountsBelow(target)).includes(target)) await run('mount', ['--bind', path, target]);
-  if (options.length > 0) await run('mount', ['-o', ['remount', 'bind', ...options].join(), target]);
+  if (!(await mountsBelow(target)).includes(target)) {
+    await run('mount', ['--bind', path, target]);
+  }
+  if (options.length > 0) {
+    await run('mount', ['-o', ['remount', 'bind', ...options].join(), target]);
+  }
   return target;
 }

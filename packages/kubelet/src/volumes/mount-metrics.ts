@@ -57,7 +57,9 @@ export class MountMetrics {
     const all = [...this.#pods.values()].flatMap((volumes) => [...volumes.values()]);
     const byPlugin = Map.groupBy(all, ({ plugin }) => plugin);
     return [...byPlugin].flatMap(([plugin_name, volumes]) => {
-      if (plugin_name === undefined) return [];
+      if (plugin_name === undefined) {
+        return [];
+      }
       const mounted = volumes.filter((volume) => volume.mounted !== undefined);
       return [
         { labels: { plugin_name, state: 'desired_state_of_world' }, value: volumes.length },
@@ -92,7 +94,9 @@ export class MountMetrics {
   async unmount(podUid: string, release: () => Promise<void>): Promise<void> {
     await timed(this.#clock, release, (seconds, failure) => {
       for (const tracked of this.#pods.get(podUid)?.values() ?? []) {
-        if (tracked.mounted) this.#observe('volume_unmount', tracked, seconds, failure);
+        if (tracked.mounted) {
+          this.#observe('volume_unmount', tracked, seconds, failure);
+        }
       }
     });
     this.#pods.delete(podUid);
@@ -100,13 +104,19 @@ export class MountMetrics {
 
   #pluginOf(source: { readonly csi?: { readonly driver: string } } | undefined): string | undefined {
     const driver = source?.csi?.driver;
-    if (driver !== undefined && this.#drivers.size < DRIVERS_MAX) this.#drivers.add(driver);
-    if (driver !== undefined && this.#drivers.has(driver)) return `kubernetes.io/csi:${driver}`;
+    if (driver !== undefined && this.#drivers.size < DRIVERS_MAX) {
+      this.#drivers.add(driver);
+    }
+    if (driver !== undefined && this.#drivers.has(driver)) {
+      return `kubernetes.io/csi:${driver}`;
+    }
     return plugins.find(({ field }) => field in (source ?? {}))?.name;
   }
 
   #observe(operation_name: string, { plugin }: Tracked, seconds: number, failure: object | undefined): void {
-    if (plugin === undefined) return;
+    if (plugin === undefined) {
+      return;
+    }
     const status = failure === undefined ? 'success' : 'fail-unknown';
     this.#duration.observe({ migrated: 'false', operation_name, status, volume_plugin: plugin }, seconds);
   }

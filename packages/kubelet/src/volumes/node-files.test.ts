@@ -13,8 +13,9 @@ let files: NodeFiles;
 beforeEach(async () => {
   top = realpathSync(mkdtempSync(join(tmpdir(), 'wherry-node-files-')));
   own = join(top, 'node/host-paths');
-  for (const folder of ['private', 'shared', 'vendor', 'engine', 'node/log'])
+  for (const folder of ['private', 'shared', 'vendor', 'engine', 'node/log']) {
     mkdirSync(join(top, folder), { recursive: true });
+  }
   files = new NodeFiles({
     rootDirectory: join(top, 'node'),
     logDirectory: join(top, 'node/log'),

@@ -59,7 +59,9 @@ export class NodeFiles {
         return { path: whole, place: system };
       }
       const target = await this.#linkAt(path);
-      if (target === undefined) continue;
+      if (target === undefined) {
+        continue;
+      }
       links += 1;
       if (links > LINKS_MAX) {
         throw new VolumeError(`stat ${asked}: too many levels of symbolic links`);

@@ -76,9 +76,15 @@ async function fromProjection(
 ): Promise<Payload> {
   const { pod, sources } = context;
   const { configMap, secret, downwardAPI, serviceAccountToken, clusterTrustBundle, podCertificate } = projection;
-  if (configMap !== undefined) return fromConfigMap(context, configMap.name ?? '', keyed(configMap, mode));
-  if (secret !== undefined) return fromSecret(context, secret.name ?? '', keyed(secret, mode));
-  if (downwardAPI !== undefined) return fromDownward(context, downwardAPI.items ?? [], mode);
+  if (configMap !== undefined) {
+    return fromConfigMap(context, configMap.name ?? '', keyed(configMap, mode));
+  }
+  if (secret !== undefined) {
+    return fromSecret(context, secret.name ?? '', keyed(secret, mode));
+  }
+  if (downwardAPI !== undefined) {
+    return fromDownward(context, downwardAPI.items ?? [], mode);
+  }
   if (serviceAccountToken !== undefined) {
     const { audience, expirationSeconds = 3600, path } = serviceAccountToken;
     return privateFiles(pod, mode, [[path, await sources.tokens.token(pod, { audience, expirationSeconds })]]);
@@ -132,21 +138,30 @@ export async function volumePayload(
 ): Promise<Payload | undefined> {
   const context = { pod, sources, notOlderThanMs };
   const { configMap, secret, downwardAPI, projected } = volume;
-  if (configMap !== undefined)
+  if (configMap !== undefined) {
     return fromConfigMap(context, configMap.name ?? '', keyed(configMap, configMap.defaultMode));
-  if (secret !== undefined) return fromSecret(context, secret.secretName ?? '', keyed(secret, secret.defaultMode));
+  }
+  if (secret !== undefined) {
+    return fromSecret(context, secret.secretName ?? '', keyed(secret, secret.defaultMode));
+  }
   if (downwardAPI !== undefined) {
     return fromDownward(context, downwardAPI.items ?? [], downwardAPI.defaultMode ?? DEFAULT_FILE_MODE);
   }
-  if (projected === undefined) return undefined;
+  if (projected === undefined) {
+    return undefined;
+  }
   const mode = projected.defaultMode ?? DEFAULT_FILE_MODE;
   const parts = await Promise.allSettled(
     (projected.sources ?? []).map((source, index) => fromProjection(context, source, `${volume.name}/${index}`, mode)),
   );
   const errors: readonly Error[] = parts.flatMap((part) => (part.status === 'rejected' ? [part.reason] : []));
   const messages = new Set(errors.map(({ message }) => message));
-  if (messages.size > 1) throw new VolumeError(`[${[...messages].join(', ')}]`, { cause: errors[0] });
-  if (errors.length > 0) throw errors[0];
+  if (messages.size > 1) {
+    throw new VolumeError(`[${[...messages].join(', ')}]`, { cause: errors[0] });
+  }
+  if (errors.length > 0) {
+    throw errors[0];
+  }
   return mergePayloads(parts.flatMap((part) => (part.status === 'fulfilled' ? [part.value] : [])));
 }
 

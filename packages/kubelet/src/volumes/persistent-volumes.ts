@@ -75,14 +75,21 @@ export class PersistentVolumes {
 
   async #make(pod: BoundPod, volume: Volume, notOlderThanMs: number, onClaimed?: OnClaimed): Promise<HostVolume> {
     const { csi, run, objects } = this.#options;
-    if (volume.csi !== undefined)
+    if (volume.csi !== undefined) {
       return csi.setUp(volume.name, { pod, source: inlineSource(pod, volume.name, volume.csi) });
-    if (volume.nfs !== undefined) return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume.name));
+    }
+    if (volume.nfs !== undefined) {
+      return nfsVolume(run, volume.nfs, [], this.#nfsFolder(pod, volume.name));
+    }
     const claimed = await claimedVolume(pod, volume, objects, notOlderThanMs);
-    if (claimed === undefined) throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
+    if (claimed === undefined) {
+      throw new VolumeError(`no volume plugin matched: ${kindOf(volume)}`);
+    }
     onClaimed?.(claimed.volume.spec);
     const misused = volumeModeMismatch(volume.name, claimed.volume.spec?.volumeMode, volumeUse(pod));
-    if (misused !== undefined) throw new VolumeError(misused);
+    if (misused !== undefined) {
+      throw new VolumeError(misused);
+    }
     const group = annotatedGroup(claimed.volume);
     const mounted = { ...(await this.#persistent(pod, volume, claimed)), persistentName: claimed.volume.metadata.name };
     return group === undefined ? mounted : { ...mounted, group };
@@ -104,7 +111,9 @@ export class PersistentVolumes {
       return { ...mounted, readOnly: mounted.readOnly || claimed.readOnly };
     }
     const found = await this.#local(pod, claimed);
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
     throw new VolumeError(`no volume plugin matched: ${sourceOf(claimed.volume)}`);
   }
 
@@ -112,7 +121,9 @@ export class PersistentVolumes {
     const { run, rootDirectory, hasUpstreamFiles = false, locate = locateOnMachine } = this.#options;
     const { uid } = pod.metadata;
     const place = volume.spec?.local?.path ?? volume.spec?.hostPath?.path;
-    if (place === undefined) return undefined;
+    if (place === undefined) {
+      return undefined;
+    }
     const located = await locate(place);
     await assertResponsive(run, [located.path]);
     if (volume.spec?.local !== undefined && volume.spec.accessModes?.includes('ReadWriteOncePod') === true) {
@@ -135,7 +146,9 @@ export class PersistentVolumes {
     if (hasUpstreamFiles && found?.kind === 'device') {
       await linkDevice(found.path, paths.device('local-volume', volume.metadata.name));
     }
-    if (wasMounted) return found;
+    if (wasMounted) {
+      return found;
+    }
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
     // fsGroup never applies to a hostPath volume, whose files belong to the node.
     if (group !== undefined && found?.kind === 'files' && !found.readOnly && volume.spec?.local !== undefined) {

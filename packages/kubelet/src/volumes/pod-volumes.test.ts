@@ -140,7 +140,9 @@ it.runIf(process.platform === 'linux')(
     const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
     onTestFinished(() => rm(rootDirectory, { recursive: true }));
     const paths = podPaths(rootDirectory, 'u');
-    for (const plugin of ['csi', 'local-volume']) await mkdir(paths.volume(plugin, 'pv'), { recursive: true });
+    for (const plugin of ['csi', 'local-volume']) {
+      await mkdir(paths.volume(plugin, 'pv'), { recursive: true });
+    }
     const persistentVolumes = { tearDown: () => Promise.reject(new Error('not unpublished')) };
     const volumes = new DiskVolumes({
       rootDirectory,
@@ -157,7 +159,9 @@ it('DiskVolumes takes neither a file nor a link for the directory of a pod', asy
   const rootDirectory = await mkdtemp(join(tmpdir(), 'wherry-volumes-'));
   onTestFinished(() => rm(rootDirectory, { recursive: true }));
   const pods = podsRoot(rootDirectory);
-  for (const folder of [join(pods, 'uid'), secretRoot(rootDirectory)]) await mkdir(folder, { recursive: true });
+  for (const folder of [join(pods, 'uid'), secretRoot(rootDirectory)]) {
+    await mkdir(folder, { recursive: true });
+  }
   await writeFile(join(pods, 'notes.txt'), 'text');
   await symlink('uid', join(pods, 'link'));
   const options = { rootDirectory, clock: new VirtualClock(), metrics: createMetrics() };

@@ -99,7 +99,9 @@ export class DiskVolumes implements PodVolumes {
       warn(rootDirectory, 'cannot share mounts: mount propagation from pods will not work'),
     );
     await this.#options.csi.reconstruct();
-    if (this.#options.hasUpstreamFiles === true) return;
+    if (this.#options.hasUpstreamFiles === true) {
+      return;
+    }
     const memory = secretRoot(rootDirectory);
     await makeFolders(memory, 0o755);
     await mountTmpfs(run, memory, undefined).catch(
@@ -138,10 +140,14 @@ export class DiskVolumes implements PodVolumes {
     const copy = `${target}.files`;
     try {
       const copied = layers && (await copyLayers(run, layers, copy));
-      if (copied === undefined) await unpackImage(await archive(), copy);
+      if (copied === undefined) {
+        await unpackImage(await archive(), copy);
+      }
       return await mountLayers(run, copied ?? [copy], target);
     } catch (error) {
-      if (!(error instanceof CommandError)) throw error;
+      if (!(error instanceof CommandError)) {
+        throw error;
+      }
       throw new RuntimeError('refused', `cannot mount image volume "${name}": ${error.message}`, { cause: error });
     }
   }
@@ -175,7 +181,9 @@ export class DiskVolumes implements PodVolumes {
       return { ...relabelled(files(path)), mayBeMissing: true };
     }
     const payload = await volumePayload(pod, volume, sources, notOlderThanMs);
-    if (payload === undefined) return persistentVolumes.setUp(pod, volume, notOlderThanMs, onClaimed);
+    if (payload === undefined) {
+      return persistentVolumes.setUp(pod, volume, notOlderThanMs, onClaimed);
+    }
     const path = await this.#write(pod, volume, payload);
     // Upstream writes these volumes into an emptyDir of this name, and always mounts them read-only.
     await this.#markReady(uid, `wrapped_${volume.name}`);
@@ -184,7 +192,9 @@ export class DiskVolumes implements PodVolumes {
 
   async #markReady(podUid: string, name: string): Promise<void> {
     const { rootDirectory, hasUpstreamFiles } = this.#options;
-    if (hasUpstreamFiles === true) await markReady(podPaths(rootDirectory, podUid), name);
+    if (hasUpstreamFiles === true) {
+      await markReady(podPaths(rootDirectory, podUid), name);
+    }
   }
 
   async #write(pod: BoundPod, volume: Volume, plain: Payload): Promise<string> {
@@ -210,10 +220,16 @@ export class DiskVolumes implements PodVolumes {
   async #payloadPlace(podUid: string, volume: Volume): Promise<{ readonly path: string; readonly inMemory: boolean }> {
     const { rootDirectory, run, hasUpstreamFiles } = this.#options;
     const own = podPaths(rootDirectory, podUid).volume(payloadPlugin(volume), volume.name);
-    if (volume.configMap !== undefined) return { path: own, inMemory: false };
-    if ((await currentVersion(own)) !== undefined) return { path: own, inMemory: hasUpstreamFiles === true };
+    if (volume.configMap !== undefined) {
+      return { path: own, inMemory: false };
+    }
+    if ((await currentVersion(own)) !== undefined) {
+      return { path: own, inMemory: hasUpstreamFiles === true };
+    }
     const shared = join(secretRoot(rootDirectory), podUid, volume.name);
-    if (!hasUpstreamFiles || (await currentVersion(shared)) !== undefined) return { path: shared, inMemory: true };
+    if (!hasUpstreamFiles || (await currentVersion(shared)) !== undefined) {
+      return { path: shared, inMemory: true };
+    }
     await makeFolders(own);
     await mountTmpfs(run, own, undefined);
     return { path: own, inMemory: true };
@@ -269,14 +285,20 @@ export class DiskVolumes implements PodVolumes {
  */
 async function removeUnmounted(folder: string): Promise<void> {
   const left = await mountsBelow(folder);
-  if (left.length > 0) throw new Error(`Cannot remove ${folder}: ${left[0]} is still mounted`);
+  if (left.length > 0) {
+    throw new Error(`Cannot remove ${folder}: ${left[0]} is still mounted`);
+  }
   await rm(folder, { recursive: true, force: true });
 }
 
 /** Upstream's name of the volume's plugin. */
 function payloadPlugin({ configMap, secret, projected }: Volume): string {
-  if (configMap !== undefined) return 'configmap';
-  if (secret !== undefined) return 'secret';
+  if (configMap !== undefined) {
+    return 'configmap';
+  }
+  if (secret !== undefined) {
+    return 'secret';
+  }
   return projected === undefined ? 'downward-api' : 'projected';
 }
 
@@ -287,11 +309,15 @@ function readableByGroup(payload: Payload): Payload {
 /** The volume's current files; undefined if it was never written. */
 async function readPayload(directory: string): Promise<Contents | undefined> {
   const version = await currentVersion(directory);
-  if (version === undefined) return undefined;
+  if (version === undefined) {
+    return undefined;
+  }
   const found = new Map<string, { readonly content: Buffer }>();
   const root = join(directory, version);
   for (const entry of await readdir(root, { recursive: true, withFileTypes: true })) {
-    if (!entry.isFile()) continue;
+    if (!entry.isFile()) {
+      continue;
+    }
     const path = join(entry.parentPath, entry.name);
     found.set(path.slice(root.length + 1), { content: await readFile(path) });
   }

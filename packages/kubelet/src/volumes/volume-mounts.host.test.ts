@@ -18,10 +18,15 @@ const system = () => ({ ...files(at('machine/boot'), true), isSystem: true });
 beforeEach(() => {
   top = realpathSync(mkdtempSync(join(tmpdir(), 'wherry-views-')));
   mount('--make-private', '-t', 'tmpfs', 'tmpfs', top);
-  for (const folder of ['machine', 'node', 'container', 'other-pod']) mkdirSync(at(folder));
-  for (const folder of ['machine', 'node']) mount('--make-shared', '-t', 'tmpfs', 'tmpfs', at(folder));
-  for (const folder of ['machine/boot/efi', 'machine/boot/later', 'node/own/boot'])
+  for (const folder of ['machine', 'node', 'container', 'other-pod']) {
+    mkdirSync(at(folder));
+  }
+  for (const folder of ['machine', 'node']) {
+    mount('--make-shared', '-t', 'tmpfs', 'tmpfs', at(folder));
+  }
+  for (const folder of ['machine/boot/efi', 'machine/boot/later', 'node/own/boot']) {
     mkdirSync(at(folder), { recursive: true });
+  }
   mount('-t', 'tmpfs', 'tmpfs', at('machine/boot/efi'));
   writeFileSync(at('machine/boot/kernel'), 'kernel');
   writeFileSync(at('machine/boot/efi/loader'), 'loader');
@@ -66,7 +71,9 @@ it.each([
     mount('-t', 'tmpfs', 'tmpfs', at('machine/boot/later'));
     for (const folder of [at('container'), join(at('other-pod'), relative(at('node'), hostPath))]) {
       expect(readFileSync(join(folder, 'kernel'), 'utf8')).toBe('kernel');
-      for (const file of ['kernel', 'efi/loader', 'later/file']) expectReadOnly(join(folder, file));
+      for (const file of ['kernel', 'efi/loader', 'later/file']) {
+        expectReadOnly(join(folder, file));
+      }
     }
     writeFileSync(at('machine/boot/kernel'), 'the machine itself still writes');
   },

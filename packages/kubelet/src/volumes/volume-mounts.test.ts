@@ -21,7 +21,9 @@ function countReads() {
   ]) {
     const read = module[name];
     vi.spyOn(module, name).mockImplementation((path, ...rest) => {
-      if (path !== '/proc/self/mountinfo') return read(path, ...rest);
+      if (path !== '/proc/self/mountinfo') {
+        return read(path, ...rest);
+      }
       reads++;
       return table;
     });
@@ -38,7 +40,9 @@ it.runIf(process.platform === 'linux')('50 mounts cost one read of the mount tab
   const root = mkdtempSync(join(tmpdir(), 'wherry-mounts-'));
   onTestFinished(() => rmSync(root, { recursive: true }));
   const names = Array.from({ length: 50 }, (_, index) => `v${index}`);
-  for (const name of names) mkdirSync(join(root, name));
+  for (const name of names) {
+    mkdirSync(join(root, name));
+  }
   const kinds = [{}, { subPath: 'part' }, { mountPropagation: 'HostToContainer' }];
   const mounts = names.map((name, index) => ({ name, mountPath: `/${name}`, ...kinds[index % 3] }));
   const programs = [];

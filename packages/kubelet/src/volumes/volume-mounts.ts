@@ -40,7 +40,9 @@ interface PlannedMount extends Mount {
 
 export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[]> {
   const wanted = inputs.container.volumeMounts ?? [];
-  if (wanted.length === 0) return [];
+  if (wanted.length === 0) {
+    return [];
+  }
   const used = wanted.map(({ name }) => volumeNamed(inputs.volumes, name, inputs.container));
   const foreignPaths = new Set(used.flatMap(({ hasPayload, path }) => (hasPayload ? [] : path)));
   const table = mountTable();
@@ -50,12 +52,15 @@ export async function volumeMounts(inputs: MountInputs): Promise<readonly Mount[
   });
   const mounts: Mount[] = [];
   // Sequential, because subPath directories are created on the way and may be nested.
-  for (const [index, mount] of wanted.entries())
+  for (const [index, mount] of wanted.entries()) {
     mounts.push(...(await volumeMount(mount, index, { ...inputs, table })));
+  }
   const visible = visibleMounts(mounts);
   for (const outer of visible) {
     const isWhole = [...inputs.volumes.values()].some(({ path, hasPayload }) => hasPayload && path === outer.hostPath);
-    if (isWhole) await makeMountPoints(outer, visible);
+    if (isWhole) {
+      await makeMountPoints(outer, visible);
+    }
   }
   return mounts;
 }
@@ -72,7 +77,9 @@ export function volumeDevices({ container, volumes }: MountInputs): readonly Dev
 
 function volumeNamed(volumes: HostVolumes, name: string, container: Container): HostVolume {
   const volume = volumes.get(name);
-  if (volume !== undefined) return volume;
+  if (volume !== undefined) {
+    return volume;
+  }
   throw new ContainerConfigError(`cannot find volume "${name}" to mount into container "${container.name}"`);
 }
 
@@ -186,12 +193,18 @@ async function hostPathOf(
   target: string,
   { run, table }: Prepared,
 ): Promise<string> {
-  if (!sub) return volume.path;
+  if (!sub) {
+    return volume.path;
+  }
   try {
-    if (volume.isSystem === true) return await existingSubPath(volume.path, sub);
+    if (volume.isSystem === true) {
+      return await existingSubPath(volume.path, sub);
+    }
     return await mountSubPath(run, volume.path, sub, target, table);
   } catch (error) {
-    if (error instanceof ContainerConfigError) throw error;
+    if (error instanceof ContainerConfigError) {
+      throw error;
+    }
     throw new ContainerConfigError(`failed to prepare subPath for volumeMount "${mount.name}": ${messageOf(error)}`, {
       cause: error,
     });
@@ -203,8 +216,12 @@ function propagationOf(
   path: string,
   table: readonly MountEntry[],
 ): Mount['propagation'] {
-  if (mountPropagation === 'Bidirectional') return 'rshared';
-  if (mountPropagation !== 'HostToContainer') return 'private';
+  if (mountPropagation === 'Bidirectional') {
+    return 'rshared';
+  }
+  if (mountPropagation !== 'HostToContainer') {
+    return 'private';
+  }
   // On a private mount there is nothing to propagate, and Docker would reject `rslave`.
   const mount = mountAt(table, path);
   return mount?.shared === true || mount?.follows === true ? 'rslave' : 'private';

@@ -51,7 +51,9 @@ export function readChallenge(name: string, yaml: string, locate: Locate = (path
     const parsed = parseSteps(locateSteps(steps, path, errorAt, locate), path, errorAt);
     for (const [index, step] of parsed.entries()) {
       const [problem] = allSteps([step]).flatMap((each) => whyNotInChallenge(each) ?? []);
-      if (problem !== undefined) throw errorAt([...path, index], problem);
+      if (problem !== undefined) {
+        throw errorAt([...path, index], problem);
+      }
     }
     return parsed;
   };
@@ -67,7 +69,9 @@ export function readChallenge(name: string, yaml: string, locate: Locate = (path
 }
 
 function whyNotInChallenge(step: Step): string | undefined {
-  if (step.kind === 'fault') return 'a challenge cannot have a fault, since that would end with its steps';
+  if (step.kind === 'fault') {
+    return 'a challenge cannot have a fault, since that would end with its steps';
+  }
   const kind = 'condition' in step && rowOf(step.condition).needsExperiment ? step.condition.kind : undefined;
   return kind && `a challenge cannot have the condition "${kind}", which needs the observations of an experiment`;
 }

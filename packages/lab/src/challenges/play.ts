@@ -38,7 +38,9 @@ export function playCheck(
     runner.variables.set('now', String(options.clock.now()));
     for (const { symptom, steps } of [apiAnswers, ...check]) {
       const failed = inFull(await runner.run(steps));
-      if (failed !== undefined) return { symptom, failed };
+      if (failed !== undefined) {
+        return { symptom, failed };
+      }
     }
     return undefined;
   });

@@ -88,7 +88,11 @@ export class ContainerObserver {
       for await (const chunk of stream.setEncoding('utf8')) {
         const lines = (pending + chunk).split('\n');
         pending = lines.pop() ?? '';
-        for (const line of lines) if (line !== '') this.#onEvent(JSON.parse(line) as EngineEvent);
+        for (const line of lines) {
+          if (line !== '') {
+            this.#onEvent(JSON.parse(line) as EngineEvent);
+          }
+        }
       }
     } finally {
       this.#stop.signal.removeEventListener('abort', onAbort);
@@ -99,19 +103,27 @@ export class ContainerObserver {
   #onEvent({ Action, timeNano = 0, Actor }: EngineEvent): void {
     const { ID: id = '', Attributes: labels = {} } = Actor ?? {};
     const atMs = timeNano / 1e6;
-    if (Action === 'start') this.#started(id, labels, atMs);
-    if (Action === 'die') this.#ended(id, atMs);
+    if (Action === 'start') {
+      this.#started(id, labels, atMs);
+    }
+    if (Action === 'die') {
+      this.#ended(id, atMs);
+    }
   }
 
   #started(id: string, labels: Readonly<Record<string, string>>, startedMs: number): void {
-    if (this.#runs.has(id)) return;
+    if (this.#runs.has(id)) {
+      return;
+    }
     const identity = `${labels[POD_NAMESPACE_LABEL]}/${labels[POD_NAME_LABEL]}/${labels[CONTAINER_LABEL]}`;
     this.#runs.set(id, { id, identity, podUid: labels[POD_UID_LABEL] ?? '', startedMs, endedMs: undefined });
   }
 
   #ended(id: string, endedMs: number): void {
     const run = this.#runs.get(id);
-    if (run !== undefined) run.endedMs ??= endedMs;
+    if (run !== undefined) {
+      run.endedMs ??= endedMs;
+    }
   }
 
   async #catchUp(label: readonly string[]): Promise<void> {
@@ -120,16 +132,26 @@ export class ContainerObserver {
     for (const { Id } of present) {
       try {
         const { State, Config } = await this.docker.getContainer(Id).inspect();
-        if (State.StartedAt.startsWith('0001')) continue;
+        if (State.StartedAt.startsWith('0001')) {
+          continue;
+        }
         this.#started(Id, Config.Labels, Date.parse(State.StartedAt));
-        if (!State.Running) this.#ended(Id, Date.parse(State.FinishedAt));
+        if (!State.Running) {
+          this.#ended(Id, Date.parse(State.FinishedAt));
+        }
       } catch (error) {
         // The container was removed between list and inspect.
-        if ((error as { readonly statusCode?: number }).statusCode !== 404) throw error;
+        if ((error as { readonly statusCode?: number }).statusCode !== 404) {
+          throw error;
+        }
         ids.delete(Id);
       }
     }
     // A container that was removed while the stream was down has exited by now.
-    for (const run of this.#runs.values()) if (!ids.has(run.id)) run.endedMs ??= this.#clock.now();
+    for (const run of this.#runs.values()) {
+      if (!ids.has(run.id)) {
+        run.endedMs ??= this.#clock.now();
+      }
+    }
   }
 }

@@ -20,7 +20,9 @@ export function overlaps(runs: readonly ContainerRun[]): readonly string[] {
     const sorted = [...all].sort((a, b) => a.startedMs - b.startedMs);
     return sorted.flatMap((run, index) => {
       const next = sorted[index + 1];
-      if (next === undefined || (run.endedMs !== undefined && run.endedMs <= next.startedMs)) return [];
+      if (next === undefined || (run.endedMs !== undefined && run.endedMs <= next.startedMs)) {
+        return [];
+      }
       const end = run.endedMs === undefined ? 'which still runs' : `which ended at ${time(run.endedMs)}`;
       return [
         `${identity} ran twice: ${next.id.slice(0, 12)} (pod ${next.podUid}) started at ${time(next.startedMs)} beside ${run.id.slice(0, 12)} (pod ${run.podUid}) of ${time(run.startedMs)}, ${end}`,
@@ -36,7 +38,9 @@ export function strayContainers(runs: readonly ContainerRun[], pods: readonly Po
     const pod = pods.find(({ metadata }) => metadata?.uid === uid);
     const running = own.find(({ endedMs }) => endedMs === undefined);
     if (running === undefined) {
-      if (pod && isPodReady(pod)) problems.push(`Pod ${objectKey(pod)} is ready, and no container of it runs`);
+      if (pod && isPodReady(pod)) {
+        problems.push(`Pod ${objectKey(pod)} is ready, and no container of it runs`);
+      }
     } else if (pod === undefined || isPodTerminal(pod)) {
       problems.push(`container ${running.identity} runs, and its pod has ended`);
     }

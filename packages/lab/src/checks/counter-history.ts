@@ -15,10 +15,11 @@ const tell = ({ number, revision }: Version): string =>
 const counter: Model<Version, Request, Version> = {
   initial: ABSENT,
   step(state, input, output) {
-    if (input.kind === 'write')
+    if (input.kind === 'write') {
       return state.revision === input.ifRevision
         ? [{ number: input.number, revision: output?.revision ?? UNKNOWN }]
         : [];
+    }
     return output?.number === state.number && [UNKNOWN, output.revision].includes(state.revision) ? [output] : [];
   },
   fingerprint: tell,
@@ -37,16 +38,22 @@ export function lostWrites(histories: Histories): readonly string[] {
   return histories.flatMap(([name, operations]) => {
     const final = operations.at(-1)?.output ?? ABSENT;
     for (const { input, output, endedMs } of operations.toReversed()) {
-      if (input.kind !== 'write' || output === undefined) continue;
+      if (input.kind !== 'write' || output === undefined) {
+        continue;
+      }
       const acknowledged = `${name}: ${tell(output)} was acknowledged`;
-      if (final.number < output.number) return [`${acknowledged}, and in the end there is ${tell(final)}`];
+      if (final.number < output.number) {
+        return [`${acknowledged}, and in the end there is ${tell(final)}`];
+      }
       const again = operations.find(
         (other) =>
           other.startedMs >= endedMs &&
           other.output?.number === output.number &&
           other.output.revision !== output.revision,
       );
-      if (again?.output !== undefined) return [`${acknowledged}, and later there was ${tell(again.output)}`];
+      if (again?.output !== undefined) {
+        return [`${acknowledged}, and later there was ${tell(again.output)}`];
+      }
     }
     return [];
   });
@@ -60,10 +67,16 @@ export function nonLinearizable(
   const problems: string[] = [];
   let isComplete = true;
   for (const [name, operations] of histories) {
-    if (limits.isOver()) return { problems, isComplete: false };
+    if (limits.isOver()) {
+      return { problems, isComplete: false };
+    }
     const verdict = checkLinearizable(counter, withoutRepeats(operations), limits);
-    if (verdict.kind === 'unknown') isComplete = false;
-    if (verdict.kind !== 'violation') continue;
+    if (verdict.kind === 'unknown') {
+      isComplete = false;
+    }
+    if (verdict.kind !== 'violation') {
+      continue;
+    }
     problems.push(`${name}: ${problems.length === 0 ? verdict.why : 'no order explains its answers either'}`);
   }
   return { problems, isComplete };
@@ -73,7 +86,9 @@ export function nonLinearizable(
 function withoutRepeats(operations: readonly CounterOperation[]): readonly CounterOperation[] {
   const seen = new Set<string>();
   return operations.filter(({ input, output }) => {
-    if (output !== undefined) return true;
+    if (output !== undefined) {
+      return true;
+    }
     const request = JSON.stringify(input);
     return !seen.has(request) && seen.add(request);
   });

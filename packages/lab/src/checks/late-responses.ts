@@ -23,8 +23,9 @@ export function lateResponses(
     const name = answer.split(/[^\w.-]+/).find((word) => byName.has(word)) ?? '';
     // StatefulSet pods reuse names, so pick the pod that existed when the request was sent.
     const lifetime = byName.get(name)?.findLast(({ createdMs }) => createdMs <= sentMs);
-    if (lifetime !== undefined && sentMs > lifetime.graceEndMs + SLACK_MS)
+    if (lifetime !== undefined && sentMs > lifetime.graceEndMs + SLACK_MS) {
       lateMs.set(name, sentMs - lifetime.graceEndMs);
+    }
   }
   return [...lateMs].map(([name, ms]) => `pod ${name} got a request ${ms} ms after the end of its grace period`);
 }
@@ -34,7 +35,9 @@ function podLifetimes(pods: readonly ObservedEvent<Pod>[]): readonly PodLifetime
   for (const { type, object, atMs } of pods) {
     const { uid = '', name = '', creationTimestamp = '', deletionTimestamp } = object.metadata ?? {};
     // Keep the first deletionTimestamp: the kubelet's final delete moves it back to when deletion was requested.
-    if (Number.isFinite(lifetimes.get(uid)?.graceEndMs)) continue;
+    if (Number.isFinite(lifetimes.get(uid)?.graceEndMs)) {
+      continue;
+    }
     const unmarkedMs = type === 'DELETED' ? atMs : Number.POSITIVE_INFINITY;
     const graceEndMs = deletionTimestamp === undefined ? unmarkedMs : Date.parse(deletionTimestamp);
     lifetimes.set(uid, { name, createdMs: Date.parse(creationTimestamp), graceEndMs });

@@ -14,10 +14,14 @@ export function duplicateLeaders(events: readonly TimelineEvent[]): readonly str
   for (const event of events) {
     const { lane } = event;
     const { term, cluster } = termLed(event) ?? {};
-    if (term === undefined) continue;
+    if (term === undefined) {
+      continue;
+    }
     const key = `${term} of ${cluster}`;
     const known = leaders.get(key);
-    if (known !== undefined && known !== lane) problems.push(`${known} and ${lane} both led in term ${term}`);
+    if (known !== undefined && known !== lane) {
+      problems.push(`${known} and ${lane} both led in term ${term}`);
+    }
     leaders.set(key, lane);
   }
   return problems;

@@ -55,10 +55,14 @@ export function misplacedPods(
       if (reasons.length > 0) {
         judged++;
         const everFitted = reasons.includes(undefined);
-        if (!everFitted) problems.push(`pod ${key} was bound to ${nodeName} at ${revision}, which ${reasons.at(-1)}`);
+        if (!everFitted) {
+          problems.push(`pod ${key} was bound to ${nodeName} at ${revision}, which ${reasons.at(-1)}`);
+        }
       }
     }
-    if (sinceMs !== undefined || event.isListed) here.set(key, pod);
+    if (sinceMs !== undefined || event.isListed) {
+      here.set(key, pod);
+    }
   }
   return { problems, judged };
 }
@@ -67,20 +71,31 @@ export function misplacedPods(
 export function unfitReason(pod: Pod, node: Node, others: readonly Pod[]): string | undefined {
   const { tolerations, nodeSelector = {}, affinity } = pod.spec ?? {};
   const room = amounts(node.status?.allocatable);
-  if (others.length >= (room['pods'] ?? 0)) return `has ${counted(others.length, 'pod')} already`;
+  if (others.length >= (room['pods'] ?? 0)) {
+    return `has ${counted(others.length, 'pod')} already`;
+  }
   for (const [resource, amount = 0] of Object.entries(podRequests(pod))) {
     const sum = others.reduce((total, other) => total + (podRequests(other)[resource] ?? 0), amount);
-    if (amount > 0 && sum > (room[resource] ?? 0))
+    if (amount > 0 && sum > (room[resource] ?? 0)) {
       return `has ${room[resource] ?? 0} ${resource} for requests of ${sum}`;
+    }
   }
   const taint = untoleratedTaint(node.spec?.taints, tolerations, ['NoSchedule', 'NoExecute']);
-  if (taint !== undefined) return `has the taint ${taint.key}`;
-  if (node.spec?.unschedulable === true && !toleratesTaint(tolerations, CORDON)) return 'is cordoned';
+  if (taint !== undefined) {
+    return `has the taint ${taint.key}`;
+  }
+  if (node.spec?.unschedulable === true && !toleratesTaint(tolerations, CORDON)) {
+    return 'is cordoned';
+  }
   const port = hostPorts(pod).find((each) => others.flatMap(hostPorts).includes(each));
-  if (port !== undefined) return `has a pod on port ${port}`;
+  if (port !== undefined) {
+    return `has a pod on port ${port}`;
+  }
   const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
   const matchesSelector = labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels);
-  if (!matchesSelector || (required && !nodeSelectorMatches(required, node))) return 'is not selected by the pod';
+  if (!matchesSelector || (required && !nodeSelectorMatches(required, node))) {
+    return 'is not selected by the pod';
+  }
   const rival = others.find((other) => repels(pod, other, node) || repels(other, pod, node));
   return rival && `runs ${objectKey(rival)}, against an anti-affinity`;
 }

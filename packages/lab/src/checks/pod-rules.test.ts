@@ -36,7 +36,9 @@ it.each([
 ])('podProblems: $name', ({ events, says }) => {
   const problems = podProblems(events);
   expect(problems).toHaveLength(says.length);
-  for (const [index, pattern] of says.entries()) expect(problems[index]).toMatch(pattern);
+  for (const [index, pattern] of says.entries()) {
+    expect(problems[index]).toMatch(pattern);
+  }
 });
 
 it('schedulingProblems finds a pod that was scheduled to two nodes', () => {

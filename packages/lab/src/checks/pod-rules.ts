@@ -10,14 +10,19 @@ export function podProblems(events: readonly ObservedEvent<Pod>[]): readonly str
     const uid = object.metadata?.uid ?? '';
     const node = object.spec?.nodeName ?? '';
     const before = nodes.get(uid) ?? '';
-    if (before !== '' && node !== before)
+    if (before !== '' && node !== before) {
       problems.push(`pod ${key} (${uid}) was bound to ${before} and then to "${node}" at ${revision}`);
+    }
     nodes.set(uid, node);
     const owner = uids.get(key);
-    if (owner !== undefined && owner !== uid)
+    if (owner !== undefined && owner !== uid) {
       problems.push(`pod ${key} is ${uid} at ${revision}, and ${owner} was never deleted`);
-    if (type === 'DELETED') uids.delete(key);
-    else uids.set(key, uid);
+    }
+    if (type === 'DELETED') {
+      uids.delete(key);
+    } else {
+      uids.set(key, uid);
+    }
   }
   return problems;
 }
@@ -26,7 +31,9 @@ export function podProblems(events: readonly ObservedEvent<Pod>[]): readonly str
 export function schedulingProblems(events: readonly ObservedEvent<Event>[]): readonly string[] {
   const messages = new Map<string, Set<string>>();
   for (const { object } of events) {
-    if (object.reason !== 'Scheduled') continue;
+    if (object.reason !== 'Scheduled') {
+      continue;
+    }
     const uid = object.involvedObject?.uid ?? '';
     messages.set(uid, (messages.get(uid) ?? new Set()).add(object.message ?? ''));
   }

@@ -21,13 +21,19 @@ export function surplusPods(
     const { type, key, object: pod, revision, isListed } = event;
     active.get(owners.get(key) ?? '')?.delete(key);
     const owner = controllerOf(pod.metadata);
-    if (owner?.kind !== 'ReplicaSet' || type === 'DELETED' || !isPodActive(pod)) continue;
+    if (owner?.kind !== 'ReplicaSet' || type === 'DELETED' || !isPodActive(pod)) {
+      continue;
+    }
     const own = getOrInsert(active, owner.uid, () => new Set<string>());
     own.add(key);
     owners.set(key, owner.uid);
-    if (type !== 'ADDED' || isListed || !isJudged(event)) continue;
+    if (type !== 'ADDED' || isListed || !isJudged(event)) {
+      continue;
+    }
     const asked = (versions.get(owner.uid) ?? []).filter((each) => each.revision < revision);
-    if (asked.length === 0) continue;
+    if (asked.length === 0) {
+      continue;
+    }
     judged++;
     const most = asked.reduce((highest, { object }) => Math.max(highest, object.spec?.replicas ?? 1), 0);
     if (own.size > most) {

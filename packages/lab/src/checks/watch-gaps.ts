@@ -35,7 +35,9 @@ export function dueEvents(changes: readonly StoredChange[], selects: (object: Ap
     const object = selected(change.value);
     const before = selected(change.before);
     const revision = BigInt(change.revision);
-    if (object !== undefined) return [{ type: before === undefined ? 'ADDED' : 'MODIFIED', revision, object }];
+    if (object !== undefined) {
+      return [{ type: before === undefined ? 'ADDED' : 'MODIFIED', revision, object }];
+    }
     return before === undefined ? [] : [{ type: 'DELETED', revision, object: before }];
   });
 }
@@ -56,7 +58,9 @@ export function watchGaps(
   const isAltered = (event: string): boolean => {
     const stored = wanted.get(event);
     const seen = received.get(event);
-    if (stored === undefined || seen === undefined || stored.type === 'DELETED') return false;
+    if (stored === undefined || seen === undefined || stored.type === 'DELETED') {
+      return false;
+    }
     return !jsonEqual(content(stored), content(seen));
   };
   const found = {

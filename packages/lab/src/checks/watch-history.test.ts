@@ -13,8 +13,9 @@ function watcherOf(name: string, revisions: readonly number[], atEnd = []): Watc
       metadata: { resourceVersion: '10' },
     }),
     async *watch(_: unknown, { signal }: { readonly signal: AbortSignal }): AsyncGenerator<WatchEvent<ConfigMap>> {
-      for (const revision of revisions)
+      for (const revision of revisions) {
         yield { type: 'ADDED', object: { metadata: { name: `c${revision}`, resourceVersion: String(revision) } } };
+      }
       await systemClock.sleep(60_000, signal);
     },
   };
@@ -86,7 +87,9 @@ it('WatchHistory records the deletions that a relist after 410 has skipped', asy
   const fake = {
     list: async () => lists.shift(),
     async *watch(_, { signal }) {
-      if (lists.length > 0) throw new StatusError({ code: 410, reason: 'Expired', message: 'too old' });
+      if (lists.length > 0) {
+        throw new StatusError({ code: 410, reason: 'Expired', message: 'too old' });
+      }
       yield await systemClock.sleep(60_000, signal);
     },
   };

@@ -37,8 +37,12 @@ export function withoutReplays<T>(events: readonly ObservedEvent<T>[]): readonly
   const kept: ObservedEvent<T>[] = [];
   for (const event of events) {
     const isNew = event.revision > newest;
-    if (isNew) newest = event.revision;
-    if (isNew || event.isListed) kept.push(event);
+    if (isNew) {
+      newest = event.revision;
+    }
+    if (isNew || event.isListed) {
+      kept.push(event);
+    }
   }
   return kept;
 }
@@ -127,19 +131,23 @@ export class WatchHistory<T extends ApiObject> {
   async #list(): Promise<void> {
     const { items, metadata } = await this.#fetch();
     const revision = BigInt(metadata?.resourceVersion ?? '0');
-    if (revision < this.#revision)
+    if (revision < this.#revision) {
       this.problems.push(`${this.name}: a list at ${revision} came after ${this.#revision}`);
+    }
     this.#earlier.push({ after: this.#listRevision, until: this.#revision });
     this.#listRevision = revision;
     this.#revision = revision;
     // The deletions that a relist has skipped.
     const listed = new Set(items.map(({ metadata }) => metadata.uid));
     for (const { type, object } of new Map(this.events.map((event) => [event.key, event])).values()) {
-      if (type !== 'DELETED' && !listed.has(object.metadata?.uid ?? ''))
+      if (type !== 'DELETED' && !listed.has(object.metadata?.uid ?? '')) {
         this.#record('DELETED', object, revision, true);
+      }
     }
     this.#known.clear();
-    for (const object of items) this.#record('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'), true);
+    for (const object of items) {
+      this.#record('ADDED', object, BigInt(object.metadata?.resourceVersion ?? '0'), true);
+    }
   }
 
   async stop(): Promise<void> {
@@ -170,8 +178,12 @@ export class WatchHistory<T extends ApiObject> {
         await this.#watch();
       } catch (error) {
         const isExpired = error instanceof StatusError && error.code === 410;
-        if (!this.#stop.signal.aborted) this.#onBreak?.(isExpired);
-        if (isExpired) await this.#expired(error.message);
+        if (!this.#stop.signal.aborted) {
+          this.#onBreak?.(isExpired);
+        }
+        if (isExpired) {
+          await this.#expired(error.message);
+        }
       }
       this.resumed += 1;
       await this.#clock.sleep(RETRY_MS);
@@ -191,23 +203,33 @@ export class WatchHistory<T extends ApiObject> {
     for await (const { type, object } of events) {
       this.#onEvent(type, object);
       count++;
-      if (count === eventsPerWatch) return;
+      if (count === eventsPerWatch) {
+        return;
+      }
     }
-    if (!this.#stop.signal.aborted) this.#onBreak?.(false);
+    if (!this.#stop.signal.aborted) {
+      this.#onBreak?.(false);
+    }
   }
 
   async #expired(message: string): Promise<void> {
     // If the relist fails, the next watch gets 410 again and retries it.
-    if (this.#mayExpire) await this.#list().catch(() => undefined);
-    else this.problems.push(`${this.name}: ${this.#resource.resource} expired at ${this.#revision}: ${message}`);
+    if (this.#mayExpire) {
+      await this.#list().catch(() => undefined);
+    } else {
+      this.problems.push(`${this.name}: ${this.#resource.resource} expired at ${this.#revision}: ${message}`);
+    }
   }
 
   #onEvent(type: WatchEvent<T>['type'], object: T): void {
     const revision = BigInt(object.metadata?.resourceVersion ?? '0');
-    if (revision < this.#revision || (type !== 'BOOKMARK' && revision === this.#revision))
+    if (revision < this.#revision || (type !== 'BOOKMARK' && revision === this.#revision)) {
       this.problems.push(`${this.name}: ${type} at ${revision} came after ${this.#revision}`);
+    }
     this.#revision = revision;
-    if (type !== 'BOOKMARK') this.#record(type, object, revision);
+    if (type !== 'BOOKMARK') {
+      this.#record(type, object, revision);
+    }
   }
 
   #record(type: WatchEvent<T>['type'], object: T, revision: bigint, isListed?: true): void {
@@ -220,8 +242,11 @@ export class WatchHistory<T extends ApiObject> {
       atMs: this.#clock.now(),
       ...(isListed && { isListed }),
     });
-    if (type === 'DELETED') this.#known.delete(objectKey(object));
-    else this.#known.set(objectKey(object), String(revision));
+    if (type === 'DELETED') {
+      this.#known.delete(objectKey(object));
+    } else {
+      this.#known.set(objectKey(object), String(revision));
+    }
   }
 }
 
@@ -240,7 +265,9 @@ export function differences(left: Watched, right: Watched): readonly string[] {
   const first = describe(left);
   const second = describe(right);
   const at = first.findIndex((line, index) => line !== second[index]);
-  if (at === -1 && first.length === second.length) return [];
+  if (at === -1 && first.length === second.length) {
+    return [];
+  }
   const position = at === -1 ? first.length : at;
   return [
     `${left.name} and ${right.name} differ: "${first[position] ?? 'nothing'}" against "${second[position] ?? 'nothing'}"`,

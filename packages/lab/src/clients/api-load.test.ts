@@ -9,7 +9,9 @@ test('a load repeats its request and counts responses by status', async () => {
   const transport: Transport = {
     async request(request) {
       seen.push(request);
-      if (seen.length === 2) throw new Error('no connection');
+      if (seen.length === 2) {
+        throw new Error('no connection');
+      }
       await systemClock.sleep(1, request.signal);
       return { status: seen.length % 7 === 0 ? 429 : 200, headers: {}, body: (async function* () {})() };
     },

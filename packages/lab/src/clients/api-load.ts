@@ -37,8 +37,9 @@ export class ApiLoad {
     if (pattern === undefined) {
       const shared = await connect(clients);
       this.#connections.push(shared);
-      for (let index = 0; index < clients; index++)
+      for (let index = 0; index < clients; index++) {
         this.#running.push(this.#inTurn(index, () => runLoop(crowd, index, shared)));
+      }
       return;
     }
     const all: CrowdClient[] = [];
@@ -47,7 +48,9 @@ export class ApiLoad {
       all.push(new CrowdClient(crowd, index, await connect(1), identity));
     }
     this.#connections.push(...all);
-    for (const client of all) this.#running.push(this.#inTurn(client.index, () => runners[pattern](client)));
+    for (const client of all) {
+      this.#running.push(this.#inTurn(client.index, () => runners[pattern](client)));
+    }
   }
 
   async stop(): Promise<void> {
@@ -58,7 +61,9 @@ export class ApiLoad {
 
   async #inTurn(index: number, run: () => Promise<void>): Promise<void> {
     const { clock, signal, request } = this.#crowd;
-    if (request.overMs !== undefined) await pause(clock, (request.overMs * index) / request.clients, signal);
+    if (request.overMs !== undefined) {
+      await pause(clock, (request.overMs * index) / request.clients, signal);
+    }
     await run();
   }
 }

@@ -93,7 +93,9 @@ export class CrowdClient {
       try {
         return await read(await this.open({ ...request, signal }));
       } catch (error) {
-        if (signal.aborted && !stopped.aborted) observations?.note(CLIENT_TIMED_OUT);
+        if (signal.aborted && !stopped.aborted) {
+          observations?.note(CLIENT_TIMED_OUT);
+        }
         throw error;
       }
     };
@@ -107,8 +109,12 @@ export class CrowdClient {
       const status = error instanceof StatusError ? error.code : undefined;
       const hasTimedOut = clock.now() - atMs >= timeoutMs - 1;
       this.noteWait(hasTimedOut ? TIMED_OUT : FAILED, atMs);
-      if (hasTimedOut) tally.noteTimeout(this.#waits);
-      if (!stopped.aborted) tally.noteRequest({ atMs, failedAfterMs: clock.now() - atMs }, status);
+      if (hasTimedOut) {
+        tally.noteTimeout(this.#waits);
+      }
+      if (!stopped.aborted) {
+        tally.noteRequest({ atMs, failedAfterMs: clock.now() - atMs }, status);
+      }
       throw error;
     } finally {
       tally.waiting--;
@@ -119,12 +125,16 @@ export class CrowdClient {
   async open(request: ApiRequest): Promise<ApiResponse> {
     const headers = { ...this.#headers, ...request.headers };
     const response = await this.#transport.request({ ...request, headers });
-    if (response.status < 300) return response;
+    if (response.status < 300) {
+      return response;
+    }
     throw new StatusError({ code: response.status, message: String(await readBody(response)) });
   }
 
   noteAttempt(succeeded: boolean): void {
-    if (!this.crowd.signal.aborted) this.crowd.tally.noteClient(this.index, succeeded, this.#waits);
+    if (!this.crowd.signal.aborted) {
+      this.crowd.tally.noteClient(this.index, succeeded, this.#waits);
+    }
   }
 
   /** Waits before the attempt that follows a failure. */
@@ -149,7 +159,9 @@ export class CrowdClient {
     const { clock } = this.crowd;
     const key = `${this.crowd.name} ${this.index + 1}`;
     this.#waits.push({ ...name, lane: 'clients', key, fromMs, toMs: clock.now() });
-    if (this.#waits.length > WAITS_MAX) this.#waits.shift();
+    if (this.#waits.length > WAITS_MAX) {
+      this.#waits.shift();
+    }
   }
 
   close(): Promise<void> {

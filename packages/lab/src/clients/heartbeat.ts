@@ -34,7 +34,9 @@ export async function runHeartbeat(client: CrowdClient): Promise<void> {
     try {
       const node: Node | undefined = isRegistered ? await getNode(client) : await register(client);
       isRegistered = node !== undefined;
-      if (node !== undefined) await beat(client, node);
+      if (node !== undefined) {
+        await beat(client, node);
+      }
       failures = 0;
     } catch {
       // The tally has the request that failed.
@@ -42,8 +44,11 @@ export async function runHeartbeat(client: CrowdClient): Promise<void> {
     }
     client.noteAttempt(failures === 0);
     const retryMs = request.retryMs ?? exponentialBackoffMs(BACKOFF_MS_MIN, BACKOFF_MS_MAX, failures - 1);
-    if (failures === 0) await client.rest(jitter(random, RENEW_EVERY_MS, RENEW_JITTER));
-    else await client.backOff(retryMs);
+    if (failures === 0) {
+      await client.rest(jitter(random, RENEW_EVERY_MS, RENEW_JITTER));
+    } else {
+      await client.backOff(retryMs);
+    }
   }
 }
 
@@ -60,7 +65,9 @@ async function beat(client: CrowdClient, node: Node): Promise<void> {
     spec,
   };
   await send(client, 'PATCH', `${LEASES}/${name}?fieldManager=kubelet&force=true`, lease, 'apply-patch+yaml');
-  if (isConditionTrue(node.status?.conditions, 'Ready')) return;
+  if (isConditionTrue(node.status?.conditions, 'Ready')) {
+    return;
+  }
   const ready = {
     type: 'Ready',
     status: 'True',

@@ -26,7 +26,9 @@ export async function runInformer(client: CrowdClient): Promise<void> {
     const attempt: Attempt = { during: 'list', hasListed: false, hadEvents: false, startedMs: clock.monotonicMs() };
     try {
       if (needsList) {
-        if (seen.version !== '0') observations?.note(CLIENT_LISTED_AGAIN);
+        if (seen.version !== '0') {
+          observations?.note(CLIENT_LISTED_AGAIN);
+        }
         seen.version = await list(client, withQuery(request.path, `resourceVersion=${seen.version}`));
         attempt.hasListed = true;
       }
@@ -35,10 +37,14 @@ export async function runInformer(client: CrowdClient): Promise<void> {
       attempt.error = error;
       client.noteAttempt(false);
     }
-    if (attempt.during !== 'list') client.noteWait(WATCHED, clock.now() - (clock.monotonicMs() - attempt.startedMs));
+    if (attempt.during !== 'list') {
+      client.noteWait(WATCHED, clock.now() - (clock.monotonicMs() - attempt.startedMs));
+    }
     const { lists, waitMs } = reconnect.after({ ...attempt, endedMs: clock.monotonicMs() });
     needsList = lists;
-    if (waitMs > 0) await client.backOff(request.retryMs ?? waitMs);
+    if (waitMs > 0) {
+      await client.backOff(request.retryMs ?? waitMs);
+    }
   }
 }
 
@@ -58,8 +64,9 @@ async function watch(client: CrowdClient, seen: { version: string }, attempt: At
   });
   try {
     for await (const line of lines(body)) {
-      if (line.toString('utf8', 0, HEAD_BYTES).startsWith('{"type":"ERROR"'))
+      if (line.toString('utf8', 0, HEAD_BYTES).startsWith('{"type":"ERROR"')) {
         throw new StatusError(JSON.parse(String(line)).object);
+      }
       attempt.hadEvents = true;
       seen.version = versionIn(line.subarray(0, HEAD_BYTES)) ?? versionIn(line) ?? seen.version;
     }

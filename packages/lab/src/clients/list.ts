@@ -29,11 +29,17 @@ async function readVersion({ body }: ApiResponse, mayStopEarly: boolean): Promis
   let start = '';
   let end = '';
   for await (const chunk of body) {
-    if (start.length < EDGE_BYTES) start += Buffer.from(chunk.subarray(0, EDGE_BYTES)).toString();
-    if (mayStopEarly && beforeItems.test(start)) break;
+    if (start.length < EDGE_BYTES) {
+      start += Buffer.from(chunk.subarray(0, EDGE_BYTES)).toString();
+    }
+    if (mayStopEarly && beforeItems.test(start)) {
+      break;
+    }
     end = (end + Buffer.from(chunk.subarray(-EDGE_BYTES)).toString()).slice(-EDGE_BYTES);
   }
   const [, version] = beforeItems.exec(start) ?? afterItems.exec(end) ?? [];
-  if (version === undefined) throw new Error('The response is no list in JSON');
+  if (version === undefined) {
+    throw new Error('The response is no list in JSON');
+  }
   return version;
 }

@@ -15,7 +15,9 @@ const SIMULATED_EVERY_MS = 5;
 
 /** Whether the clients send so many requests that the time which a server takes for each decides what happens. */
 export function isFlood({ clients, pattern, path, rate }: ApiLoadRequest): boolean {
-  if (pattern !== undefined || path.includes('watch=true')) return false;
+  if (pattern !== undefined || path.includes('watch=true')) {
+    return false;
+  }
   return rate === undefined ? clients > FEW_CLIENTS : clients * rate > 1000 / SIMULATED_EVERY_MS;
 }
 
@@ -29,9 +31,13 @@ export async function runLoop(crowd: Crowd, index: number, transport: Transport)
     const atMs = clock.now();
     const readsOnlyStart = isMany && !request.path.includes('watch=true');
     const status = await send(crowd, transport, readsOnlyStart);
-    if (signal.aborted && status === undefined) return;
+    if (signal.aborted && status === undefined) {
+      return;
+    }
     const tookMs = clock.now() - atMs;
-    if (status !== undefined) tally.noteAnswer(status);
+    if (status !== undefined) {
+      tally.noteAnswer(status);
+    }
     const hasSucceeded = status !== undefined && status >= 200 && status < 300;
     tally.noteRequest(hasSucceeded ? { atMs, tookMs } : { atMs, failedAfterMs: tookMs }, status);
     tally.noteClient(index, hasSucceeded);
@@ -54,8 +60,11 @@ async function send(crowd: Crowd, transport: Transport, readsOnlyStart: boolean)
   try {
     const { status, body } = await transport.request({ ...nextRequest(crowd), signal });
     for await (const _ of body) {
-      if (request.slowRead) await clock.sleep(SLOW_READ_MS, signal);
-      else if (readsOnlyStart) break;
+      if (request.slowRead) {
+        await clock.sleep(SLOW_READ_MS, signal);
+      } else if (readsOnlyStart) {
+        break;
+      }
     }
     return status;
   } catch {
@@ -68,10 +77,14 @@ async function send(crowd: Crowd, transport: Transport, readsOnlyStart: boolean)
 function nextRequest({ request, writes }: Crowd): ApiRequest {
   const { method, path, body, paddingKiB = 0, user = DEFAULT_USER } = request;
   const headers = { 'impersonate-user': user, 'impersonate-group': 'system:authenticated' };
-  if (method === undefined) return { method: 'GET', path, headers };
+  if (method === undefined) {
+    return { method: 'GET', path, headers };
+  }
   writes.count++;
   const numbered = (text: string): string => withNumber(text, writes.count);
-  if (body === undefined) return { method, path: numbered(path), headers };
+  if (body === undefined) {
+    return { method, path: numbered(path), headers };
+  }
   const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
   return {
     method,

@@ -102,13 +102,17 @@ export class Tally {
     const are = this.#clientsAre();
     if (are !== this.#state.are) {
       this.#state = { are, sinceMs: this.#clock.now() };
-      if (are !== 'mixed') this.#keep(waits);
+      if (are !== 'mixed') {
+        this.#keep(waits);
+      }
     }
   }
 
   noteTimeout(waits: readonly RecordedWait[]): void {
     const nowMs = this.#clock.now();
-    if (nowMs - this.#timedOutMs > QUIET_MS) this.#keep(waits);
+    if (nowMs - this.#timedOutMs > QUIET_MS) {
+      this.#keep(waits);
+    }
     this.#timedOutMs = nowMs;
   }
 
@@ -127,7 +131,9 @@ export class Tally {
 
   /** @param status of a request that failed, if it had one */
   noteRequest(outcome: RequestOutcome, status?: number): void {
-    if (this.outcomes.length < OUTCOMES_MAX) this.outcomes.push(outcome);
+    if (this.outcomes.length < OUTCOMES_MAX) {
+      this.outcomes.push(outcome);
+    }
     if (outcome.tookMs !== undefined) {
       this.#served++;
       this.#waitedMs += outcome.tookMs;

@@ -11,14 +11,22 @@ export type Scrape = string | Error;
  * @throws Error if a scrape failed, or the daemon has no such metric
  */
 export function metricValue({ metric, daemon }: MetricQuery, before: Scrape | undefined, after: Scrape): number {
-  if (before instanceof Error) throw before;
-  if (after instanceof Error) throw after;
+  if (before instanceof Error) {
+    throw before;
+  }
+  if (after instanceof Error) {
+    throw after;
+  }
   const [name = ''] = metric.split('{');
   // A series appears with its first sample, but its family is always declared.
   const family = name.replace(/_(bucket|sum|count)$/, '');
-  if (!new RegExp(`^# TYPE (${name}|${family}) `, 'm').test(after)) throw new Error(`${daemon} has no metric ${name}`);
+  if (!new RegExp(`^# TYPE (${name}|${family}) `, 'm').test(after)) {
+    throw new Error(`${daemon} has no metric ${name}`);
+  }
   const now = sumOf(after, metric);
-  if (before === undefined) return now;
+  if (before === undefined) {
+    return now;
+  }
   const started = (text: string) => sumOf(text, 'process_start_time_seconds');
   // A restart resets the counters.
   return started(before) === started(after) ? now - sumOf(before, metric) : now;
@@ -30,7 +38,10 @@ function sumOf(text: string, selector: string): number {
   const [name] = selector.split('{');
   const wanted = labelsOf(selector);
   let sum = 0;
-  for (const [, series, labels = '', value] of text.matchAll(/^([\w:]+)(\{.*\})? (\S+)/gm))
-    if (series === name && wanted.every((label) => labelsOf(labels).includes(label))) sum += Number(value);
+  for (const [, series, labels = '', value] of text.matchAll(/^([\w:]+)(\{.*\})? (\S+)/gm)) {
+    if (series === name && wanted.every((label) => labelsOf(labels).includes(label))) {
+      sum += Number(value);
+    }
+  }
   return sum;
 }

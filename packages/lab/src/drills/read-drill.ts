@@ -26,14 +26,18 @@ export function readDrill(name: string, yaml: string, seed = 0, addressOf = (mac
   const candidates = { 'control-plane': controlPlanes, worker: workers, any: all }[file.machine];
   const choice = chooseBySeed(seed, variants.length, candidates.length);
   const machine = candidates[choice.machine];
-  if (machine === undefined) throw errorAt(['machine'], 'a cluster with three control planes has no worker');
+  if (machine === undefined) {
+    throw errorAt(['machine'], 'a cluster with three control planes has no worker');
+  }
 
   const others = all.filter((other) => other !== machine);
   const roles = { machine: [machine], second: others.slice(0, 1), third: others.slice(1) };
   const places: Places = { ...roles, others, 'control-planes': controlPlanes, all };
   const given = new Map([['peers', controlPlanes.map((each) => `${each}=https://${addressOf(each)}:2380`).join()]]);
   for (const [role, [holder]] of Object.entries(roles)) {
-    if (holder === undefined) continue;
+    if (holder === undefined) {
+      continue;
+    }
     given.set(role, holder);
     given.set(`${role}Address`, addressOf(holder));
   }
@@ -43,7 +47,9 @@ export function readDrill(name: string, yaml: string, seed = 0, addressOf = (mac
     const variables = withVariant(given, variants[index] ?? {}, ['variants', index], substitute, errorAt);
     return variedParts(file, places, (text, ...path) => substitute(text, variables, path), errorAt);
   };
-  for (const index of variants.keys()) variantAt(index);
+  for (const index of variants.keys()) {
+    variantAt(index);
+  }
   return { name, title, difficulty, size, variantCount: variants.length, ...variantAt(choice.variant) };
 }
 
@@ -59,8 +65,12 @@ function withVariant(
 ): Variables {
   const variables = new Map(given);
   for (const [name, value] of Object.entries(variant)) {
-    if (typeof value !== 'string') throw errorAt([...path, name], `"${name}" must be text (put it in quotes)`);
-    if (given.has(name)) throw errorAt([...path, name], `every drill has {{${name}}}: choose another name`);
+    if (typeof value !== 'string') {
+      throw errorAt([...path, name], `"${name}" must be text (put it in quotes)`);
+    }
+    if (given.has(name)) {
+      throw errorAt([...path, name], `every drill has {{${name}}}: choose another name`);
+    }
     variables.set(name, substitute(value, given, [...path, name]));
   }
   return variables;
@@ -76,7 +86,9 @@ function substitution(errorAt: ErrorAt): Substitute {
         throw errorAt(path, `{{${name}}} needs a value in every variant${suggest(name, [...variables.keys()])}`);
       }
       const problem = limit.add(name, value);
-      if (problem !== undefined) throw errorAt(path, problem);
+      if (problem !== undefined) {
+        throw errorAt(path, problem);
+      }
       return value;
     });
 }
@@ -85,7 +97,9 @@ type VariedParts = Omit<Drill, 'name' | 'title' | 'difficulty' | 'size' | 'varia
 
 function variedParts(file: DrillFile, places: Places, fill: Fill, errorAt: ErrorAt): VariedParts {
   const script = ({ run, at = 'machine' }: FileScript, ...path: Path): DrillScript => {
-    if (places[at].length === 0) throw errorAt([...path, 'at'], `"${at}" needs "controlPlanes: 3"`);
+    if (places[at].length === 0) {
+      throw errorAt([...path, 'at'], `"${at}" needs "controlPlanes: 3"`);
+    }
     return { run: fill(run, ...path), at: places[at] };
   };
   const step = (each: FileStep, ...path: Path): DrillStep =>

@@ -71,7 +71,9 @@ function unreadyState(pod: Pod): string {
 function awaitsRestart({ spec }: Pod, { name, state, ready, restartCount }: ContainerStatus): boolean {
   const container = allContainers(spec).find((each) => each.name === name);
   const exitCode = state?.terminated?.exitCode;
-  if (exitCode === undefined || ready || restartCount === 0) return false;
+  if (exitCode === undefined || ready || restartCount === 0) {
+    return false;
+  }
   return containerShouldRestart(container, spec?.restartPolicy, exitCode);
 }
 

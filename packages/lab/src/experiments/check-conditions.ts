@@ -95,8 +95,12 @@ export class KnownNames {
   #allWords(): ReadonlySet<string> {
     if (this.#words === undefined) {
       const creating = this.#steps.flatMap((step): readonly unknown[] => {
-        if (step.kind === 'apply') return step.objects;
-        if (step.kind === 'clients') return [step.request];
+        if (step.kind === 'apply') {
+          return step.objects;
+        }
+        if (step.kind === 'clients') {
+          return [step.request];
+        }
         return step.kind === 'run' ? [step.command] : [];
       });
       this.#words = new Set(creating.flatMap((each) => JSON.stringify(each).match(NAME) ?? []));

@@ -13,16 +13,19 @@ export async function checkResourceInCluster(
   listDefinitions: () => Promise<{ readonly items: readonly CustomResourceDefinition[] }>,
   warn: (line: string) => void,
 ): Promise<void> {
-  if (fitsBuiltIn(request)) return;
+  if (fitsBuiltIn(request)) {
+    return;
+  }
   const list = await listDefinitions().catch((error: unknown) => {
     warn(`Warning: cannot list the custom resources to check this fault: ${messageOf(error)}`);
     return undefined;
   });
   const unknown = checkResource(request, list?.items ?? []);
-  if (unknown !== undefined && list !== undefined)
+  if (unknown !== undefined && list !== undefined) {
     warn(
       `Warning: "${unknown}" is neither built in nor an installed custom resource. "fault list" shows whether the fault hits`,
     );
+  }
 }
 
 function fitsBuiltIn(request: FaultRequest): boolean {

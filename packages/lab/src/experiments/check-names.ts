@@ -62,10 +62,14 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   const steps = allSteps(experiment.steps);
   const known = new KnownNames(experiment, isSized);
   const refuse = (problem: string | undefined, path: Path): void => {
-    if (problem !== undefined) throw errorAt(path, problem);
+    if (problem !== undefined) {
+      throw errorAt(path, problem);
+    }
   };
   const require = (name: string | undefined, known: readonly string[], path: Path, missing: string) => {
-    if (name !== undefined && !known.includes(name)) throw errorAt(path, `${missing} "${name}"${suggest(name, known)}`);
+    if (name !== undefined && !known.includes(name)) {
+      throw errorAt(path, `${missing} "${name}"${suggest(name, known)}`);
+    }
   };
   const namesOf = (...kinds: readonly Step['kind'][]) =>
     steps.flatMap(({ kind, name }) => (kinds.length === 0 || kinds.includes(kind) ? (name ?? []) : []));
@@ -80,8 +84,9 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
           /-\d+$/.test(name) &&
           [...targetNames(anyCluster), 'dns-1', 'publish-1'].includes(name.replace(/\d+$/, '1'))
         )
-      )
+      ) {
         require(name, targetNames(mayGrow ? grown : experiment.cluster), path, 'the cluster has no');
+      }
     }
   };
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
@@ -89,8 +94,9 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
   const plurals = [...Object.keys(resources), ...definitions.flatMap(({ spec }) => spec?.names?.plural ?? [])];
 
   const requireLoad = (path: Path): void => {
-    if (!steps.some(({ kind }) => kind === 'load'))
+    if (!steps.some(({ kind }) => kind === 'load')) {
       throw errorAt(path, 'this is about the workloads of a "load" step, and there is none');
+    }
   };
 
   const checkStep = (step: Step, path: Path): void => {
@@ -98,7 +104,9 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     const given: Partial<Record<'object' | 'daemon' | 'fact', string>> & { kind: string } = condition ?? step;
     const plural = given.object?.split('/')[0];
     // With its group, it may be a custom resource that a command has installed.
-    if (!/[.{]/.test(plural ?? '')) require(plural, plurals, path, 'there is no resource');
+    if (!/[.{]/.test(plural ?? '')) {
+      require(plural, plurals, path, 'there is no resource');
+    }
     if (given.daemon?.includes('{{') === false) {
       requireTarget(given.daemon, path);
       refuse(daemonProblem(given.daemon, mayGrow ? undefined : experiment.cluster), path);
@@ -107,28 +115,43 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       throw errorAt(path, `"${given.fact}" is about the clients of a "clients" step, and there is none`);
     }
     refuse(condition && conditionProblem(condition, known), path);
-    if (step.kind === 'delete') refuse(objectProblem(step.object, known), path);
-    if (step.kind === 'traffic') refuse(known.serviceProblem(step.service), path);
+    if (step.kind === 'delete') {
+      refuse(objectProblem(step.object, known), path);
+    }
+    if (step.kind === 'traffic') {
+      refuse(known.serviceProblem(step.service), path);
+    }
     const target = step.kind === 'fault' ? step.request.targets.join() : undefined;
     const isSaved = target?.includes('{{') === true;
-    if (step.kind === 'fault' && !isSaved && targetedPod(step.request) === undefined && !isClientFault(step.request))
+    if (step.kind === 'fault' && !isSaved && targetedPod(step.request) === undefined && !isClientFault(step.request)) {
       requireTarget(target, [...path, 'target']);
+    }
     if (step.kind === 'fault') {
       refuse(known.selectorProblem(step.nodes?.selector), [...path, 'selector']);
       const problem = mayGrow ? undefined : targetProblem(step, experiment.cluster);
-      if (problem !== undefined) throw errorAt([...path, 'target'], problem);
+      if (problem !== undefined) {
+        throw errorAt([...path, 'target'], problem);
+      }
     }
     try {
-      if (step.kind === 'fault') checkResource(step.request, definitions);
+      if (step.kind === 'fault') {
+        checkResource(step.request, definitions);
+      }
     } catch (error) {
       throw errorAt(path, messageOf(error));
     }
-    if (step.kind === 'drain') refuse(known.selectorProblem(step.selector), [...path, 'selector']);
-    if (condition?.kind === 'workloads' || (step.kind === 'fault' && step.nodes?.worst)) requireLoad(path);
+    if (step.kind === 'drain') {
+      refuse(known.selectorProblem(step.selector), [...path, 'selector']);
+    }
+    if (condition?.kind === 'workloads' || (step.kind === 'fault' && step.nodes?.worst)) {
+      requireLoad(path);
+    }
     // With `times`, later objects repeat the first ones.
     for (const [index, object] of step.kind === 'apply' ? step.objects.entries() : []) {
       const { apiVersion = '', kind } = object;
-      if (isCustomApiVersion(apiVersion)) continue;
+      if (isCustomApiVersion(apiVersion)) {
+        continue;
+      }
       const at = [...path, 'apply', index];
       require(kind, all.map((each) => each.kind), [...at, 'kind'], 'there is no built-in kind');
       const versions = all.filter((each) => each.kind === kind).map(groupVersion);
@@ -143,11 +166,16 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
 
   const checkPeriod = (period: { readonly from?: string; readonly to: string }, path: Path): void => {
     const { to, from = to } = period;
-    for (const end of ['from', 'to'] as const) require(period[end], namesOf(), [...path, end], 'no step has the name');
-    if (comesBefore(experiment.steps, to, from))
+    for (const end of ['from', 'to'] as const) {
+      require(period[end], namesOf(), [...path, end], 'no step has the name');
+    }
+    if (comesBefore(experiment.steps, to, from)) {
       throw errorAt([...path, 'to'], `the step "${to}" comes before "${from}": swap "from" and "to"`);
+    }
   };
-  if (experiment.allowDataLoss !== undefined) checkPeriod(experiment.allowDataLoss, ['allowDataLoss']);
+  if (experiment.allowDataLoss !== undefined) {
+    checkPeriod(experiment.allowDataLoss, ['allowDataLoss']);
+  }
   for (const [index, expectation] of experiment.expect.entries()) {
     checkPeriod(expectation, ['expect', index]);
     require(expectation.of, namesOf('traffic', 'clients'), [
@@ -156,11 +184,14 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
       'of',
     ], 'no traffic or clients step has the name');
     requireTarget(expectation.daemon, ['expect', index, 'daemon']);
-    if (expectation.measure === 'workloads') requireLoad(['expect', index]);
+    if (expectation.measure === 'workloads') {
+      requireLoad(['expect', index]);
+    }
     const { resource, namespace, selector, contains } = expectation.count ?? {};
     const path = ['expect', index, 'count'];
-    if (resource === 'events')
+    if (resource === 'events') {
       throw errorAt(path, 'Events cannot be counted, because their sources merge and drop them');
+    }
     require(resource, Object.keys(resources), [...path, 'resource'], 'there is no built-in resource');
     refuse(known.selectorProblem(selector, namespace), [...path, 'selector']);
     refuse(namespace === '*' ? undefined : known.namespaceProblem(namespace), [...path, 'namespace']);
@@ -219,8 +250,12 @@ function comesBefore(steps: readonly Step[], first: string, second: string): boo
   const at = indexOf(first);
   const otherAt = indexOf(second);
   const step = steps[at];
-  if (at !== otherAt || step?.kind !== 'parallel') return at >= 0 && at < otherAt;
+  if (at !== otherAt || step?.kind !== 'parallel') {
+    return at >= 0 && at < otherAt;
+  }
   // A parallel step completes after all the steps in its branches.
-  if (step.name === second && first !== second) return true;
+  if (step.name === second && first !== second) {
+    return true;
+  }
   return step.branches.some((branch) => comesBefore(branch, first, second));
 }

@@ -19,7 +19,9 @@ function needsRunningPods(step: Step): boolean {
     case 'until':
     case 'assert': {
       const { condition } = step;
-      if (condition.kind === 'pods') return condition.ready > 0;
+      if (condition.kind === 'pods') {
+        return condition.ready > 0;
+      }
       // The endpoints of that Service are the API servers.
       return condition.kind === 'endpoints' && condition.count > 0 && condition.endpoints !== 'default/kubernetes';
     }
@@ -29,6 +31,8 @@ function needsRunningPods(step: Step): boolean {
 }
 
 function makesNodes(step: Step): boolean {
-  if (step.kind === 'apply') return step.objects.some(({ kind }) => kind === 'Node');
+  if (step.kind === 'apply') {
+    return step.objects.some(({ kind }) => kind === 'Node');
+  }
   return step.kind === 'run' && /^up .*nodes\b/.test(step.command);
 }

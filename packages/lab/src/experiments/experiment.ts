@@ -86,8 +86,12 @@ export function missingFlags(
 ): readonly string[] {
   const parts = Object.keys(defaultClusterSize) as Exclude<keyof ClusterSize, 'topology' | 'timeOfDay'>[];
   const missing = parts.filter((part) => (present[part] ?? 0) < (needed[part] ?? 0));
-  if ((present.dns ?? 1) < (needed.dns ?? 1)) missing.push('dns');
-  if (needed.topology !== undefined && present.topology !== needed.topology) return [`${needed.topology}'s topology`];
+  if ((present.dns ?? 1) < (needed.dns ?? 1)) {
+    missing.push('dns');
+  }
+  if (needed.topology !== undefined && present.topology !== needed.topology) {
+    return [`${needed.topology}'s topology`];
+  }
   if (needed.timeOfDay !== undefined && present.timeOfDay !== needed.timeOfDay) {
     return [`a simulated start at ${needed.timeOfDay}`];
   }

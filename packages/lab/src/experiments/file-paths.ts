@@ -73,9 +73,13 @@ export function givenPaths(steps: unknown, given: GivenValues): readonly string[
   };
   const visit = (value: unknown, key: string): void => {
     if (Array.isArray(value)) {
-      for (const item of value) visit(item, key);
+      for (const item of value) {
+        visit(item, key);
+      }
     } else if (isObject(value) && key !== 'apply') {
-      for (const [name, item] of Object.entries(value)) visit(item, name);
+      for (const [name, item] of Object.entries(value)) {
+        visit(item, name);
+      }
     } else if (typeof value === 'string' && (key === 'load' || key === 'run')) {
       mapPaths({ [key]: value.replace(/\{\{ *([\w-]+) *\}\}/g, '{{$1}}') }, note);
     }
@@ -86,8 +90,12 @@ export function givenPaths(steps: unknown, given: GivenValues): readonly string[
 
 function mapPaths(step: RawStep, locate: Locate): RawStep {
   const { load, run, until, assert } = step;
-  if (load !== undefined) return { ...step, load: mapList(load, locate) };
-  if (run !== undefined) return { ...step, run: mapCommand(run, locate) };
+  if (load !== undefined) {
+    return { ...step, load: mapList(load, locate) };
+  }
+  if (run !== undefined) {
+    return { ...step, run: mapCommand(run, locate) };
+  }
   if (until !== undefined && 'run' in until) {
     return { ...step, until: { ...until, run: mapCommand(until.run, locate) } };
   }
@@ -123,10 +131,16 @@ function mapCommand(command: string, locate: Locate): string {
     return LIST_FLAGS.includes(flag) ? mapList(value, locate) : locate(value);
   };
   return mapArguments(command, (word, index) => {
-    if (index >= end) return word;
-    if (operands.includes(index)) return locate(word);
+    if (index >= end) {
+      return word;
+    }
+    if (operands.includes(index)) {
+      return locate(word);
+    }
     const before = words[index - 1] ?? '';
-    if (takesPath(before)) return mapValue(before, word);
+    if (takesPath(before)) {
+      return mapValue(before, word);
+    }
     const [, start = '', value = ''] = FLAG_WITH_VALUE.exec(word) ?? [];
     const flag = start.replace(/=$/, '');
     return takesPath(flag) ? start + mapValue(flag, value) : word;
@@ -139,8 +153,14 @@ function pathOperands(words: readonly string[]): readonly number[] {
     !words[index]?.startsWith('-') && !/^-[^=]*$/.test(words[index - 1] ?? '');
   const operands = [...words.keys()].filter(isOperand);
   const command = operands.map((index) => words[index]).join(' ');
-  if (command.startsWith('store snapshot ')) return operands.slice(3, 4);
-  if (command.startsWith('image import ')) return operands.slice(2, 3);
-  if (command.startsWith('cp ')) return operands.slice(1).filter((index) => !words[index]?.includes(':'));
+  if (command.startsWith('store snapshot ')) {
+    return operands.slice(3, 4);
+  }
+  if (command.startsWith('image import ')) {
+    return operands.slice(2, 3);
+  }
+  if (command.startsWith('cp ')) {
+    return operands.slice(1).filter((index) => !words[index]?.includes(':'));
+  }
   return [];
 }

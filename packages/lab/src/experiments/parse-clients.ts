@@ -39,15 +39,27 @@ export function parseClients(step: RawClients): ApiLoadRequest {
   const { clients = 1, request: path = '', slowRead = false, user, pattern, rate } = step;
   const who = pattern === undefined ? 'clients without a "pattern"' : `the pattern "${pattern}"`;
   const { needs = [], refuses = [] } = keysOf[pattern ?? 'loop'] ?? {};
-  for (const key of needs) if (step[key] === undefined) throw new Error(`"${key}" is needed for ${who}`);
-  for (const key of refuses) if (step[key] !== undefined) throw new Error(`"${key}" is of no use for ${who}`);
-  if (pattern === 'heartbeat' && !/^[a-z][a-z\d-]{0,49}$/.test(step.name ?? ''))
+  for (const key of needs) {
+    if (step[key] === undefined) {
+      throw new Error(`"${key}" is needed for ${who}`);
+    }
+  }
+  for (const key of refuses) {
+    if (step[key] !== undefined) {
+      throw new Error(`"${key}" is of no use for ${who}`);
+    }
+  }
+  if (pattern === 'heartbeat' && !/^[a-z][a-z\d-]{0,49}$/.test(step.name ?? '')) {
     throw new Error('the nodes are named after this step, so its name must be of lower-case letters, digits and "-"');
-  if (pattern === 'informer' && /[?&](watch|resourceVersion|limit)=/.test(path))
+  }
+  if (pattern === 'informer' && /[?&](watch|resourceVersion|limit)=/.test(path)) {
     throw new Error('an informer sets "watch", "resourceVersion" and "limit" itself');
+  }
   const ms = (key: 'over' | 'every' | 'timeout' | 'retry'): number | undefined => {
     const value = step[key] === undefined ? undefined : parseDuration(step[key]);
-    if (value !== undefined && value < PAUSE_MS_MIN) throw new Error(`"${key}" must be at least ${PAUSE_MS_MIN}ms`);
+    if (value !== undefined && value < PAUSE_MS_MIN) {
+      throw new Error(`"${key}" must be at least ${PAUSE_MS_MIN}ms`);
+    }
     return value;
   };
   const times = { overMs: ms('over'), everyMs: ms('every'), timeoutMs: ms('timeout'), retryMs: ms('retry') };
@@ -57,12 +69,20 @@ export function parseClients(step: RawClients): ApiLoadRequest {
 function parseWrite(step: RawClients): Pick<ApiLoadRequest, 'method' | 'body' | 'paddingKiB'> {
   const { method = 'GET', body, padding } = step;
   const takesBody = method !== 'GET' && method !== 'DELETE';
-  if (takesBody && body === undefined) throw new Error(`"body" is needed for the method ${method}`);
-  if (!takesBody && body !== undefined) throw new Error('"body" needs the "method" POST, PUT or PATCH');
+  if (takesBody && body === undefined) {
+    throw new Error(`"body" is needed for the method ${method}`);
+  }
+  if (!takesBody && body !== undefined) {
+    throw new Error('"body" needs the "method" POST, PUT or PATCH');
+  }
   if (padding !== undefined && !JSON.stringify(body ?? {}).includes('$padding')) {
     throw new Error('"padding" is of no use without $padding in "body"');
   }
-  if (method === 'GET') return {};
-  if (step.slowRead !== undefined) throw new Error(`"slowRead" is of no use for the method ${method}`);
+  if (method === 'GET') {
+    return {};
+  }
+  if (step.slowRead !== undefined) {
+    throw new Error(`"slowRead" is of no use for the method ${method}`);
+  }
   return { method, ...withoutUndefined({ body, paddingKiB: padding }) };
 }

@@ -49,8 +49,12 @@ export function parseExpectation(raw: RawExpectation, path: Path, errorAt: Error
   const { like, read } = measures[measure];
   const keys: readonly string[] = measures[measure].keys;
   const stray = ['of', 'percentile', 'level', ...sourceKeys].find((key) => key in raw && !keys.includes(key));
-  if (stray !== undefined) throw errorAt([...path, stray], `the measure "${measure}" takes no "${stray}"`);
-  if (keys.includes('metric') && !hasSource) throw errorAt(path, 'this expectation needs "metric" or "count"');
+  if (stray !== undefined) {
+    throw errorAt([...path, stray], `the measure "${measure}" takes no "${stray}"`);
+  }
+  if (keys.includes('metric') && !hasSource) {
+    throw errorAt(path, 'this expectation needs "metric" or "count"');
+  }
   const ofMetric = ['metric', 'daemon', 'every'].find((key) => key in raw);
   if (raw.count !== undefined && ofMetric !== undefined) {
     throw errorAt([...path, ofMetric], `a count takes no "${ofMetric}": it follows each change of its objects`);
@@ -65,19 +69,24 @@ export function parseExpectation(raw: RawExpectation, path: Path, errorAt: Error
   const bound = (key: 'atLeast' | 'atMost'): ProfileTime | undefined => {
     const one = (value: string | number) => {
       const found = read(String(value));
-      if (found !== undefined) return found;
+      if (found !== undefined) {
+        return found;
+      }
       throw errorAt([...path, key], `"${key}" must be ${like} for the measure "${measure}", not ${value}`);
     };
     const value = raw[key];
-    if (value === undefined) return undefined;
+    if (value === undefined) {
+      return undefined;
+    }
     return typeof value === 'object' ? { upstream: one(value.upstream), fast: one(value.fast) } : one(value);
   };
   const least = bound('atLeast');
   const most = bound('atMost');
   if (
     (['upstream', 'fast'] as const).some((each) => timeFor(least ?? -Infinity, each) > timeFor(most ?? Infinity, each))
-  )
+  ) {
     throw errorAt([...path, 'atLeast'], '"atLeast" is more than "atMost"');
+  }
   return { name, ...rest, measure, ...withoutUndefined({ atLeast: least, atMost: most, everyMs }) };
 }
 

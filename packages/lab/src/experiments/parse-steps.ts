@@ -73,7 +73,9 @@ export function parseSteps(steps: readonly RawStep[], path: Path, errorAt: Error
         ? branch.map((each, position) => parse(each, [...at, 'parallel', index, position]))
         : [parse(branch, [...at, 'parallel', index])],
     );
-    if (branches !== undefined) return { ...common, kind: 'parallel', branches };
+    if (branches !== undefined) {
+      return { ...common, kind: 'parallel', branches };
+    }
     try {
       return { ...common, ...parseStep(step) };
     } catch (error) {
@@ -92,7 +94,9 @@ function parseCondition(raw: RawCondition): Condition {
     RegExp(condition.matches);
     checkCommand(condition.run);
   }
-  if (condition.kind === 'event') RegExp(condition.event);
+  if (condition.kind === 'event') {
+    RegExp(condition.event);
+  }
   if (condition.kind === 'clients' && (condition.status === undefined) === (condition.are === undefined)) {
     throw new Error('a condition on clients needs either "status" or "are"');
   }
@@ -120,7 +124,9 @@ function checkCommand(command: string): void {
 }
 
 function parseStep(step: RawStep): Step {
-  if (step.matches !== undefined) RegExp(step.matches);
+  if (step.matches !== undefined) {
+    RegExp(step.matches);
+  }
   checkCommand(step.run ?? '');
   const fails = step.fails === true;
   if (step.wait !== undefined) {
@@ -128,29 +134,51 @@ function parseStep(step: RawStep): Step {
     const timesMs = [durationMs(from), durationMs(to)];
     return { kind: 'wait', fromMs: Math.min(...timesMs), toMs: Math.max(...timesMs) };
   }
-  if (step.fault !== undefined) return { kind: 'fault', request: parseFault(step, step.fault), ...nodeChoiceOf(step) };
+  if (step.fault !== undefined) {
+    return { kind: 'fault', request: parseFault(step, step.fault), ...nodeChoiceOf(step) };
+  }
   const withinMs = step.within === undefined ? WITHIN_MS : parseProfileTime(step.within);
   const forMs = parseProfileTime(step.for ?? '0s');
   const { namespace, expose, selector } = step;
-  if (step.load !== undefined) return { kind: 'load', path: step.load, ...withoutUndefined({ namespace, expose }) };
+  if (step.load !== undefined) {
+    return { kind: 'load', path: step.load, ...withoutUndefined({ namespace, expose }) };
+  }
   // To the command, a timeout of 0 means none.
-  if (step.drain !== undefined && withinMs === 0) throw new Error('a drain needs a "within" of more than 0');
-  if (step.drain !== undefined) return { kind: 'drain', forMs, withinMs, ...withoutUndefined({ selector }) };
-  if (step.stop !== undefined) return { kind: 'stop', step: step.stop };
-  if (step.apply !== undefined) return { kind: 'apply', objects: expandObjects(step.apply, step), fails };
-  if (step.run !== undefined)
+  if (step.drain !== undefined && withinMs === 0) {
+    throw new Error('a drain needs a "within" of more than 0');
+  }
+  if (step.drain !== undefined) {
+    return { kind: 'drain', forMs, withinMs, ...withoutUndefined({ selector }) };
+  }
+  if (step.stop !== undefined) {
+    return { kind: 'stop', step: step.stop };
+  }
+  if (step.apply !== undefined) {
+    return { kind: 'apply', objects: expandObjects(step.apply, step), fails };
+  }
+  if (step.run !== undefined) {
     return {
       kind: 'run',
       command: step.run,
       fails,
       ...withoutUndefined({ matches: step.matches, saveAs: step.saveAs }),
     };
-  if (step.clients !== undefined) return { kind: 'clients', request: parseClients(step) };
-  if (step.traffic !== undefined) return { kind: 'traffic', service: step.traffic };
-  if (step.certificate !== undefined)
+  }
+  if (step.clients !== undefined) {
+    return { kind: 'clients', request: parseClients(step) };
+  }
+  if (step.traffic !== undefined) {
+    return { kind: 'traffic', service: step.traffic };
+  }
+  if (step.certificate !== undefined) {
     return { kind: 'certificate', service: step.certificate, saveAs: step.saveAs ?? '' };
-  if (step.delete !== undefined) return { kind: 'delete', object: step.delete };
-  if (step.until !== undefined) return { kind: 'until', condition: parseCondition(step.until), withinMs };
+  }
+  if (step.delete !== undefined) {
+    return { kind: 'delete', object: step.delete };
+  }
+  if (step.until !== undefined) {
+    return { kind: 'until', condition: parseCondition(step.until), withinMs };
+  }
   return { kind: 'assert', condition: parseCondition(step.assert as RawCondition), forMs };
 }
 
@@ -178,7 +206,9 @@ function nodeChoiceOf({ target, selector, count, worst }: RawStep): { readonly n
 function parseFault(step: RawStep, kind: string): FaultRequest {
   const { target = [], delay, jitter, percent, skew, rate, oneWay, field, memory } = step;
   const { resource, verb, status, times, after, expire } = step;
-  if (!isFaultName(kind)) throw new Error(`there is no fault "${kind}"`);
+  if (!isFaultName(kind)) {
+    throw new Error(`there is no fault "${kind}"`);
+  }
   const request: FaultRequest = {
     kind,
     targets: typeof target === 'string' ? [target] : target,
@@ -189,7 +219,9 @@ function parseFault(step: RawStep, kind: string): FaultRequest {
     ...(skew === undefined ? {} : { skewMs: durationMs(skew) }),
     ...withoutUndefined({ percent, rate, oneWay, field, memory, resource, verb, status, times, after, expire }),
   };
-  if (request.forMs > FAULT_MS_MAX) throw new Error(`"for" is ${step.for}, and a fault lasts at most 1h`);
+  if (request.forMs > FAULT_MS_MAX) {
+    throw new Error(`"for" is ${step.for}, and a fault lasts at most 1h`);
+  }
   checkRequest(request, (flag) => `"${flag.slice(2).replace('one-way', 'oneWay')}"`);
   return request;
 }

@@ -136,14 +136,18 @@ const released = filesIn('../../testdata/first-release/').map((text) => text.rep
 
 test('the schema for editors accepts the built-in files, and no misspelt key', () => {
   const validate = new Ajv2020().compile(experimentSchema);
-  for (const text of filesIn('../../experiments/')) expect(validate(readDocuments(text)[0]), text).toBe(true);
+  for (const text of filesIn('../../experiments/')) {
+    expect(validate(readDocuments(text)[0]), text).toBe(true);
+  }
   expect(validate(readDocuments(whole.replace('times:', 'tiems:'))[0])).toBe(false);
 });
 
 test('files of the first release mean what they mean with the present names', () => {
   const { step, condition, expectation, experiment } = formerKeys;
   const keys = Object.entries({ ...step, ...condition, ...expectation, ...experiment });
-  for (const [old] of keys) expect(released.join('')).toContain(`${old}:`);
+  for (const [old] of keys) {
+    expect(released.join('')).toContain(`${old}:`);
+  }
   for (const text of released) {
     const present = keys
       .reduce((all, [old, name]) => all.replace(new RegExp(`(^ *|- |[{,] )${old}:`, 'gm'), `$1${name}:`), text)
@@ -195,8 +199,11 @@ test.each([
   ];
   for (const period of [{ allowDataLoss: { from, to } }, { expect: [{ name: 'a', from, to, atMost: '1s' }] }]) {
     const read = expect(() => readExperiment('a', JSON.stringify({ title: 'a', steps, ...period })));
-    if (isAccepted) read.not.toThrow();
-    else read.toThrow(`the step "${to}" comes before "${from}"`);
+    if (isAccepted) {
+      read.not.toThrow();
+    } else {
+      read.toThrow(`the step "${to}" comes before "${from}"`);
+    }
   }
 });
 

@@ -90,24 +90,33 @@ export function readFile<T>(
         : '';
     throw new BadExperiment(`${name}: ${problem}${hint}`, { cause: error });
   }
-  if (documents.length !== 1)
+  if (documents.length !== 1) {
     throw new BadExperiment(`${name}: a file holds one ${schema.title}, not ${documents.length}`);
+  }
   // YAML would keep the last one, and so drop a step whose successor lacks its dash.
   const [, line, key] = /line (\d+): key (.*) already set/.exec(readYaml(text).repeatedKeys ?? '') ?? [];
-  if (key !== undefined) throw new BadExperiment(`${name}: line ${line}: ${key} is given twice; is a "- " missing?`);
+  if (key !== undefined) {
+    throw new BadExperiment(`${name}: line ${line}: ${key} is given twice; is a "- " missing?`);
+  }
   const document = prepare(migrateKeys(schema, documents[0]), errorAt);
   return { content: check(schema, document, [], errorAt) as T, errorAt };
 }
 
 function check(schema: Schema, value: unknown, path: Path, errorAt: ErrorAt): unknown {
-  if (value instanceof UntypedValue) return check(schema, typedFor(schema, value.text), path, errorAt);
+  if (value instanceof UntypedValue) {
+    return check(schema, typedFor(schema, value.text), path, errorAt);
+  }
   const { oneOf, properties, items, enum: values } = schema;
-  if (oneOf !== undefined) return check(choose(oneOf, value, path, errorAt), value, path, errorAt);
+  if (oneOf !== undefined) {
+    return check(choose(oneOf, value, path, errorAt), value, path, errorAt);
+  }
   const key = path.findLast((part) => typeof part === 'string');
   const subject = key === undefined ? 'the file' : typeof path.at(-1) === 'number' ? `an item of "${key}"` : `"${key}"`;
   const mustBe = (wanted: string) => errorAt(path, `${subject} must be ${wanted}, not ${describe(value)}`);
   if (properties !== undefined) {
-    if (!isObject(value)) throw mustBe(`a mapping, such as { ${Object.keys(properties)[0]}: ... }`);
+    if (!isObject(value)) {
+      throw mustBe(`a mapping, such as { ${Object.keys(properties)[0]}: ... }`);
+    }
     return checkMapping(schema, value, path, errorAt);
   }
   if (items !== undefined) {
@@ -116,18 +125,27 @@ function check(schema: Schema, value: unknown, path: Path, errorAt: ErrorAt): un
     if (path.at(-1) === 'apply' && typeof value === 'string') {
       throw errorAt(path, `"apply" takes a list of objects; for a file, write "load: ${value}"`);
     }
-    if (!Array.isArray(value)) throw mustBe('a list, with "- " before each item');
-    if (value.length < least || value.length > most)
+    if (!Array.isArray(value)) {
+      throw mustBe('a list, with "- " before each item');
+    }
+    if (value.length < least || value.length > most) {
       throw mustBe(`a list of ${least === most ? least : `${least} to ${most}`} items`);
+    }
     return mapAll(value, (item, index) => check(items, item, [...path, index], errorAt));
   }
   if (values !== undefined) {
     const present = migrateValue(schema, value);
-    if (values.includes(present)) return present;
-    if (typeof value !== 'string' || typeof values[0] !== 'string') throw mustBe(`one of ${values.join(', ')}`);
+    if (values.includes(present)) {
+      return present;
+    }
+    if (typeof value !== 'string' || typeof values[0] !== 'string') {
+      throw mustBe(`one of ${values.join(', ')}`);
+    }
     throw errorAt(path, `${subject} cannot be ${describe(value)}${suggest(value, values.map(String))}`);
   }
-  if (ajv.validate(schema, value)) return value;
+  if (ajv.validate(schema, value)) {
+    return value;
+  }
   const needsQuotes = schema.description === 'text' && value !== null && value !== '';
   throw mustBe(needsQuotes ? 'text (put it in quotes)' : (schema.description ?? 'valid'));
 }
@@ -143,13 +161,16 @@ function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path
   const { title, properties = {}, required = [] } = schema;
   const entries = mapAll(Object.entries(value), ([key, item]) => {
     const itemSchema = Object.hasOwn(properties, key) ? properties[key] : undefined;
-    if (itemSchema === undefined && schema['additionalProperties'] === false)
+    if (itemSchema === undefined && schema['additionalProperties'] === false) {
       throw errorAt([...path, key], `this ${title} has no key "${key}"${suggest(key, Object.keys(properties))}`);
+    }
     return [key, itemSchema === undefined ? item : check(itemSchema, item, [...path, key], errorAt)] as const;
   });
   // Only now, since a key that is missing is often one that was misspelt.
   const missing = required.filter((key) => !Object.hasOwn(value, key)).map((key) => `"${key}"`);
-  if (missing.length > 0) throw errorAt(path, `this ${title} needs ${missing.join(' and ')}`);
+  if (missing.length > 0) {
+    throw errorAt(path, `this ${title} needs ${missing.join(' and ')}`);
+  }
   return Object.fromEntries(entries);
 }
 
@@ -157,26 +178,37 @@ function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path
 function choose(alternatives: readonly Schema[], value: unknown, path: Path, errorAt: ErrorAt): Schema {
   const type = Array.isArray(value) ? 'array' : typeof value;
   const fitting = alternatives.filter((each) => each.type === type);
-  if (fitting.length <= 1 || !isObject(value)) return fitting[0] ?? alternatives[0] ?? {};
+  if (fitting.length <= 1 || !isObject(value)) {
+    return fitting[0] ?? alternatives[0] ?? {};
+  }
   const kindOf = ({ properties = {} }: Schema) => Object.keys(properties)[0] ?? '';
   const keys = Object.keys(value);
   const [first, second] = keys.flatMap((key) =>
     fitting.filter((each) => kindOf(each) === key).map((schema) => ({ key, schema })),
   );
   const title = fitting[0]?.title;
-  if (first !== undefined && second === undefined) return first.schema;
-  if (second !== undefined)
+  if (first !== undefined && second === undefined) {
+    return first.schema;
+  }
+  if (second !== undefined) {
     throw errorAt([...path, second.key], `"${first?.key}" and "${second.key}" cannot be in one ${title}: make two`);
+  }
   const kinds = fitting.map(kindOf);
   const unknown = keys.find((key) => fitting.every((each) => !Object.hasOwn(each.properties ?? {}, key)));
-  if (unknown === undefined) throw errorAt(path, `this ${title} needs one of ${kinds.join(', ')}`);
+  if (unknown === undefined) {
+    throw errorAt(path, `this ${title} needs one of ${kinds.join(', ')}`);
+  }
   throw errorAt([...path, unknown], `there is no ${title} "${unknown}"${suggest(unknown, kinds)}`);
 }
 
 const QUOTED_CHARACTERS_MAX = 60;
 
 function describe(value: unknown): string {
-  if (value === null) return 'empty';
-  if (Array.isArray(value)) return `a list of ${value.length}`;
+  if (value === null) {
+    return 'empty';
+  }
+  if (Array.isArray(value)) {
+    return `a list of ${value.length}`;
+  }
   return isObject(value) ? 'a mapping' : JSON.stringify(value).slice(0, QUOTED_CHARACTERS_MAX);
 }

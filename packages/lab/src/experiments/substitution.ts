@@ -8,7 +8,9 @@ export class SubstitutionLimit {
   /** @returns the problem, once the values together are too long */
   add(name: string, value: string): string | undefined {
     this.#characters += value.length;
-    if (this.#characters <= SUBSTITUTED_CHARACTERS_MAX) return undefined;
+    if (this.#characters <= SUBSTITUTED_CHARACTERS_MAX) {
+      return undefined;
+    }
     return `with {{${name}}}, the substituted values have more than ${SUBSTITUTED_CHARACTERS_MAX} characters in all`;
   }
 }

@@ -21,7 +21,9 @@ export class Writers {
   /** A no-op write also reports its object's revision, so the first event that reports a revision is its writer. */
   note(index: number, event: TimelineEvent): void {
     for (const revision of event.wrote ?? []) {
-      if (!this.#events.has(revision)) this.#events.set(revision, { index, actor: actorOf(event) });
+      if (!this.#events.has(revision)) {
+        this.#events.set(revision, { index, actor: actorOf(event) });
+      }
     }
   }
 
@@ -37,7 +39,9 @@ export class Writers {
     const { read = [], wokenBy = [] } = event;
     const writersOf = (revisions: readonly string[]) => revisions.flatMap((each) => this.#events.get(each) ?? []);
     const trigger = writersOf(wokenBy).find(({ actor }) => actor !== actorOf(event));
-    if (trigger !== undefined) return trigger.index;
+    if (trigger !== undefined) {
+      return trigger.index;
+    }
     const newestFirst = read.toSorted((a, b) => Number(b) - Number(a));
     return writersOf(newestFirst).find((writer) => writer.index !== index)?.index;
   }
@@ -50,7 +54,9 @@ export class Writers {
 export function withCauses(events: readonly TimelineEvent[]): readonly TimelineEvent[] {
   const ordered = inOrderOfTime(events);
   const writers = new Writers();
-  for (const [index, event] of ordered.entries()) writers.note(index, event);
+  for (const [index, event] of ordered.entries()) {
+    writers.note(index, event);
+  }
   return ordered.map((event, index) => {
     const cause = writers.causeOf(index, event);
     return cause === undefined ? event : { ...event, cause };

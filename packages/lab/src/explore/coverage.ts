@@ -42,8 +42,9 @@ export class Coverage {
       ? [disruptions.moves]
       : [...Object.values(workloads).map(({ moves }) => moves), operations];
     const faults = [storeFaults, electionFaults, serverFaults, controllerFaults, cacheSkews, nodeFaults];
-    if (!isAroundFile)
+    if (!isAroundFile) {
       faults.push(failedWrites, missedChanges, reloadFaults, daemonRestarts, memberRestarts, podWriteFaults, nodeLoss);
+    }
     this.exercised = {
       clusters: zeros(['upstream mode', 'mitigated mode', 'several members', 'several API servers', 'standby leaders']),
       changes: zeros(changes.flatMap((moves) => Object.keys(moves))),
@@ -68,15 +69,21 @@ export class Coverage {
     count(clusters, 'standby leaders', Number(schedulers + controllerManagers > 2));
     for (const { note = '', problem, ignoredProblem } of result.steps) {
       const group = [changes, faults].find((each) => Object.hasOwn(each, note));
-      if (group !== undefined && (problem ?? ignoredProblem) === undefined) count(group, note, 1);
+      if (group !== undefined && (problem ?? ignoredProblem) === undefined) {
+        count(group, note, 1);
+      }
     }
     const deeds = result.events.filter(({ atMs }) => atMs > result.startedMs).flatMap((event) => deedOf(event) ?? []);
     for (const [name, isOfKind] of Object.entries(events)) {
       count(this.exercised.events, name, deeds.filter(isOfKind).length);
     }
     for (const { id, verdict, judged } of result.invariants) {
-      if (judged === undefined) count(checks, id, Number(verdict !== 'not-checked'));
-      for (const [name, cases] of Object.entries(judged ?? {})) count(checks, name, cases);
+      if (judged === undefined) {
+        count(checks, id, Number(verdict !== 'not-checked'));
+      }
+      for (const [name, cases] of Object.entries(judged ?? {})) {
+        count(checks, name, cases);
+      }
     }
   }
 }

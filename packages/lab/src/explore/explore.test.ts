@@ -38,7 +38,9 @@ test('a seed determines the trials, however many run at once', async () => {
 
 test('sixty trials are valid experiments, and have every kind of cluster, change and fault', async () => {
   const coverage = new Coverage(false);
-  for (const trial of await trialsOf(1, 60)) coverage.add(trial);
+  for (const trial of await trialsOf(1, 60)) {
+    coverage.add(trial);
+  }
   const { clusters, changes, faults } = coverage.exercised;
   expect(Object.entries({ ...clusters, ...changes, ...faults }).filter(([, count]) => count === 0)).toEqual([]);
 });

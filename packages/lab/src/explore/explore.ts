@@ -41,11 +41,15 @@ export async function explore(options: ExploreOptions): Promise<{ readonly trial
       begun++;
       const number = begun;
       const random = seededRandom(seeds.integer(2 ** 32));
-      if (number < firstTrial) continue;
+      if (number < firstTrial) {
+        continue;
+      }
       const plan = given === undefined ? generate(random, number) : generateAround(given, random);
       const trial = await playTrial(plan, random.integer(SEEDS), play);
       onTrial?.(trial, number);
-      if (trial.violations.length > 0) findings.push({ trials: number, found: trial });
+      if (trial.violations.length > 0) {
+        findings.push({ trials: number, found: trial });
+      }
     }
   };
   await Promise.all(Array.from({ length: parallel }, playInTurn));

@@ -220,8 +220,9 @@ export const missedChanges: Moves<Target> = {
     run(target, `delete pod ${name} ${name}-gone --timeout=5s`);
     apply(target, podOn(name, anyNode(target)));
     target.change();
-    if (script.happens(0.5))
+    if (script.happens(0.5)) {
       script.fault({ fault: 'refuse-requests', target: LEADERS, verb: 'list', times: 1 }, 3_000, 3_000);
+    }
     end();
   },
 };
@@ -229,7 +230,9 @@ export const missedChanges: Moves<Target> = {
 function anyWatcher(target: Target): Pick<FaultFields, 'target' | 'resource'> {
   const { script, workloads } = target;
   const resource = script.pick(...script.pick(...workloads).resources);
-  if (!['pods', 'nodes'].includes(resource)) return { target: 'user/system:kube-controller-manager', resource };
+  if (!['pods', 'nodes'].includes(resource)) {
+    return { target: 'user/system:kube-controller-manager', resource };
+  }
   const user = script.pick(
     'system:kube-controller-manager',
     'system:kube-scheduler',
@@ -316,8 +319,9 @@ export const cacheSkews: Moves<Target> = {
       resource,
     }));
     watches.push(...['pods', 'nodes'].map((resource) => ({ target: 'user/system:kube-scheduler', resource })));
-    for (const watch of watches.filter(() => script.happens(0.5)))
+    for (const watch of watches.filter(() => script.happens(0.5))) {
       script.fault({ fault: 'lag-watch', ...watch, delay: `${script.between(100, 1_500)}ms` }, 8_000, 10_000);
+    }
   },
 };
 

@@ -49,7 +49,9 @@ export const operations: Moves<Target> = {
     const until = (run: string, matches: string) => ({ until: { run, matches }, within: '2m' });
     // A leader that is removed while it runs must hand over first.
     const isLeader = script.happens(0.5);
-    if (isLeader) script.attempt({ run: `store move-leader ${member}` });
+    if (isLeader) {
+      script.attempt({ run: `store move-leader ${member}` });
+    }
     const kill = { run: `daemon kill ${member}` };
     const removal = until(`store member remove ${member}`, 'voter');
     script.add(
@@ -89,15 +91,22 @@ const MITIGATED_TRIAL_EVERY = 5;
 /** @param number counts the trials of a search from 1 */
 export function generate(random: Random, number: number): Plan {
   const script = new Script(random);
-  if (number % USERS_TRIAL_EVERY === 2) return generateForUsers(script);
+  if (number % USERS_TRIAL_EVERY === 2) {
+    return generateForUsers(script);
+  }
   const focus = number % STORE_TRIAL_EVERY === 0 ? 'store' : 'workloads';
   const cluster = drawCluster(script, focus, number % MITIGATED_TRIAL_EVERY === 0);
   const chosen = focus === 'store' ? [] : shuffled(random, Object.values(workloads)).slice(0, WORKLOADS_PER_TRIAL);
   const rounds = new Rounds(script, cluster, chosen);
-  for (const workload of chosen) script.addAlone({ apply: workload.objects(rounds) });
+  for (const workload of chosen) {
+    script.addAlone({ apply: workload.objects(rounds) });
+  }
   rounds.play();
-  for (const [name, chance] of Object.entries(operationChances(rounds)))
-    if (script.happens(chance)) rounds.playOperation(name);
+  for (const [name, chance] of Object.entries(operationChances(rounds))) {
+    if (script.happens(chance)) {
+      rounds.playOperation(name);
+    }
+  }
   rounds.play();
 
   // The last rounds play what would be drawn too seldom.
@@ -107,7 +116,9 @@ export function generate(random: Random, number: number): Plan {
     rounds.playEach(daemonRestarts);
   } else {
     rounds.playEach(electionFaults);
-    if (cluster.apiservers > 1) rounds.playEach({ ...serverFaults, ...reloadFaults });
+    if (cluster.apiservers > 1) {
+      rounds.playEach({ ...serverFaults, ...reloadFaults });
+    }
     rounds.playEach(memberRestarts);
   }
   return { head: { title: TITLE, cluster, allowDataLoss: { from: BEFORE_BACKUP, to: RESTORED } }, lines: script.lines };
@@ -116,7 +127,9 @@ export function generate(random: Random, number: number): Plan {
 function generateForUsers(script: Script): Plan {
   const cluster = drawCluster(script, 'users');
   const rounds = new Rounds(script, cluster, Object.values(workloads));
-  for (const workload of rounds.workloads) script.addAlone({ apply: workload.objects(rounds) });
+  for (const workload of rounds.workloads) {
+    script.addAlone({ apply: workload.objects(rounds) });
+  }
   rounds.playAllChanges();
   const lastFaults = { ...podWriteFaults, ...nodeLoss };
   for (const name of Object.keys(lastFaults)) {
@@ -139,9 +152,13 @@ class Deck<Subject> {
   }
 
   play(subject: Subject): void {
-    if (this.#left.length === 0) this.#left.push(...shuffled(this.#script.random, Object.keys(this.#moves)));
+    if (this.#left.length === 0) {
+      this.#left.push(...shuffled(this.#script.random, Object.keys(this.#moves)));
+    }
     const name = this.#left.pop();
-    if (name !== undefined) this.#script.play(this.#moves, name, subject);
+    if (name !== undefined) {
+      this.#script.play(this.#moves, name, subject);
+    }
   }
 }
 
@@ -182,11 +199,16 @@ export class Rounds implements Target {
   play(): void {
     const { script } = this;
     script.scene++;
-    if (this.nodes > 0 && script.happens(0.6)) new Deck(script, [cacheSkews]).play(this);
+    if (this.nodes > 0 && script.happens(0.6)) {
+      new Deck(script, [cacheSkews]).play(this);
+    }
     this.#playUsers();
-    for (let branches = script.between(1, 2); branches > 0; branches--)
+    for (let branches = script.between(1, 2); branches > 0; branches--) {
       this.#branch(script.between(1, 2), () => script.pick(...this.#faults).play(this));
-    if (script.happens(0.4)) this.#branch(1, () => this.#nodeFaults.play(this));
+    }
+    if (script.happens(0.4)) {
+      this.#branch(1, () => this.#nodeFaults.play(this));
+    }
     this.#converge();
   }
 
@@ -215,7 +237,9 @@ export class Rounds implements Target {
     const deck = new Deck(this.script, [faults]);
     this.#branch(Object.keys(faults).length, () => {
       // Most are aimed at a leader or a follower, and the fault before may have left none.
-      if (this.nodes === 0) this.script.addAlone({ until: { leader: 'store' }, within: '10s', optional: true });
+      if (this.nodes === 0) {
+        this.script.addAlone({ until: { leader: 'store' }, within: '10s', optional: true });
+      }
       deck.play(this);
     });
     this.#converge();
@@ -230,8 +254,9 @@ export class Rounds implements Target {
   }
 
   #playUsers(): void {
-    for (let users = Math.min(this.workloads.length, 2); users > 0; users--)
+    for (let users = Math.min(this.workloads.length, 2); users > 0; users--) {
       this.#branch(this.script.between(2, 3), () => this.change());
+    }
   }
 
   #branch(moves: number, play: () => void, pauseMsMax = 2_000): void {
@@ -247,10 +272,14 @@ export class Rounds implements Target {
     const { script } = this;
     script.branch = undefined;
     script.converge();
-    if (this.#afterRound.length === 0) return;
+    if (this.#afterRound.length === 0) {
+      return;
+    }
     // Some controllers look only every 20 s, and must then leave things as they are.
     script.addAlone({ wait: `${script.between(20, 45)}s` });
-    for (const end of this.#afterRound.splice(0)) end();
+    for (const end of this.#afterRound.splice(0)) {
+      end();
+    }
     script.converge();
   }
 }

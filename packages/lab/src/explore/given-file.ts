@@ -26,13 +26,16 @@ export interface GivenFile {
  */
 export function readGivenFile(name: string, text: string, locate?: Locate): GivenFile {
   const manifests = manifestsIn(name, text);
-  if (manifests !== undefined) return { content: experimentOf(name, manifests), gaps: [1, 2] };
+  if (manifests !== undefined) {
+    return { content: experimentOf(name, manifests), gaps: [1, 2] };
+  }
   const experiment = readExperiment(name, text, true);
   const gaps = experiment.steps.map((_, index) => index + 1).filter((index) => mayBreakBefore(experiment, index));
-  if (gaps.length === 0)
+  if (gaps.length === 0) {
     throw new BadExperiment(
       `${name}: there is no place for a fault: after each step, a fault or a measured time of the file is going on`,
     );
+  }
   const { content } = readRawExperiment(name, text, {}, 'upstream', locate);
   const cluster = content.cluster && { ...content.cluster, nodes: experiment.cluster.nodes };
   return { content: { ...content, ...(cluster && { cluster }) }, gaps };
@@ -46,14 +49,18 @@ function manifestsIn(name: string, text: string): readonly ApiObject[] | undefin
   } catch (error) {
     throw new BadExperiment(`${name}: ${yamlProblem(error)}`, { cause: error });
   }
-  if (!documents.some((document) => isObject(document) && 'kind' in document)) return undefined;
+  if (!documents.some((document) => isObject(document) && 'kind' in document)) {
+    return undefined;
+  }
   const objects = documents.flatMap((document) =>
     isObject(document) && Array.isArray(document['items']) ? document['items'] : (document ?? []),
   );
   const bad = objects.findIndex(
     (object) => !isObject(object) || !object['apiVersion'] || !object['kind'] || !isObject(object['metadata']),
   );
-  if (bad !== -1) throw new BadExperiment(`${name}: object ${bad + 1} needs apiVersion, kind and metadata`);
+  if (bad !== -1) {
+    throw new BadExperiment(`${name}: object ${bad + 1} needs apiVersion, kind and metadata`);
+  }
   return objects;
 }
 
@@ -108,7 +115,11 @@ export function generateAround({ content, gaps }: GivenFile, random: Random): Pl
   const places = Array.from({ length: gaps.length === 0 ? 0 : script.between(1, 3) }, () => script.pick(...gaps));
   for (const [index, step] of content.steps.entries()) {
     script.lines.push({ step: { note: GIVEN, ...step }, scene: 0, unit: 0, isGiven: true });
-    for (const place of places) if (place === index + 1) rounds.play();
+    for (const place of places) {
+      if (place === index + 1) {
+        rounds.play();
+      }
+    }
   }
   return { head: { ...omit(content, 'steps'), cluster }, lines: script.lines };
 }

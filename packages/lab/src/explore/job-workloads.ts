@@ -69,8 +69,9 @@ export const jobs: Workload = {
   moves: {
     'run a Job'(user) {
       // The last pod runs alone, although there is room for two.
-      for (const completionMode of ['NonIndexed', 'Indexed'])
+      for (const completionMode of ['NonIndexed', 'Indexed']) {
         job(user, { ...jobSpec(user), completionMode, completions: 3, parallelism: 2 });
+      }
     },
     'run a Job with a TTL': (user) =>
       job(user, { ...jobSpec(user), ttlSecondsAfterFinished: user.script.between(0, 8) }),
@@ -118,7 +119,11 @@ export const jobs: Workload = {
     },
     'suspend a Job'(user) {
       const names = [job(user, jobSpec(user)), job(user, { template: endless, activeDeadlineSeconds: 6 })];
-      for (const value of [true, false]) for (const name of names) suspend(user, `job ${name}`, value);
+      for (const value of [true, false]) {
+        for (const name of names) {
+          suspend(user, `job ${name}`, value);
+        }
+      }
     },
     'delete a pod of a Job'(user) {
       const app = `job-${user.script.lines.length}`;
@@ -133,7 +138,9 @@ export const jobs: Workload = {
     },
     'change a CronJob'(user) {
       apply(user, cronJob(user));
-      for (const value of [false, true]) suspend(user, 'cronjob late', value);
+      for (const value of [false, true]) {
+        suspend(user, 'cronjob late', value);
+      }
     },
   },
 };

@@ -42,6 +42,8 @@ export const daemonRestarts: Moves<Target> = {
     script.fault({ fault: 'kill', target: `controller-manager,scheduler,kubelet-${nodeName}` }, 10, 500);
     // A new leader first waits for the Lease of the old one to end.
     script.wait(25_000, 26_000);
-    for (const end of ends) end();
+    for (const end of ends) {
+      end();
+    }
   },
 };

@@ -61,7 +61,9 @@ export class Script {
 
   /** Steps that the trial needs. If one fails, the trial ends early. */
   add(...steps: readonly RawStep[]): void {
-    for (const step of steps) this.#push(step, this.#unit);
+    for (const step of steps) {
+      this.#push(step, this.#unit);
+    }
   }
 
   /** A step that is a unit of its own. */
@@ -109,7 +111,9 @@ export class Script {
 
   #push(step: RawStep, unit: number): void {
     const note = step.wait === undefined ? this.#move : undefined;
-    if (note !== undefined) this.#move = undefined;
+    if (note !== undefined) {
+      this.#move = undefined;
+    }
     this.lines.push({
       step: note === undefined ? step : { ...step, note },
       scene: this.scene,
@@ -127,14 +131,22 @@ export function stepsOf(lines: readonly Line[]): readonly RawStep[] {
     const branches = [...Map.groupBy(series, ({ branch }) => branch).values()].map((own) =>
       own.map(({ step }) => step),
     );
-    if (branches.length > 1) steps.push({ parallel: branches });
-    else steps.push(...branches.flat());
+    if (branches.length > 1) {
+      steps.push({ parallel: branches });
+    } else {
+      steps.push(...branches.flat());
+    }
     series = [];
   };
   for (const line of lines) {
-    if (line.branch === undefined || line.scene !== series[0]?.scene) endSeries();
-    if (line.branch === undefined) steps.push(line.step);
-    else series.push(line);
+    if (line.branch === undefined || line.scene !== series[0]?.scene) {
+      endSeries();
+    }
+    if (line.branch === undefined) {
+      steps.push(line.step);
+    } else {
+      series.push(line);
+    }
   }
   endSeries();
   return steps;

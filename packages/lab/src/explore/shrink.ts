@@ -23,25 +23,36 @@ export async function shrink(
   const tryWithout = async (isRemoved: (line: Line) => boolean): Promise<void> => {
     const units = new Set(best.lines.filter((line) => !line.isGiven && isRemoved(line)).map(({ unit }) => unit));
     const lines = best.lines.filter(({ unit, isGiven }) => isGiven || !units.has(unit));
-    if (units.size === 0 || lines.length === 0 || runs === SHRINK_RUNS_MAX) return;
+    if (units.size === 0 || lines.length === 0 || runs === SHRINK_RUNS_MAX) {
+      return;
+    }
     runs++;
     options.onRun?.(best.lines.length);
     const trial = await playTrial({ head, lines }, found.result.seed, options.play).catch((error: unknown) => {
       // A step that is left may name what a removed one has made.
-      if (error instanceof BadExperiment) return undefined;
+      if (error instanceof BadExperiment) {
+        return undefined;
+      }
       throw error;
     });
-    if (trial?.violations.some(isWanted)) best = trial;
+    if (trial?.violations.some(isWanted)) {
+      best = trial;
+    }
   };
   const valuesOf = <T>(read: (line: Line) => T): readonly T[] => [
     ...new Set(best.lines.filter(({ isGiven }) => !isGiven).map(read)),
   ];
 
   // The later rounds come first, because without them the earlier ones run as they did.
-  for (const removed of valuesOf(({ scene }) => scene).toReversed()) await tryWithout(({ scene }) => scene === removed);
+  for (const removed of valuesOf(({ scene }) => scene).toReversed()) {
+    await tryWithout(({ scene }) => scene === removed);
+  }
   const branchOf = ({ scene, branch }: Line) => (branch === undefined ? undefined : `${scene} ${branch}`);
-  for (const removed of valuesOf(branchOf))
-    if (removed !== undefined) await tryWithout((line) => branchOf(line) === removed);
+  for (const removed of valuesOf(branchOf)) {
+    if (removed !== undefined) {
+      await tryWithout((line) => branchOf(line) === removed);
+    }
+  }
   for (let size = Math.ceil(valuesOf(({ unit }) => unit).length / 2); size > 0; size = Math.floor(size / 2)) {
     const units = valuesOf(({ unit }) => unit);
     for (let end = units.length; end > 0; end -= size) {

@@ -59,12 +59,14 @@ export async function playTrial({ head, lines }: Plan, seed: number, play: Play)
   if (failed === undefined && result.endsBroken) {
     return { lines, head, text, result, violations: broken, endedEarly: 'its end: the API takes no write' };
   }
-  if (failed === undefined)
+  if (failed === undefined) {
     return { lines, head, text, result, violations: [...broken, ...missedExpectations(result)] };
+  }
   const problem = `${failed.what}: ${failed.problem}`;
   const isGiven = failed.isUnhitFault || lines.some(({ step, isGiven }) => isGiven && step.note === failed.note);
-  if (failed.note !== REQUIRED && !isGiven)
+  if (failed.note !== REQUIRED && !isGiven) {
     return { lines, head, text, result, violations: broken, endedEarly: problem };
+  }
   return {
     lines,
     head,

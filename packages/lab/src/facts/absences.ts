@@ -58,7 +58,9 @@ export class AbsenceObserver {
   /** A kubelet restarts a static pod at once the first time, so only its pid may show that. */
   #noticeRestart(daemon: DaemonState, nowMs: number): void {
     const { name, pid, restarter } = daemon;
-    if (pid === undefined || restarter === undefined) return;
+    if (pid === undefined || restarter === undefined) {
+      return;
+    }
     const isOther = (this.#pids.get(name) ?? pid) !== pid;
     this.#pids.set(name, pid);
     if (isOther) {
@@ -70,7 +72,9 @@ export class AbsenceObserver {
 
   #onAlive(daemon: string, nowMs: number): void {
     const absence = this.#absent.get(daemon);
-    if (absence !== undefined) absence.backMs = nowMs;
+    if (absence !== undefined) {
+      absence.backMs = nowMs;
+    }
     this.#absent.delete(daemon);
     this.#suspected.delete(daemon);
     this.#aliveMs.set(daemon, nowMs);
@@ -78,13 +82,17 @@ export class AbsenceObserver {
 
   #onGone({ name: daemon, kind, restarter }: DaemonState, nowMs: number): void {
     const fromMs = this.#aliveMs.get(daemon);
-    if (fromMs === undefined || this.#absent.has(daemon)) return;
+    if (fromMs === undefined || this.#absent.has(daemon)) {
+      return;
+    }
     const suspected = this.#suspected.get(daemon);
     if (suspected === undefined) {
       this.#suspected.set(daemon, { daemon, kind, fromMs, goneMs: nowMs, ...(restarter && { restarter }) });
       return;
     }
     this.#absent.set(daemon, suspected);
-    if (this.absences.length < ABSENCES_MAX) this.absences.push(suspected);
+    if (this.absences.length < ABSENCES_MAX) {
+      this.absences.push(suspected);
+    }
   }
 }

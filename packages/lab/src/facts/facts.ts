@@ -91,8 +91,12 @@ export function allObservations({ observations, exits, events }: Happenings): re
   const ofExits: Observation[] = [];
   for (const { kind, atMs, restartedMs, isOutOfMemory } of exits) {
     ofExits.push({ fact: exited(kind), atMs });
-    if (isOutOfMemory) ofExits.push({ fact: ranOutOfMemory(kind), atMs });
-    if (restartedMs !== undefined) ofExits.push({ fact: restarted(kind), atMs: restartedMs });
+    if (isOutOfMemory) {
+      ofExits.push({ fact: ranOutOfMemory(kind), atMs });
+    }
+    if (restartedMs !== undefined) {
+      ofExits.push({ fact: restarted(kind), atMs: restartedMs });
+    }
   }
   return [...observations, ...ofExits, ...events.flatMap(listOfPods)];
 }
@@ -105,7 +109,9 @@ const podLists = {
 };
 
 function listOfPods({ request, atMs }: TimelineEvent): readonly Observation[] {
-  if (request?.verb !== 'list' || request.path !== 'pods' || request.isRefused) return [];
+  if (request?.verb !== 'list' || request.path !== 'pods' || request.isRefused) {
+    return [];
+  }
   return Object.entries(podLists)
     .filter(([, user]) => user.test(request.user))
     .map(([daemon]) => ({ fact: listedAgain(daemon), atMs }));

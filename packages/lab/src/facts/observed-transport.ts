@@ -19,8 +19,9 @@ export function observedTransport(transport: Transport, clock: Clock, observatio
       const hang = isWrite ? clock.setTimer(HANG_MS, () => observations.note(WRITE_HUNG)) : undefined;
       try {
         const response = await transport.request(request);
-        if (response.status >= 400 && !ownStatuses.includes(response.status))
+        if (response.status >= 400 && !ownStatuses.includes(response.status)) {
           observations.note(gotStatus(isWrite ? 'write' : 'read', response.status));
+        }
         return response;
       } finally {
         hang?.cancel();
@@ -35,7 +36,9 @@ export function observedClients(transport: Transport, observations: Observations
   return {
     async request(request) {
       const response = await transport.request(request);
-      if (response.status >= 400) observations.note(gotStatus('client', response.status));
+      if (response.status >= 400) {
+        observations.note(gotStatus('client', response.status));
+      }
       return response;
     },
     close: () => transport.close(),

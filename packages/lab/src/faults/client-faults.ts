@@ -62,7 +62,9 @@ export const isClientFault = (request: ClientRequest): boolean => effectOf(reque
 
 /** The verbs of the requests that this kind of fault can hit. */
 export function verbsOf(kind: string): readonly string[] {
-  if (kind === 'lag-watch' || kind === 'stall-watch') return ['watch'];
+  if (kind === 'lag-watch' || kind === 'stall-watch') {
+    return ['watch'];
+  }
   return kind === 'lose-response' || kind === 'cut-off' ? writeVerbs : verbs;
 }
 
@@ -72,15 +74,18 @@ export function verbsOf(kind: string): readonly string[] {
  */
 export function clientFaultsOf(request: ClientRequest): readonly ClientFault[] {
   const effect = effectOf(request);
-  if (effect === undefined) return [];
+  if (effect === undefined) {
+    return [];
+  }
   const {
     resource,
     verb,
     targets: [target = ''],
   } = request;
   const possible = verbsOf(request.kind);
-  if (verb !== undefined && !possible.includes(verb))
+  if (verb !== undefined && !possible.includes(verb)) {
     throw new Error(`The verb of a fault "${request.kind}" must be one of ${possible.join(', ')}, not "${verb}"`);
+  }
   const clients = new Set(target.split(/ *, *(?=(?:user|agent|serviceaccount)\/)/));
   return [...clients].map((client) => ({ kind: 'client', ...readClient(client), resource, verb, ...effect }));
 }
@@ -88,19 +93,31 @@ export function clientFaultsOf(request: ClientRequest): readonly ClientFault[] {
 function readClient(target: string): Pick<ClientFault, 'user' | 'agent'> {
   const refusal = (reason: string) => new Error(`Cannot read ${JSON.stringify(target)}: ${reason}`);
   const [, kind, name = ''] = /^(user|agent|serviceaccount)\/(\P{Cc}+)$/u.exec(target) ?? [];
-  if (kind === undefined) throw refusal('want user/NAME, serviceaccount/NAMESPACE/NAME or agent/TEXT');
+  if (kind === undefined) {
+    throw refusal('want user/NAME, serviceaccount/NAMESPACE/NAME or agent/TEXT');
+  }
   // The commas of "KHTML, like Gecko" and "CN=jane,O=staff" are part of the name.
-  if (/,(?! |\w+=)/.test(name)) throw refusal('give each client of a list its kind, as in agent/a,user/b');
-  if (name.includes('*')) throw refusal('there are no wildcards, but agent/TEXT matches any part of a User-Agent');
-  if (kind === 'agent') return { agent: name };
+  if (/,(?! |\w+=)/.test(name)) {
+    throw refusal('give each client of a list its kind, as in agent/a,user/b');
+  }
+  if (name.includes('*')) {
+    throw refusal('there are no wildcards, but agent/TEXT matches any part of a User-Agent');
+  }
+  if (kind === 'agent') {
+    return { agent: name };
+  }
   if (kind === 'user') {
-    if (groupName.test(name)) throw refusal('that is a group, and a fault needs a user');
-    if (name.startsWith('kubernetes-admin@wherry-'))
+    if (groupName.test(name)) {
+      throw refusal('that is a group, and a fault needs a user');
+    }
+    if (name.startsWith('kubernetes-admin@wherry-')) {
       throw refusal('that is an entry of a kubeconfig, whose user is kubernetes-admin');
+    }
     return { user: name };
   }
   const [, namespace = '', account = ''] = /^([^/]+)\/([^/]+)$/.exec(name) ?? [];
-  if (dns1123LabelProblems(namespace).length > 0 || dns1123SubdomainProblems(account).length > 0)
+  if (dns1123LabelProblems(namespace).length > 0 || dns1123SubdomainProblems(account).length > 0) {
     throw refusal('want serviceaccount/NAMESPACE/NAME, with names that are valid in Kubernetes');
+  }
   return { user: `system:serviceaccount:${namespace}:${account}` };
 }

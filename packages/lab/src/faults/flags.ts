@@ -32,7 +32,9 @@ export function parseFaultFlags(name: string, targets: readonly string[], flags:
     throw new Error(`There is no fault "${kind}"${advice}`);
   }
   const forMs = parseDurationFlag('--for', flags.for);
-  if (forMs <= 0 || forMs > FAULT_MS_MAX) throw new Error('--for must be more than 0 and at most 1h');
+  if (forMs <= 0 || forMs > FAULT_MS_MAX) {
+    throw new Error('--for must be more than 0 and at most 1h');
+  }
   const request: FaultRequest = {
     kind,
     targets,
@@ -58,19 +60,24 @@ export function parseFaultFlags(name: string, targets: readonly string[], flags:
 
 function parseDurationFlag(flag: string, text: string): number {
   const ms = parseDuration(text);
-  if (ms === undefined) throw new Error(`${flag} is "${text}", must be a duration such as 200ms, 10s or 1m30s`);
+  if (ms === undefined) {
+    throw new Error(`${flag} is "${text}", must be a duration such as 200ms, 10s or 1m30s`);
+  }
   return ms;
 }
 
 function parseNumberFlag(flag: string, text: string, min: number, max: number): number {
   const value = Number(text);
-  if (text.trim() === '' || !(value >= min && value <= max))
+  if (text.trim() === '' || !(value >= min && value <= max)) {
     throw new Error(`${flag} is "${text}", must be from ${min} to ${max}`);
+  }
   return value;
 }
 
 function parseCountFlag(flag: string, text: string, min: number, max: number): number {
   const value = parseNumberFlag(flag, text, min, max);
-  if (!Number.isInteger(value)) throw new Error(`${flag} is "${text}", must be a whole number`);
+  if (!Number.isInteger(value)) {
+    throw new Error(`${flag} is "${text}", must be a whole number`);
+  }
   return value;
 }

@@ -9,7 +9,9 @@ import { type FaultRequest, faultNames, readField, targetedPod } from './request
 /** What the hits of this fault count, in the singular. On machines, a cut from an engine pauses that. */
 export function unitOfHits(request: FaultRequest, steps: readonly FaultStep[] = []): string {
   const pausesEngine = request.targets[1] === DOCKER && steps.some(({ act }) => act === 'pause');
-  if (killsEngine(request) || pausesEngine) return 'engine';
+  if (killsEngine(request) || pausesEngine) {
+    return 'engine';
+  }
   return targetedPod(request) === undefined ? faultNames[request.kind].hits : 'pod';
 }
 
@@ -24,7 +26,9 @@ export function sumHits(
   let sum = 0;
   for (const [index, { step }] of steps.entries()) {
     const hits = hitsOfStep(step, () => tallied(faultStepId(id, index)));
-    if (hits === undefined) return undefined;
+    if (hits === undefined) {
+      return undefined;
+    }
     sum += hits;
   }
   return sum;
@@ -43,7 +47,9 @@ export const HITS_NOT_KNOWN = 'not known';
 
 /** For example `3 requests`. */
 export function describeHits({ hits, unit }: { readonly hits?: number | undefined; readonly unit: string }): string {
-  if (hits === undefined) return HITS_NOT_KNOWN;
+  if (hits === undefined) {
+    return HITS_NOT_KNOWN;
+  }
   const ending = /(ch|s)$/.test(unit) ? 'es' : 's';
   return `${hits} ${unit}${hits === 1 ? '' : ending}`;
 }
@@ -85,7 +91,9 @@ function requestsLookedFor(request: FaultRequest): string | undefined {
   const clients = clientFaultsOf(request).map(({ user, agent }) =>
     agent === undefined ? `the user "${user}"` : `a client whose User-Agent contains "${agent}"`,
   );
-  if (clients.length === 0) return undefined;
+  if (clients.length === 0) {
+    return undefined;
+  }
   const client = clients.join(' or ');
   const which = `${verb === undefined ? '' : ` with the verb ${verb}`}${resource === undefined ? '' : ` for ${resource}`}`;
   if (kind === 'cut-off') {

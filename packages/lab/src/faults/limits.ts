@@ -24,16 +24,18 @@ export const isLimit = (kind: string): boolean => kind === 'limit-cpu' || kind =
 export function readMemory(text: string): { readonly bytes: number; readonly isHeadroom: boolean } {
   const [, plus, quantity] = /^(\+?)(\d{1,6}(?:\.\d{1,3})?[MG]i?)$/.exec(text) ?? [];
   const bytes = quantity === undefined ? 0 : quantityValue(quantity);
-  if (bytes < MEMORY_BYTES_MIN)
+  if (bytes < MEMORY_BYTES_MIN) {
     throw new Error(`Cannot read the memory "${text}": want at least 1Mi, such as 400Mi, 1Gi or +100Mi`);
+  }
   return { bytes, isHeadroom: plus === '+' };
 }
 
 /** @throws Error if the limit depends on what a daemon uses, and that is unknown */
 export function memoryLimit({ name, memoryBytes }: Member, text: string): LimitStep {
   const { bytes, isHeadroom } = readMemory(text);
-  if (isHeadroom && memoryBytes === undefined)
+  if (isHeadroom && memoryBytes === undefined) {
     throw new Error(`Cannot add ${text.slice(1)} to the memory of ${name}: it does not run`);
+  }
   const amount = isHeadroom ? (memoryBytes ?? 0) + bytes : bytes;
   return { act: 'limit', member: name, resource: 'memory', amount };
 }
@@ -45,8 +47,9 @@ export function memoryLimit({ name, memoryBytes }: Member, text: string): LimitS
  */
 export function rejectSecondLimit(planned: readonly { act: string }[], active: readonly { act: string }[]): void {
   for (const { member, resource } of planned.filter(isLimitStep)) {
-    if (active.filter(isLimitStep).some((step) => step.member === member && step.resource === resource))
+    if (active.filter(isLimitStep).some((step) => step.member === member && step.resource === resource)) {
       throw new Error(`${member} has a fault "limit-${resource}" already: end that one first`);
+    }
   }
 }
 

@@ -27,9 +27,13 @@ export function linkSteps(request: FaultRequest, members: readonly Member[], id:
   const isOfClients = cutsClients(members, from, to);
   const endOf = (target: string) => select(members, isOfClients ? target : withMachines(members, target));
   const first = endOf(from);
-  if (from === to) return meshSteps(request, first, id);
+  if (from === to) {
+    return meshSteps(request, first, id);
+  }
   const second = endOf(to).filter((member) => !first.includes(member));
-  if (second.length === 0) throw new Error(`"${to}" has no daemon other than "${from}"`);
+  if (second.length === 0) {
+    throw new Error(`"${to}" has no daemon other than "${from}"`);
+  }
   const senders = second.some(isApiClient) ? withBalancer(members, first, second) : first;
   const receivers = first.some(isApiClient) ? withBalancer(members, second, first) : second;
   const isBalanced = members.some(isBalancer);
@@ -65,7 +69,9 @@ function sideSteps(
   const directions = request.oneWay === true ? [direction] : (['in', 'out'] as const);
   const fault: Fault = { kind: 'link', peers, directions, ...linkEffect(request) };
   return ends.map(({ name, group }) => {
-    if (group === undefined) return { act: 'inject', member: name, fault };
+    if (group === undefined) {
+      return { act: 'inject', member: name, fault };
+    }
     const loss = { fault: id, connections: { group, peers, directions }, percent: request.percent ?? 100 };
     return { act: 'lose', member: name, loss };
   });
@@ -73,12 +79,22 @@ function sideSteps(
 
 /** Whether the client opens connections to the server, and a fault can break them. */
 function connectsTo(client: Member, server: Member, isBalanced: boolean): boolean {
-  if (client.unbreakablePeers?.includes(server.kind)) return false;
-  if (client.kind === 'store') return server.kind === 'store';
-  if (isBalancer(client)) return server.kind === 'apiserver';
+  if (client.unbreakablePeers?.includes(server.kind)) {
+    return false;
+  }
+  if (client.kind === 'store') {
+    return server.kind === 'store';
+  }
+  if (isBalancer(client)) {
+    return server.kind === 'apiserver';
+  }
   const isKubelet = server.kind === 'kubelet' || server.kind === 'hollow-nodes';
-  if (client.kind === 'apiserver') return isKubelet || server.kind === 'store' || server.kind === 'metrics-server';
-  if (client.kind === 'metrics-server' && isKubelet) return true;
+  if (client.kind === 'apiserver') {
+    return isKubelet || server.kind === 'store' || server.kind === 'metrics-server';
+  }
+  if (client.kind === 'metrics-server' && isKubelet) {
+    return true;
+  }
   return isBalanced ? isBalancer(server) : server.kind === 'apiserver';
 }
 
@@ -90,7 +106,9 @@ export function withBalancer(
 ): readonly Member[] {
   const rest = members.filter((member) => member.state !== 'gone' && !side.includes(member));
   const hasServer = (candidates: readonly Member[]) => candidates.some(({ kind }) => kind === 'apiserver');
-  if (!hasServer(side) || hasServer(rest)) return side;
+  if (!hasServer(side) || hasServer(rest)) {
+    return side;
+  }
   return [...side, ...rest.filter((member) => isBalancer(member) && !other.includes(member))];
 }
 
@@ -102,14 +120,17 @@ export function engineLinkSteps(
 ): readonly LinkStep[] {
   const [from = ''] = request.targets;
   const found = select(members, from);
-  if (!found.some(({ kind, unbreakablePeers }) => kind === 'kubelet' && !unbreakablePeers?.includes(DOCKER)))
+  if (!found.some(({ kind, unbreakablePeers }) => kind === 'kubelet' && !unbreakablePeers?.includes(DOCKER))) {
     throw new Error(`"${from}" has no kubelet that runs its pods on Docker`);
+  }
   const directions = request.oneWay === true ? (['out'] as const) : (['in', 'out'] as const);
   const fault: Fault = { kind: 'link', peers: [engineSocket], directions, ...linkEffect(request) };
   return found.map(({ name }) => ({ act: 'inject', member: name, fault }));
 }
 
 function linkEffect({ kind, delayMs = 0, jitterMs = 0, percent = 0 }: FaultRequest) {
-  if (kind === 'delay') return { effect: 'delay', delayMs, jitterMs } as const;
+  if (kind === 'delay') {
+    return { effect: 'delay', delayMs, jitterMs } as const;
+  }
   return kind === 'packet-loss' ? ({ effect: 'drop', percent } as const) : ({ effect: 'cut' } as const);
 }

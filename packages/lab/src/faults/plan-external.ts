@@ -89,7 +89,9 @@ function betweenContainers(
     return first.flatMap((own) => lossBetween({ ...request, oneWay: true }, othersThan(own), [own], fault));
   }
   const second = containersOf(select(members, to)).filter((member) => !first.includes(member));
-  if (second.length === 0) throw new Error(`"${to}" has no running daemon other than "${from}"`);
+  if (second.length === 0) {
+    throw new Error(`"${to}" has no running daemon other than "${from}"`);
+  }
   const senders = withBalancer(containers, first, second);
   const receivers = withBalancer(containers, second, first);
   return lossBetween(request, senders, receivers, fault);

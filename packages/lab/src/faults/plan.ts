@@ -42,7 +42,9 @@ export function planFault(
   id = '',
 ): readonly FaultStep[] {
   checkRequest(request);
-  if (killsEngine(request)) return [{ act: 'killEngine', member: DOCKER }];
+  if (killsEngine(request)) {
+    return [{ act: 'killEngine', member: DOCKER }];
+  }
   const [first = '', second = ''] = request.targets;
   const { delayMs = 0, percent = 0 } = request;
   switch (request.kind) {
@@ -56,7 +58,9 @@ export function planFault(
       );
     case 'change-address': {
       const found = running(members, first);
-      if (found.some(({ kind }) => kind !== 'store')) throw new Error(`"${first}" is not a member of the store`);
+      if (found.some(({ kind }) => kind !== 'store')) {
+        throw new Error(`"${first}" is not a member of the store`);
+      }
       return found.map(({ name }) => ({ act: 'move', member: name }));
     }
     case 'kill-node':
@@ -133,7 +137,9 @@ function nodeSteps(members: readonly Member[], target: string, act: 'killNode' |
   const names = target.split(',');
   const others = names.filter((name) => hollowNumberOf(name) === undefined);
   const nodes = new Set(others.flatMap((name) => select(members, name)).map(({ node, machine }) => node ?? machine));
-  if (nodes.has(undefined)) throw new Error(`"${target}" is not a node`);
+  if (nodes.has(undefined)) {
+    throw new Error(`"${target}" is not a node`);
+  }
   const steps = [...nodes].map((node = '') => ({ act, node }));
 
   const numbers = names.flatMap((name) => hollowNumberOf(name) ?? []);

@@ -271,8 +271,9 @@ export function readField(text: string): {
   readonly value: unknown;
 } {
   const [, object = '', path = '', value = ''] = /^([^:]+\/[^:]+):([^=]+)=(.*)$/.exec(text) ?? [];
-  if (object === '' || path.split('.').includes(''))
+  if (object === '' || path.split('.').includes('')) {
     throw new Error(`Cannot read "${text}": want deployments/default/web:spec.replicas=9`);
+  }
   return { object, path: path.split('.'), value: parseValue(value) };
 }
 
@@ -322,28 +323,49 @@ export function checkRequest(request: FaultRequest, spell = (flag: string) => fl
     );
   }
   const needed = missingAmount(request, spell);
-  if (needed !== undefined) throw new Error(`A fault "${fault}" needs ${needed}`);
-  if (clientFaultsOf(request).length > 0) return;
+  if (needed !== undefined) {
+    throw new Error(`A fault "${fault}" needs ${needed}`);
+  }
+  if (clientFaultsOf(request).length > 0) {
+    return;
+  }
   const hasPod = request.targets.some((target) => /(^|,)pods?\//.test(target));
-  if (hasPod && !podFaults.includes(request.kind))
+  if (hasPod && !podFaults.includes(request.kind)) {
     throw new Error(`A fault "${fault}" cannot be made on a pod: only ${podFaults.join(', ')} can`);
-  if ((hasPod || request.kind === 'slow-cpu') && targetedPod(request) === undefined)
+  }
+  if ((hasPod || request.kind === 'slow-cpu') && targetedPod(request) === undefined) {
     throw new Error(`Cannot read "${request.targets[0]}": want one pod, such as pods/default/web`);
-  if (request.memory !== undefined) readMemory(request.memory);
-  if (request.field !== undefined) readField(request.field);
+  }
+  if (request.memory !== undefined) {
+    readMemory(request.memory);
+  }
+  if (request.field !== undefined) {
+    readField(request.field);
+  }
 }
 
 /** @returns what the fault needs in order to have an effect; undefined if it has that */
 function missingAmount(request: FaultRequest, spell: (flag: string) => string): string | undefined {
   const { kind, forMs, delayMs, jitterMs = 0, percent = 0, skewMs = 0, rate = 1 } = request;
   const { isInstant }: FaultDescription = faultNames[kind];
-  if (forMs <= 0 && !isInstant && request.expire !== true) return `a ${spell('--for')} of more than 0`;
-  if (jitterMs < 0) return `a ${spell('--jitter')} of at least 0`;
-  if (delayMs !== undefined && (delayMs < 0 || delayMs + jitterMs === 0)) return `a ${spell('--delay')} of more than 0`;
-  if (kind === 'packet-loss' && percent === 0) return `a ${spell('--percent')} of more than 0`;
-  if ((kind === 'slow-cpu' || kind === 'limit-cpu') && percent < 1) return `a ${spell('--percent')} of at least 1`;
-  if (kind === 'clock' && skewMs === 0 && rate === 1)
+  if (forMs <= 0 && !isInstant && request.expire !== true) {
+    return `a ${spell('--for')} of more than 0`;
+  }
+  if (jitterMs < 0) {
+    return `a ${spell('--jitter')} of at least 0`;
+  }
+  if (delayMs !== undefined && (delayMs < 0 || delayMs + jitterMs === 0)) {
+    return `a ${spell('--delay')} of more than 0`;
+  }
+  if (kind === 'packet-loss' && percent === 0) {
+    return `a ${spell('--percent')} of more than 0`;
+  }
+  if ((kind === 'slow-cpu' || kind === 'limit-cpu') && percent < 1) {
+    return `a ${spell('--percent')} of at least 1`;
+  }
+  if (kind === 'clock' && skewMs === 0 && rate === 1) {
     return `${spell('--skew')} or ${spell('--rate')}, with a value that changes the clock`;
+  }
   return undefined;
 }
 

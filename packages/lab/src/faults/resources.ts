@@ -28,19 +28,27 @@ export function checkResource(
 ): string | undefined {
   const field = request.field === undefined ? undefined : readField(request.field);
   const text = field?.object.split('/')[0] ?? request.resource;
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   const [, name, group, subresource] = /^([a-z\d-]+)(?:\.([a-z\d.-]*[a-z\d]))?(?:\/([a-z]+))?$/.exec(text) ?? [];
-  if (name === undefined)
+  if (name === undefined) {
     throw new Error(`Cannot read the resource "${text}": want a plural name such as pods, pods/status or jobs.batch`);
-  if (field !== undefined && group !== undefined) throw new Error(`Name the resource "${text}" without its group`);
+  }
+  if (field !== undefined && group !== undefined) {
+    throw new Error(`Name the resource "${text}" without its group`);
+  }
   const known = [...resourceTable, ...definitions.map(customResource)];
   const found = known.filter((each) => each.resource === name && (group === undefined || each.group === group));
   if (found.length === 0) {
     rejectMisspelling(name, group, known);
     return text;
   }
-  if (field === undefined) checkRequests(request, found, subresource);
-  else checkField(field.object, field.path, found);
+  if (field === undefined) {
+    checkRequests(request, found, subresource);
+  } else {
+    checkField(field.object, field.path, found);
+  }
   return undefined;
 }
 
@@ -65,17 +73,25 @@ const fullName = ({ resource, group }: KnownResource): string => (group === '' ?
 
 function rejectMisspelling(name: string, group: string | undefined, known: readonly KnownResource[]): void {
   const text = group === undefined ? name : `${name}.${group}`;
-  if (/^v\d+((alpha|beta)\d+)?(\.|$)/.test(group ?? ''))
+  if (/^v\d+((alpha|beta)\d+)?(\.|$)/.test(group ?? '')) {
     throw new Error(`Name the resource "${text}" without its version: a fault hits all versions`);
+  }
   const inGroup = known.filter((each) => group === undefined || each.group === group);
   const meant = inGroup.find(({ singular, shortNames }) => singular === name || shortNames.includes(name));
-  if (meant !== undefined) throw new Error(`Name the resource "${text}" by its plural, "${meant.resource}"`);
-  if (text === 'all') throw new Error('"all" is no resource: a fault without one hits them all');
+  if (meant !== undefined) {
+    throw new Error(`Name the resource "${text}" by its plural, "${meant.resource}"`);
+  }
+  if (text === 'all') {
+    throw new Error('"all" is no resource: a fault without one hits them all');
+  }
   const similar = known.find(({ resource }) => editDistance(name, resource) <= 1);
   const hint = similar === undefined ? '' : `; did you mean "${fullName(similar)}"?`;
-  if (group === undefined && similar !== undefined)
+  if (group === undefined && similar !== undefined) {
     throw new Error(`There is no resource "${text}"${hint} Name one that is not installed yet with its group`);
-  if (group !== undefined && !isCustomGroup(group)) throw new Error(`There is no resource "${text}"${hint}`);
+  }
+  if (group !== undefined && !isCustomGroup(group)) {
+    throw new Error(`There is no resource "${text}"${hint}`);
+  }
 }
 
 /** Whether it can be the group of a CustomResourceDefinition, which needs a dot. */
@@ -97,32 +113,45 @@ function checkRequests(
   }
   const served = new Set(matched.flatMap(({ verbs }) => verbs));
   const wanted = verb === undefined ? verbsOf(kind) : [verb];
-  if (!wanted.some((each) => served.has(each)))
+  if (!wanted.some((each) => served.has(each))) {
     throw new Error(`This fault would hit no request for "${resource}", whose verbs are ${[...served].join(', ')}`);
+  }
 }
 
 function checkField(object: string, path: readonly string[], found: readonly KnownResource[]): void {
   const [resource, ...names] = object.split('/');
-  if (!found.some(({ verbs }) => verbs.includes('watch'))) throw new Error(`Objects of "${resource}" are never stored`);
+  if (!found.some(({ verbs }) => verbs.includes('watch'))) {
+    throw new Error(`Objects of "${resource}" are never stored`);
+  }
   if (
     names.includes('') ||
     object.includes('*') ||
     !found.some(({ namespaced }) => names.length === (namespaced ? 2 : 1))
-  )
+  ) {
     throw new Error(`Cannot read "${object}": want ${resource}/${found[0]?.namespaced ? 'NAMESPACE/' : ''}NAME`);
+  }
   const schemas = found.map(
     ({ group, version, kind }): SchemaNode => facts.ofKind(group, version, kind) ?? { type: 'any' },
   );
-  if (!schemas.some((schema) => hasPath(schema, path)))
+  if (!schemas.some((schema) => hasPath(schema, path))) {
     throw new Error(
       `Objects of "${resource}" have no field "${path.join('.')}": want a path such as spec.containers.0.image`,
     );
+  }
 }
 
 function hasPath(node: SchemaNode | undefined, [name, ...rest]: readonly string[]): boolean {
-  if (node === undefined) return false;
-  if (name === undefined || node.type === 'any') return true;
-  if (node.type === 'object') return hasPath(node.fields.get(name)?.node, rest);
-  if (node.type === 'map') return hasPath(node.values, rest);
+  if (node === undefined) {
+    return false;
+  }
+  if (name === undefined || node.type === 'any') {
+    return true;
+  }
+  if (node.type === 'object') {
+    return hasPath(node.fields.get(name)?.node, rest);
+  }
+  if (node.type === 'map') {
+    return hasPath(node.values, rest);
+  }
   return node.type === 'array' && /^\d+$/.test(name) && hasPath(node.items, rest);
 }

@@ -17,7 +17,9 @@ export function select(members: readonly Member[], target: string): readonly Mem
  */
 export function running(members: readonly Member[], target: string): readonly Member[] {
   const found = select(members, target).filter(({ state }) => state === 'running');
-  if (found.length === 0) throw new Error(`"${target}" does not run`);
+  if (found.length === 0) {
+    throw new Error(`"${target}" does not run`);
+  }
   return found;
 }
 
@@ -27,7 +29,9 @@ export function running(members: readonly Member[], target: string): readonly Me
  */
 export function killable(members: readonly Member[], target: string): readonly Member[] {
   const found = select(members, target).filter(({ state, backingOff }) => state !== 'gone' || backingOff);
-  if (found.length === 0) throw new Error(`"${target}" does not run`);
+  if (found.length === 0) {
+    throw new Error(`"${target}" does not run`);
+  }
   return found;
 }
 
@@ -79,11 +83,14 @@ export function hollowNumberOf(name: string): number | undefined {
 function matchTarget(members: readonly Member[], name: string): readonly Member[] {
   const role = /^(.+)-(leader|followers?)$/.exec(name);
   const found = members.filter((member) => {
-    if (role !== null)
+    if (role !== null) {
       return member.kind === role[1] && member.leader === (role[2] === 'leader') && member.state === 'running';
+    }
     return [member.name, member.kind, member.node, member.machine, ...(member.aliases ?? [])].includes(name);
   });
-  if (found.length > 0) return role?.[2] === 'follower' ? found.slice(0, 1) : found;
+  if (found.length > 0) {
+    return role?.[2] === 'follower' ? found.slice(0, 1) : found;
+  }
   if (role?.[2] === 'leader' && members.some(({ kind }) => kind === role[1])) {
     throw new Error(`There is no "${name}" at the moment: no ${role[1]} says that it leads`);
   }

@@ -70,10 +70,15 @@ export function episodesOf(
   // A status sums up all that has happened, so it belongs to the latest episode: the one that caused it, or a later one.
   for (const event of related.filter(isStatusChange)) {
     const { chain, before: cause } = newCauses(event);
-    for (const each of chain) episodeOf.set(each, cause);
+    for (const each of chain) {
+      episodeOf.set(each, cause);
+    }
     const latest = episodes.findLast((episode) => episode === cause || episode.first.atMs <= event.atMs);
-    if (latest === undefined) episodes.unshift({ first: event, followed: [] });
-    else latest.followed.push(event);
+    if (latest === undefined) {
+      episodes.unshift({ first: event, followed: [] });
+    } else {
+      latest.followed.push(event);
+    }
   }
   return episodes;
 }
@@ -98,15 +103,21 @@ function relatedEvents(
   for (const owner of owned) {
     const actions = (plansAbout.get(owner) ?? []).flatMap(actionsOf);
     for (const action of actions) {
-      if (action.verb === 'create') owned.add(action.key);
+      if (action.verb === 'create') {
+        owned.add(action.key);
+      }
     }
   }
   if (owned.size === 1) {
     const effects = Map.groupBy(plans, ({ cause = -1 }) => events[cause]);
     for (const event of related) {
-      if (isStatusChange(event)) continue;
+      if (isStatusChange(event)) {
+        continue;
+      }
       for (const effect of effects.get(event) ?? []) {
-        if (!isStatusChange(effect)) related.add(effect);
+        if (!isStatusChange(effect)) {
+          related.add(effect);
+        }
       }
     }
   }
@@ -124,8 +135,12 @@ function directCauses(events: readonly TimelineEvent[]): ReadonlyMap<TimelineEve
     const isStatus = isStatusChange(event);
     // A request names no cause. A kubelet's report follows from what was last done to the pod.
     causes.set(event, isStatus && event.kind === 'request' ? latest.get(pods[0] ?? '') : causeOf(events, event));
-    if (isStatus) continue;
-    for (const pod of pods) latest.set(pod, event);
+    if (isStatus) {
+      continue;
+    }
+    for (const pod of pods) {
+      latest.set(pod, event);
+    }
   }
   return causes;
 }
@@ -133,6 +148,8 @@ function directCauses(events: readonly TimelineEvent[]): ReadonlyMap<TimelineEve
 /** A timer is a cause of its own, though the plan has read earlier writes. */
 function causeOf(events: readonly TimelineEvent[], event: TimelineEvent): TimelineEvent | undefined {
   const cause = events[event.cause ?? -1];
-  if (cause === undefined || deedOf(event)?.kind === 'heartbeat-missed') return undefined;
+  if (cause === undefined || deedOf(event)?.kind === 'heartbeat-missed') {
+    return undefined;
+  }
   return actorOf(cause) === actorOf(event) && event.atMs - cause.atMs > REACTION_MS_MAX ? undefined : cause;
 }

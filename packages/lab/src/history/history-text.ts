@@ -23,7 +23,9 @@ export function historyText(
   all: boolean,
   isCompact = false,
 ): readonly string[] {
-  if (episodes.length === 0) return gapLines(gaps);
+  if (episodes.length === 0) {
+    return gapLines(gaps);
+  }
   // An earlier episode may be about another object, as when one plan gives several new nodes their addresses.
   const creation = episodes.find(({ first }) => createsObject(first, key)) ?? episodes[0];
   const others = episodes.filter((episode) => episode !== creation);
@@ -38,7 +40,9 @@ export function historyText(
       skipped++;
       continue;
     }
-    if (skipped > 0) lines.push('', `  … ${skipped} more (--all shows them)`);
+    if (skipped > 0) {
+      lines.push('', `  … ${skipped} more (--all shows them)`);
+    }
     skipped = 0;
     lines.push('', ...episodeText(episode, key, all, isCompact && !all));
   }
@@ -62,7 +66,9 @@ function episodeText(episode: Episode, key: string, all: boolean, isCompact: boo
     const tenths = rowTenths ?? shownTenths;
     // An effect may be logged shortly before its cause.
     const isNew = tenths > shownTenths || tenths < shownTenths - TENTHS_PER_SECOND;
-    if (isNew) shownTenths = tenths;
+    if (isNew) {
+      shownTenths = tenths;
+    }
     const time = isNew && timeText(tenths) !== shownTime ? timeText(tenths) : '';
     shownTime = time || shownTime;
     lines.push(`${indent}${time.padStart(timeOfDay.length)}  ${indent}${text}`);
@@ -83,16 +89,22 @@ function foldedRows({ first, followed }: Episode, key: string, isCompact: boolea
   const textOf = isCompact ? compactTexts(steps, key) : (event: TimelineEvent) => describe(event, key, false);
   const rows = [...Map.groupBy(steps, textOf)].map(([text, events]): Row => {
     const from = since(first, events[0] ?? first);
-    if (events.length === 1) return [from, text];
+    if (events.length === 1) {
+      return [from, text];
+    }
     const until = since(first, events.at(-1) ?? first);
     const end = until === from ? '' : `, until ${timeText(until)}`;
     return [from, `${text} (${events.length} times${end})`];
   });
   const hidden = rows.length - FIRST_ROWS_SHOWN - LAST_ROWS_SHOWN;
-  if (hidden > 1) rows.splice(FIRST_ROWS_SHOWN, hidden, [undefined, `… ${hidden} more (--all shows them)`]);
+  if (hidden > 1) {
+    rows.splice(FIRST_ROWS_SHOWN, hidden, [undefined, `… ${hidden} more (--all shows them)`]);
+  }
   const statuses = followed.filter(isStatusChange);
   const last = statuses.at(-1);
-  if (last === undefined) return rows;
+  if (last === undefined) {
+    return rows;
+  }
   const outcome = statuses.findLast(({ kind, objects }) => kind === 'plan' && objects?.includes(key));
   const state = outcome && stateOf(outcome);
   const count = counted(statuses.length, 'status change');
@@ -157,14 +169,18 @@ function inOrderOfTime(events: readonly TimelineEvent[]): readonly TimelineEvent
  * @param about the object that is being explained
  */
 function describe(event: TimelineEvent, about: string, all: boolean): string {
-  if (event.kind === 'request') return event.text;
+  if (event.kind === 'request') {
+    return event.text;
+  }
   const actor = actorOf(event);
   const reason = `: ${reasonOf(event)}`;
   const nameOf = (key: string): string => key.slice(Math.max(key.lastIndexOf('/'), key.lastIndexOf(' ')) + 1);
   const actions = event.controller === 'proxy' ? [] : actionsOf(event);
   const startsPod = actions.some(({ verb }) => verb === 'create-sandbox');
   const told = actions.filter(({ verb, key }) => {
-    if (verb === 'update-status' || (startsPod && ['kill-pod', 'create-sandbox'].includes(verb))) return false;
+    if (verb === 'update-status' || (startsPod && ['kill-pod', 'create-sandbox'].includes(verb))) {
+      return false;
+    }
     const isInReason = reason.split(/[ ;,:]/).includes(nameOf(key));
     return !(isInReason && ['create', 'scale', 'update'].includes(verb));
   });

@@ -15,7 +15,9 @@ export function checkLinearizable<State, Input, Output>(
   limits: Limits,
 ): Verdict {
   const whole = search(model, operations, limits);
-  if (whole.kind === 'order') return { kind: 'linearizable' };
+  if (whole.kind === 'order') {
+    return { kind: 'linearizable' };
+  }
   if (whole.kind === 'gaveUp') {
     return { kind: 'unknown', why: `No order of ${operations.length} operations found, nor that there is none` };
   }
@@ -36,9 +38,12 @@ function explain<State, Input, Output>(
   while (bad - good > 1) {
     const middle = Math.floor((good + bad) / 2);
     const found = search(model, upTo(operations, ends[middle - 1]), limits);
-    if (found.kind === 'gaveUp') break;
-    if (found.kind === 'order') good = middle;
-    else {
+    if (found.kind === 'gaveUp') {
+      break;
+    }
+    if (found.kind === 'order') {
+      good = middle;
+    } else {
       bad = middle;
       attempt = found.best;
     }

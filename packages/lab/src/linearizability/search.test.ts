@@ -11,7 +11,9 @@ const register: Model<string, string, string> = {
   initial: '0',
   step: (state, input, output) => {
     const [kind, value = ''] = input.split(' ');
-    if (kind === 'write') return output === undefined && value === state ? [] : [value];
+    if (kind === 'write') {
+      return output === undefined && value === state ? [] : [value];
+    }
     return state === output ? [state] : [];
   },
   fingerprint: (state) => state,
@@ -23,7 +25,9 @@ const register: Model<string, string, string> = {
 const queue: Model<readonly string[], string, string> = {
   initial: [],
   step: (state, input, output = '') => {
-    if (input.startsWith('enqueue')) return [[...state, output]];
+    if (input.startsWith('enqueue')) {
+      return [[...state, output]];
+    }
     return state[0] === output ? [state.slice(1)] : [];
   },
   fingerprint: (state) => state.join(' '),

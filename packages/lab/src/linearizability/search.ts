@@ -44,9 +44,13 @@ export function search<State, Input, Output>(
   let fewestLeft = Number.POSITIVE_INFINITY;
 
   for (let steps = 1; remaining.answered > 0; steps++) {
-    if (steps % STEPS_PER_LOOK === 0 && (isOver() || seen.size > statesMax)) return { kind: 'gaveUp' };
+    if (steps % STEPS_PER_LOOK === 0 && (isOver() || seen.size > statesMax)) {
+      return { kind: 'gaveUp' };
+    }
     const top = stack.at(-1);
-    if (top === undefined) return { kind: 'none', best };
+    if (top === undefined) {
+      return { kind: 'none', best };
+    }
     const [state, ...others] = top.alternatives;
     if (state === undefined) {
       top.at += 1;
@@ -62,15 +66,18 @@ export function search<State, Input, Output>(
       }
       stack.pop();
       const before = stack.at(-1);
-      if (before !== undefined) remaining.putBack(before.candidates[before.at] ?? 0);
+      if (before !== undefined) {
+        remaining.putBack(before.candidates[before.at] ?? 0);
+      }
       continue;
     }
     top.alternatives = others;
     const candidate = top.candidates[top.at] ?? 0;
     remaining.take(candidate);
     const situation = `${remaining.fingerprint()}${model.fingerprint(state)}`;
-    if (seen.has(situation)) remaining.putBack(candidate);
-    else {
+    if (seen.has(situation)) {
+      remaining.putBack(candidate);
+    } else {
       seen.add(situation);
       stack.push(frame(state, remaining.candidates()));
     }
@@ -89,10 +96,14 @@ export function search<State, Input, Output>(
     const { input, output } = remaining.operation(candidate);
     const top = stack.at(-1);
     const before = stack.at(-2);
-    if (top === undefined) return [];
+    if (top === undefined) {
+      return [];
+    }
     const states = model.step(top.state, input, output);
     const previous = before?.candidates[before.at] ?? 0;
-    if (before === undefined || states.length === 0 || remaining.isAnswered(previous)) return states;
+    if (before === undefined || states.length === 0 || remaining.isAnswered(previous)) {
+      return states;
+    }
     const without = model.step(before.state, input, output);
     const { input: last } = remaining.operation(previous);
     const afterwards = candidate < previous ? without.flatMap((state) => model.step(state, last, undefined)) : [];
@@ -150,7 +161,9 @@ class Remaining<Input, Output> {
 
   readonly operation = (index: number): Operation<Input, Output> => {
     const operation = this.#operations[index];
-    if (operation === undefined) throw new Error(`There is no operation ${index}`);
+    if (operation === undefined) {
+      throw new Error(`There is no operation ${index}`);
+    }
     return operation;
   };
 
@@ -162,38 +175,56 @@ class Remaining<Input, Output> {
   candidates(): readonly number[] {
     const candidates: number[] = [];
     let end = this.#first;
-    while (end < this.#answeredCount && this.#ranks[end] === this.#ranks[this.#first]) end++;
+    while (end < this.#answeredCount && this.#ranks[end] === this.#ranks[this.#first]) {
+      end++;
+    }
     let firstEndMs = this.#firstEndsMs[end] ?? 0;
     for (let index = this.#first; index < end; index++) {
-      if (this.#isPlaced[index] === 1) continue;
+      if (this.#isPlaced[index] === 1) {
+        continue;
+      }
       const { startedMs, endedMs } = this.operation(index);
-      if (startedMs > firstEndMs) break;
+      if (startedMs > firstEndMs) {
+        break;
+      }
       candidates.push(index);
       firstEndMs = Math.min(firstEndMs, endedMs);
     }
     for (let index = this.#answeredCount; index < this.#operations.length; index++) {
-      if (this.operation(index).startedMs > firstEndMs) break;
+      if (this.operation(index).startedMs > firstEndMs) {
+        break;
+      }
       // Operations with the same input are interchangeable.
       const twin = this.#twins[index - this.#answeredCount] ?? -1;
-      if (this.#isPlaced[index] === 0 && (twin < 0 || this.#isPlaced[twin] === 1)) candidates.push(index);
+      if (this.#isPlaced[index] === 0 && (twin < 0 || this.#isPlaced[twin] === 1)) {
+        candidates.push(index);
+      }
     }
     return candidates;
   }
 
   take(index: number): void {
     this.#isPlaced[index] = 1;
-    if (!this.isAnswered(index)) return;
+    if (!this.isAnswered(index)) {
+      return;
+    }
     this.answered -= 1;
-    while (this.#isPlaced[this.#first] === 1 && this.#first < this.#answeredCount) this.#first += 1;
+    while (this.#isPlaced[this.#first] === 1 && this.#first < this.#answeredCount) {
+      this.#first += 1;
+    }
     this.#last = Math.max(this.#last, index);
   }
 
   putBack(index: number): void {
     this.#isPlaced[index] = 0;
-    if (!this.isAnswered(index)) return;
+    if (!this.isAnswered(index)) {
+      return;
+    }
     this.answered += 1;
     this.#first = Math.min(this.#first, index);
-    while (this.#last >= 0 && this.#isPlaced[this.#last] === 0) this.#last -= 1;
+    while (this.#last >= 0 && this.#isPlaced[this.#last] === 0) {
+      this.#last -= 1;
+    }
   }
 
   /**
@@ -208,7 +239,9 @@ class Remaining<Input, Output> {
     let text = '';
     for (let start = from; start < to; start += 16) {
       let unit = 0;
-      for (let bit = 0; bit < 16 && start + bit < to; bit++) unit |= (this.#isPlaced[start + bit] ?? 0) << bit;
+      for (let bit = 0; bit < 16 && start + bit < to; bit++) {
+        unit |= (this.#isPlaced[start + bit] ?? 0) << bit;
+      }
       text += String.fromCharCode(unit);
     }
     return text;

@@ -48,7 +48,9 @@ export class History {
   begin(client: string, name: string, input: Request): (output: Version | undefined) => void {
     const startedMs = this.#clock.monotonicMs() - this.#originMs;
     return (output) => {
-      if (++this.#size > OPERATIONS_MAX) return;
+      if (++this.#size > OPERATIONS_MAX) {
+        return;
+      }
       const operations = this.#objects.get(name) ?? [];
       operations.push({ client, input, output, startedMs, endedMs: this.#clock.monotonicMs() - this.#originMs });
       this.#objects.set(name, operations);

@@ -12,7 +12,9 @@ import type { LostNodes } from './traffic.ts';
 export async function nodePortUrl(client: ApiClient, service: string, lost: LostNodes): Promise<() => string> {
   const [namespace = '', name = ''] = service.split('/');
   const port = (await client.get(resources.services, name, { namespace })).spec?.ports?.[0]?.nodePort;
-  if (port === undefined) throw new Error(`Service ${service} has no node port: give it the type NodePort`);
+  if (port === undefined) {
+    throw new Error(`Service ${service} has no node port: give it the type NodePort`);
+  }
   const { items } = await client.list(resources.nodes, { labelSelector: 'type!=hollow' });
   const entries = items.flatMap(({ metadata, status }) => {
     const address = status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;

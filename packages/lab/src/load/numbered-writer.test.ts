@@ -27,13 +27,17 @@ class Memory {
       create: async (_: unknown, object: ConfigMap) => write(object),
       update: async (_: unknown, object: ConfigMap) => {
         const present = this.objects.get(name(object))?.metadata?.resourceVersion;
-        if (present === object.metadata?.resourceVersion) return write(object);
+        if (present === object.metadata?.resourceVersion) {
+          return write(object);
+        }
         await this.beforeConflict();
         throw conflict(resources.configmaps, name(object), 'changed');
       },
       get: async (_: unknown, wanted: string) => {
         const found = this.objects.get(wanted);
-        if (found === undefined) throw notFound(resources.configmaps, wanted);
+        if (found === undefined) {
+          throw notFound(resources.configmaps, wanted);
+        }
         return found;
       },
       list: async () => ({ items: [...this.objects.values()] }),
@@ -59,7 +63,9 @@ async function written(memory: Memory, more: number): Promise<NumberedWriter> {
 it('NumberedWriter reports nothing when all writes are present, including unacknowledged ones', async () => {
   const memory = new Memory();
   memory.beforeAnswer = (count) => {
-    if (count % 7 === 0) throw new Error('connection lost');
+    if (count % 7 === 0) {
+      throw new Error('connection lost');
+    }
   };
   const writer = await written(memory, 60);
   expect(await writer.problems()).toEqual([]);

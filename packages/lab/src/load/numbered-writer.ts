@@ -127,8 +127,12 @@ export class NumberedWriter {
     for (let i = Math.max(0, first); i < times.length; i++) {
       const at = times[i] ?? 0;
       const next = times[i + 1] ?? this.#options.clock.now();
-      if (at >= toMs) break;
-      if (next - at > longest.toMs - longest.fromMs) longest = { fromMs: at, toMs: next };
+      if (at >= toMs) {
+        break;
+      }
+      if (next - at > longest.toMs - longest.fromMs) {
+        longest = { fromMs: at, toMs: next };
+      }
     }
     return longest;
   }
@@ -143,8 +147,9 @@ export class NumberedWriter {
     const present = new Map(items.map((item) => [item.metadata.name, item]));
     const found = [...this.#objects].flatMap(([name, { acknowledged, asked }]) => {
       const item = present.get(name);
-      if (item === undefined)
+      if (item === undefined) {
         return acknowledged >= 0 ? [{ name, text: `${name} was acknowledged and is not there` }] : [];
+      }
       const number = numberOf(item);
       return number >= acknowledged && number <= asked
         ? []
@@ -162,8 +167,9 @@ export class NumberedWriter {
   }
 
   async #write(writer: number): Promise<void> {
-    for (let count = 0; !this.#stop.signal.aborted; count++)
+    for (let count = 0; !this.#stop.signal.aborted; count++) {
       await this.#writeObject(`writer-${writer}-${count}`, writer);
+    }
   }
 
   async #writeObject(name: string, writer: number): Promise<void> {
@@ -180,7 +186,9 @@ export class NumberedWriter {
       first ??= known;
       await pace.pause(everyMs, writer === writers - 1 ? LAST_PAUSE_MS_MAX : PAUSE_MS_MAX);
     }
-    if (!sendsStale || first === undefined || this.#stop.signal.aborted) return;
+    if (!sendsStale || first === undefined || this.#stop.signal.aborted) {
+      return;
+    }
     // It must fail, and the history shows if it did not.
     await this.#send(name, first, numberOf(first) + 1).catch(() => undefined);
   }
@@ -229,9 +237,11 @@ export class NumberedWriter {
       this.failedAfterMs.push(this.#options.clock.now() - sentMs);
       this.#failures.set(message, (this.#failures.get(message) ?? 0) + 1);
       const found = await this.#read(name);
-      if (found !== undefined) this.#acknowledge(name, numbers, found);
-      else if (numbers.acknowledged >= 0 && !this.#stop.signal.aborted)
+      if (found !== undefined) {
+        this.#acknowledge(name, numbers, found);
+      } else if (numbers.acknowledged >= 0 && !this.#stop.signal.aborted) {
         this.#problems.push({ name, text: `${name} was acknowledged and could not be found a moment later` });
+      }
       return found;
     }
   }
@@ -239,8 +249,9 @@ export class NumberedWriter {
   /** A value that was read counts as acknowledged, because a linearizable read must not be rolled back either. */
   #acknowledge(name: string, numbers: Numbers, object: ConfigMap): void {
     const number = numberOf(object);
-    if (number < numbers.acknowledged)
+    if (number < numbers.acknowledged) {
       this.#problems.push({ name, text: `${name} went from ${numbers.acknowledged} to ${number}` });
+    }
     numbers.acknowledged = number;
     numbers.toMs = this.#options.clock.now();
     numbers.fromMs = Math.min(numbers.fromMs, numbers.toMs);

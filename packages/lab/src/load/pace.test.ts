@@ -18,7 +18,9 @@ test('a load slows down while nothing happens and nothing measures it, and is ba
   let requests = 0;
   const pace = new Pace(clock, () => !isMeasured);
   void (async () => {
-    for (; ; requests++) await pace.pause(100, 1_000);
+    for (; ; requests++) {
+      await pace.pause(100, 1_000);
+    }
   })();
   const during = async (ms) => {
     requests = 0;

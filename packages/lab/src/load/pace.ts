@@ -26,14 +26,18 @@ export class Pace {
   /** Returns to the full rate at once. */
   quicken(): void {
     this.#quickenedMs = this.#clock.monotonicMs();
-    for (const wake of this.#wakers) wake();
+    for (const wake of this.#wakers) {
+      wake();
+    }
   }
 
   /** The pause between two requests of a client: `ms` at the full rate, and growing to `msMax`. */
   async pause(ms: number, msMax: number): Promise<void> {
     await this.#clock.sleep(ms);
     const moreMs = Math.min(msMax - ms, this.#clock.monotonicMs() - this.#quickenedMs - FULL_RATE_MS);
-    if (moreMs <= 0 || !this.#maySlowDown()) return;
+    if (moreMs <= 0 || !this.#maySlowDown()) {
+      return;
+    }
     await new Promise<void>((resolve) => {
       const wake = (): void => {
         timer.cancel();

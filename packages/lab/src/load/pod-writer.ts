@@ -41,10 +41,14 @@ export class PodWriter {
   async #writeAll(pace: Pace, pauses: number): Promise<void> {
     for (;;) {
       for (const request of this.#requests()) {
-        if (this.#isStopped) return;
+        if (this.#isStopped) {
+          return;
+        }
         // The second Binding must fail, and any request may during a fault. What counts is what the watcher sees.
         await withTimeout(this.#clock, REQUEST_TIMEOUT_MS, request).catch(() => undefined);
-        for (let left = pauses; left > 0 && !this.#isStopped; left--) await pace.pause(EVERY_MS, EVERY_MS_MAX);
+        for (let left = pauses; left > 0 && !this.#isStopped; left--) {
+          await pace.pause(EVERY_MS, EVERY_MS_MAX);
+        }
       }
     }
   }

@@ -9,7 +9,9 @@ import { Reader } from './reader.ts';
 async function read(answers: (number | Error)[], revisions = [10, 11], readers: { revision: bigint }[] = []) {
   const get = async () => {
     const answer = answers.shift() ?? new Error('no more');
-    if (answer instanceof Error) throw answer;
+    if (answer instanceof Error) {
+      throw answer;
+    }
     return { metadata: { resourceVersion: `1${answer}` }, data: { number: String(answer) } };
   };
   const list = async () => ({ items: [await get()], metadata: { resourceVersion: String(revisions.shift()) } });

@@ -58,12 +58,18 @@ export class Reader {
     const { clock, writer, history, name, everyMs = INTERVAL_MS, pace = new Pace(clock, () => false) } = this.#options;
     for (let byList = false; ; byList = !byList) {
       await pace.pause(everyMs, INTERVAL_MS_MAX);
-      if (this.#stop.signal.aborted) return;
+      if (this.#stop.signal.aborted) {
+        return;
+      }
       const { latest } = writer;
-      if (latest === undefined) continue;
+      if (latest === undefined) {
+        continue;
+      }
       const end = history.begin(name, latest.name, { kind: 'read' });
       const found = await withTimeout(clock, REQUEST_TIMEOUT_MS, (signal) => this.#read(latest.name, byList, signal));
-      if (found !== 'no answer') end(versionOf(found));
+      if (found !== 'no answer') {
+        end(versionOf(found));
+      }
     }
   }
 
@@ -72,7 +78,9 @@ export class Reader {
     const { client, namespace, readers } = this.#options;
     const options = { namespace, signal: AbortSignal.any([this.#stop.signal, timeout]) };
     try {
-      if (!byList) return await client.get(resources.configmaps, name, options);
+      if (!byList) {
+        return await client.get(resources.configmaps, name, options);
+      }
       const earlier = readers.reduce((highest, { revision }) => (revision > highest ? revision : highest), 0n);
       const list = await client.list(resources.configmaps, { ...options, fieldSelector: `metadata.name=${name}` });
       this.lists += 1;
@@ -81,7 +89,9 @@ export class Reader {
         this.stepsBack.push(`a list at ${revision} came after one at ${earlier}`);
         this.#options.onStepBack?.();
       }
-      if (revision > this.#revision) this.#revision = revision;
+      if (revision > this.#revision) {
+        this.#revision = revision;
+      }
       return list.items[0];
     } catch (error) {
       return isNotFound(error) ? undefined : 'no answer';

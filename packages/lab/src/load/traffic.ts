@@ -44,7 +44,9 @@ export class Traffic {
 
   /** How many of the last twenty requests failed; undefined until twenty have completed. */
   get recentFailures(): number | undefined {
-    if (this.visits.length < RECENT) return undefined;
+    if (this.visits.length < RECENT) {
+      return undefined;
+    }
     return this.visits.slice(-RECENT).filter(({ answer }) => answer === undefined).length;
   }
 

@@ -44,7 +44,9 @@ export function judgeContainers(
     const writes = writesByPod.get(uid) ?? [];
     const pod = writes.findLast(({ after }) => after !== undefined)?.after;
     // What happened to a pod before the history began is not known.
-    if (pod === undefined || (writes[0]?.revision ?? 0) <= history.firstRevision) continue;
+    if (pod === undefined || (writes[0]?.revision ?? 0) <= history.firstRevision) {
+      continue;
+    }
     pods++;
     const lastMs = Math.max(writes.at(-1)?.atMs ?? 0, ...own.map(({ endedMs }) => endedMs ?? Number.POSITIVE_INFINITY));
     const hits = disturbances.filter(
@@ -60,8 +62,9 @@ export function judgeContainers(
       ...stopProblems(record),
       ...endProblems(record),
       ...outcomeProblems(record),
-    ])
+    ]) {
       problems.push(`pod ${writes[0]?.key} ${problem}`);
+    }
   }
   return {
     problems,
@@ -73,27 +76,35 @@ export function judgeContainers(
 function* startProblems({ pod, runs, lostPower, writes }: PodRecord): Generator<string> {
   const { containers = [], initContainers = [], restartPolicy } = pod.spec ?? {};
   for (const [index, container] of initContainers.entries()) {
-    if (isSidecar(container)) continue;
+    if (isSidecar(container)) {
+      continue;
+    }
     const { name } = container;
     const later = [...initContainers.slice(index + 1), ...containers];
     const firstStartMs = Math.min(...later.flatMap((each) => runs.get(each.name)?.[0]?.startedMs ?? []));
     const hasEnded = runs.get(name)?.some(({ endedMs }) => endedMs !== undefined && endedMs <= firstStartMs);
-    if (Number.isFinite(firstStartMs) && !hasEnded)
+    if (Number.isFinite(firstStartMs) && !hasEnded) {
       yield `started a container before its init container ${name} had ended`;
+    }
   }
   const isEdited = writes.some(({ after }) => (after?.metadata?.generation ?? 1) > 1 && !isBeingDeleted(after ?? {}));
-  if (lostPower || isEdited) return;
+  if (lostPower || isEdited) {
+    return;
+  }
   const staysUp = outcomeOf(pod) === 'ready' || outcomeOf(pod) === 'unready';
   for (const container of containers) {
     const count = runs.get(container.name)?.length ?? 0;
     const isOnce = restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && outcomeOf(pod) === 'succeeds');
-    if (count > 1 && container.restartPolicy === undefined && (isOnce || staysUp))
+    if (count > 1 && container.restartPolicy === undefined && (isOnce || staysUp)) {
       yield `ran its container ${container.name} ${count} times, without a reason to restart it`;
+    }
   }
 }
 
 function* stopProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generator<string> {
-  if (wasDisturbed || outcomeOf(pod) !== 'ready') return;
+  if (wasDisturbed || outcomeOf(pod) !== 'ready') {
+    return;
+  }
   const marking = writes.find(({ after }) => after === undefined || isBeingDeleted(after));
   const removal = writes.find(({ after }) => after === undefined || after.metadata?.deletionGracePeriodSeconds === 0);
   // A later deletion can shorten the grace period.
@@ -101,10 +112,14 @@ function* stopProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generato
   const graceMs = 1000 * Number(shortest?.after?.metadata?.deletionGracePeriodSeconds ?? 0);
   for (const { name } of pod.spec?.containers ?? []) {
     const { startedMs = 0, endedMs } = runs.get(name)?.at(-1) ?? {};
-    if (endedMs === undefined || (removal !== undefined && removal.atMs < endedMs)) continue;
-    if (marking === undefined || endedMs < marking.atMs) yield `lost its container ${name}, and nobody had deleted it`;
-    else if (endedMs - startedMs > START_MS && endedMs - marking.atMs < Math.min(graceMs, LINGER_MS))
+    if (endedMs === undefined || (removal !== undefined && removal.atMs < endedMs)) {
+      continue;
+    }
+    if (marking === undefined || endedMs < marking.atMs) {
+      yield `lost its container ${name}, and nobody had deleted it`;
+    } else if (endedMs - startedMs > START_MS && endedMs - marking.atMs < Math.min(graceMs, LINGER_MS)) {
       yield `lost its container ${name} after ${endedMs - marking.atMs} ms of a grace period of ${graceMs} ms`;
+    }
   }
 }
 
@@ -113,15 +128,22 @@ function* endProblems({ pod, runs, writes, wasDisturbed }: PodRecord): Generator
   const end = writes.find(({ after }) => after !== undefined && isPodTerminal(after));
   // The pod garbage collector fails a pod without asking its kubelet.
   const isCollected = getCondition(end?.after?.status?.conditions, 'DisruptionTarget')?.reason === 'DeletionByPodGC';
-  if (end === undefined || isCollected) return;
+  if (end === undefined || isCollected) {
+    return;
+  }
   const phase = end.after?.status?.phase;
   for (const [name, own] of runs) {
-    if (own.some(({ startedMs }) => startedMs > end.atMs)) yield `started its container ${name} after it had ${phase}`;
+    if (own.some(({ startedMs }) => startedMs > end.atMs)) {
+      yield `started its container ${name} after it had ${phase}`;
+    }
     // A new kubelet that rejects a pod reports that first, and stops its containers later.
-    else if (!wasDisturbed && own.some(({ endedMs }) => endedMs === undefined || endedMs > end.atMs))
+    else if (!wasDisturbed && own.some(({ endedMs }) => endedMs === undefined || endedMs > end.atMs)) {
       yield `had ${phase} while its container ${name} still ran`;
+    }
   }
-  if (!wasDisturbed && !isPodTerminal(pod)) yield `was ${pod.status?.phase} after it had ${phase}`;
+  if (!wasDisturbed && !isPodTerminal(pod)) {
+    yield `was ${pod.status?.phase} after it had ${phase}`;
+  }
 }
 
 function* outcomeProblems({ pod, runs, writes, lostPower, wasDisturbed }: PodRecord): Generator<string> {
@@ -130,20 +152,31 @@ function* outcomeProblems({ pod, runs, writes, lostPower, wasDisturbed }: PodRec
   const reached = (phase: string) => undeleted.some(({ status }) => status?.phase === phase);
   switch (outcomeOf(pod)) {
     case 'unready':
-      if (versions.some(isPodReady)) yield 'was ready, although its readiness probe always fails';
+      if (versions.some(isPodReady)) {
+        yield 'was ready, although its readiness probe always fails';
+      }
       break;
     case 'fails':
-      if (reached('Succeeded')) yield 'succeeded, although its container fails';
+      if (reached('Succeeded')) {
+        yield 'succeeded, although its container fails';
+      }
       break;
     case 'succeeds':
-      if (reached('Failed') && !lostPower && !wasDisturbed) yield 'failed, although its container succeeds';
+      if (reached('Failed') && !lostPower && !wasDisturbed) {
+        yield 'failed, although its container succeeds';
+      }
       break;
     case 'restarts':
-      if (undeleted.some(isPodTerminal) && !wasDisturbed)
+      if (undeleted.some(isPodTerminal) && !wasDisturbed) {
         yield 'ended, although its policy is to restart its container';
+      }
       // A container that a probe has killed is restarted in the same pass, with the back-off of its predecessor.
-      if (pod.spec?.containers.some(({ livenessProbe }) => livenessProbe !== undefined)) break;
-      if (!wasDisturbed && [...runs.values()].some(skipsBackoff)) yield 'was restarted without a back-off';
+      if (pod.spec?.containers.some(({ livenessProbe }) => livenessProbe !== undefined)) {
+        break;
+      }
+      if (!wasDisturbed && [...runs.values()].some(skipsBackoff)) {
+        yield 'was restarted without a back-off';
+      }
       break;
     case 'ready':
     case undefined:

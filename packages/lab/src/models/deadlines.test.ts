@@ -10,7 +10,9 @@ function overdueAt(duty, atEachSecond = () => undefined) {
   const duties = [{ text: 'has the wrong endpoints', author, withinMs: PROMPTLY_MS, ...duty }];
   for (let second = 0; ; second++) {
     atEachSecond(deadlines, second * 1000);
-    if (deadlines.overdue(duties, second * 1000).length > 0) return second;
+    if (deadlines.overdue(duties, second * 1000).length > 0) {
+      return second;
+    }
   }
 }
 

@@ -68,9 +68,13 @@ export class Deadlines {
     this.#openSinceMs = new Map(duties.map(({ text }) => [text, this.#openSinceMs.get(text) ?? nowMs]));
     return duties.filter(({ text, author, withinMs }) => {
       const sinceMs = Math.max(this.#openSinceMs.get(text) ?? nowMs, this.#backoffs.get(author)?.untilMs ?? 0);
-      if (nowMs - sinceMs > withinMs) return true;
+      if (nowMs - sinceMs > withinMs) {
+        return true;
+      }
       const { open = 0, endedMs = 0 } = this.#requests.get(author) ?? {};
-      if (this.#hasHadFault || !eventDriven.has(author) || open > 0) return false;
+      if (this.#hasHadFault || !eventDriven.has(author) || open > 0) {
+        return false;
+      }
       const idleMs = nowMs - Math.max(sinceMs, endedMs);
       return idleMs > withinMs - PROMPTLY_MS + IDLE_MS_MAX;
     });

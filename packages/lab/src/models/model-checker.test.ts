@@ -114,7 +114,9 @@ test.each([
   const { cache, write, bind, clock, problems } = cluster('scheduler');
   const nodes = cache(resources.nodes, [write(node())]);
   const cordoned = write(node({ unschedulable: true }));
-  if (!lags) nodes.replace([cordoned], cordoned.metadata.resourceVersion);
+  if (!lags) {
+    nodes.replace([cordoned], cordoned.metadata.resourceVersion);
+  }
   await clock.advance(5_000);
   bind(write(pod('a')));
   expect(problems('writes-have-reasons')).toEqual(wanted);
@@ -125,7 +127,9 @@ test('a scheduler must count its own bindings, however old its cache is', () => 
   write(node());
   const pending = [write(pod('a', large)), write(pod('b', large))];
   cache(resources.pods, pending);
-  for (const each of pending) bind(each);
+  for (const each of pending) {
+    bind(each);
+  }
   expect(problems('writes-have-reasons')).toEqual([
     expect.stringMatching(/bound Pod default\/b .* node-1 has 4000 cpu for requests of 6000/),
   ]);
@@ -162,7 +166,9 @@ test.each([
     cache(resources.configmaps);
     const owner = write(object(resources.configmaps, 'owner'));
     const dependent = write(pod('a', {}, ownedBy(owner)));
-    if (isGone) write(owner, true);
+    if (isGone) {
+      write(owner, true);
+    }
     request('DELETE', 'pods/a', dependent, true);
     expect(problems('writes-have-reasons')).toEqual(wanted);
   },
@@ -182,7 +188,9 @@ test('a ReplicaSet must count the pods that it has created', () => {
   const { cache, write, request, problems } = cluster('controller-manager', 'replicaset-controller');
   const set = write(object(resources.replicasets, 'web', { spec: { replicas: 2, selector: {} } }));
   cache(resources.pods);
-  for (const name of ['a', 'b', 'c']) request('POST', 'pods', pod(name, {}, ownedBy(set)));
+  for (const name of ['a', 'b', 'c']) {
+    request('POST', 'pods', pod(name, {}, ownedBy(set)));
+  }
   expect(problems('writes-have-reasons')).toEqual([
     expect.stringMatching(/created Pod default\/c .* had all its pods/),
   ]);
@@ -223,7 +231,9 @@ const podOf = (owner, name, status = ready, spec = {}) => ({ ...pod(name, spec, 
 /** The violations in one request of a controller that has had the time to see these objects. */
 async function violationsBy(author, existing, ...request) {
   const played = cluster('controller-manager', author);
-  for (const each of existing) played.write(each);
+  for (const each of existing) {
+    played.write(each);
+  }
   await played.clock.advance(5_000);
   played.request(...request);
   return played.problems('writes-have-reasons');
@@ -355,8 +365,9 @@ test.each([
   const { write, clock, containerRuns, problems } = cluster('kubelet');
   const metadata = { ...pod('a').metadata, annotations: { 'lab.wherry.io/outcome': 'ready' } };
   const deletionTimestamp = new Date(clock.now()).toISOString();
-  for (const deletionGracePeriodSeconds of periods)
+  for (const deletionGracePeriodSeconds of periods) {
     write({ ...pod('a'), metadata: { ...metadata, deletionTimestamp, deletionGracePeriodSeconds } });
+  }
   containerRuns.push({ identity: 'default/a/app', podUid: 'uid-a', startedMs: 0, endedMs: clock.now() + 2_000 });
   expect(problems('containers-follow-spec')).toEqual(onlyProblem(wanted));
 });
@@ -409,7 +420,9 @@ test.each([
   const tainted = node({ taints: [{ key: 'repair', effect: 'NoExecute' }] });
   const victim = write(pod('a', { nodeName: 'node-1', tolerations: [{ operator: 'Exists', tolerationSeconds: 10 }] }));
   const first = write(tainted);
-  if (lags) cache(resources.nodes, [first]);
+  if (lags) {
+    cache(resources.nodes, [first]);
+  }
   write(node());
   await clock.advance(5_000);
   request('PUT', 'leases/leader', object(resources.leases, 'leader'));

@@ -63,26 +63,36 @@ export class ModelChecker {
       onRequest: (process, request) => this.#onRequest(process, request),
       onRaftStep: (problem) => {
         this.#raft.messages++;
-        if (problem !== undefined && this.#raft.problems.size < PROBLEMS_MAX) this.#raft.problems.add(problem);
+        if (problem !== undefined && this.#raft.problems.size < PROBLEMS_MAX) {
+          this.#raft.problems.add(problem);
+        }
       },
     });
-    if (this.#hasDeadlines) this.#checkDeadlines();
+    if (this.#hasDeadlines) {
+      this.#checkDeadlines();
+    }
   }
 
   stop(): void {
     this.#timer?.cancel();
     this.#stopObserving?.();
-    for (const follower of this.#epoch.followers.values()) follower.stop();
+    for (const follower of this.#epoch.followers.values()) {
+      follower.stop();
+    }
   }
 
   /** `Cluster.storedHistory`, which no compaction shortens. Undefined if the history has a gap. */
   get storedHistory(): ((prefixes: readonly string[], afterRevision: number) => Promise<StoredHistory>) | undefined {
-    if (this.#isFull || this.#epochs.length > 1) return undefined;
+    if (this.#isFull || this.#epochs.length > 1) {
+      return undefined;
+    }
     const { history } = this.#epoch;
     return async (prefixes, afterRevision) => {
       const changes = history.between(undefined, afterRevision).flatMap(({ storeKey, revision, before, after }) => {
         const key = storeKey.replace('/registry/', '');
-        if (!prefixes.some((prefix) => key.startsWith(prefix))) return [];
+        if (!prefixes.some((prefix) => key.startsWith(prefix))) {
+          return [];
+        }
         return { key, revision, before: JSON.stringify(before), value: JSON.stringify(after) };
       });
       return { afterRevision, untilRevision: history.revision, changes };
@@ -96,7 +106,9 @@ export class ModelChecker {
 
   /** What remains to be done now, and what should have been done by now. */
   progress(): { readonly outstanding: readonly string[]; readonly overdue: readonly string[] } {
-    if (this.#isFull) return { outstanding: [], overdue: [FULL] };
+    if (this.#isFull) {
+      return { outstanding: [], overdue: [FULL] };
+    }
     const faults = this.#faultsOfControlPlane().map(({ kind }) => `the fault ${kind} is in effect`);
     const duties = this.#openDuties().map(({ text }) => text);
     return { outstanding: [...faults, ...duties], overdue: duties.filter((text) => this.#duties.overdue.has(text)) };
@@ -128,7 +140,9 @@ export class ModelChecker {
         'in-time': { problems: [...this.#duties.overdue], judged: { 'duties of daemons': this.#duties.open.size } },
       }),
     };
-    if (!this.#isFull) return findings;
+    if (!this.#isFull) {
+      return findings;
+    }
     // Containers have gone on after the end of the history.
     const partial = { ...findings, 'containers-follow-spec': { problems: [] } };
     return Object.fromEntries(Object.entries(partial).map(([id, finding]) => [id, { ...finding, unchecked: FULL }]));
@@ -136,19 +150,25 @@ export class ModelChecker {
 
   get #epoch(): Epoch {
     const epoch = this.#epochs.at(-1);
-    if (epoch === undefined) throw new Error('The models have no history: no member of the store runs');
+    if (epoch === undefined) {
+      throw new Error('The models have no history: no member of the store runs');
+    }
     return epoch;
   }
 
   #beginEpoch(revision: number, writes: readonly StoreWrite[]): void {
-    for (const follower of this.#epochs.at(-1)?.followers.values() ?? []) follower.stop();
+    for (const follower of this.#epochs.at(-1)?.followers.values() ?? []) {
+      follower.stop();
+    }
     this.#epochs.push({ history: new StoreHistory(revision, writes, this.#clock.now()), followers: new Map() });
   }
 
   #onWrite(write: StoreWrite): void {
     const { history } = this.#epoch;
     history.add(write, this.#clock.now());
-    if (history.writes.length < WRITES_MAX) return;
+    if (history.writes.length < WRITES_MAX) {
+      return;
+    }
     this.#isFull = true;
     this.stop();
   }
@@ -156,7 +176,9 @@ export class ModelChecker {
   #followerOf(process: DaemonProcess): ProcessFollower | undefined {
     const { history, followers } = this.#epoch;
     const isOlder = this.#epochs.some((epoch) => epoch.followers !== followers && epoch.followers.has(process));
-    if (!isOlder && !followers.has(process)) followers.set(process, new ProcessFollower(process, history, this.#clock));
+    if (!isOlder && !followers.has(process)) {
+      followers.set(process, new ProcessFollower(process, history, this.#clock));
+    }
     return followers.get(process);
   }
 
@@ -168,21 +190,31 @@ export class ModelChecker {
       onResponse?.(response);
       onEnd(this.#clock.now());
       const status = response?.status ?? 500;
-      if (status >= 400 && status !== 404) this.#deadlines.requestFailed(author, this.#clock.now());
+      if (status >= 400 && status !== 404) {
+        this.#deadlines.requestFailed(author, this.#clock.now());
+      }
     };
   }
 
   #checkDeadlines(): void {
-    if (this.#isDisturbed()) this.#deadlines.faultBegan();
+    if (this.#isDisturbed()) {
+      this.#deadlines.faultBegan();
+    }
     const duties = this.#faultsOfControlPlane().length > 0 ? [] : this.#openDuties();
-    for (const { text } of duties) this.#duties.open.add(text);
-    for (const { text } of this.#deadlines.overdue(duties, this.#clock.now())) this.#duties.overdue.add(text);
+    for (const { text } of duties) {
+      this.#duties.open.add(text);
+    }
+    for (const { text } of this.#deadlines.overdue(duties, this.#clock.now())) {
+      this.#duties.overdue.add(text);
+    }
     this.#timer = this.#clock.setTimer(CHECK_EVERY_MS, () => this.#checkDeadlines());
   }
 
   /** A daemon can be killed and started between two checks, and then it is another process. */
   #isDisturbed(): boolean {
-    if (this.#epochs.length > 1 || this.#internals.faults().length > 0) return true;
+    if (this.#epochs.length > 1 || this.#internals.faults().length > 0) {
+      return true;
+    }
     const running = this.#internals.running();
     return [...this.#epoch.followers.keys()].some((process) => running.get(process.name) !== process);
   }
@@ -198,8 +230,9 @@ export class ModelChecker {
     const broken = new Set(this.#internals.faults().map(({ targets }) => nodeOfTarget(targets[0])));
     const daemons = [...this.#internals.running()].filter(([name]) => !broken.has(nodeOfTarget(name) ?? ''));
     const stopped = daemons.filter(([, process]) => process === undefined);
-    if (stopped.length > 0)
+    if (stopped.length > 0) {
       return stopped.map(([name]) => ({ author: '', text: `${name} does not run`, withinMs: RESTART_MS }));
+    }
 
     const leaseAgeMs = (key: string) =>
       nowMs - (history.writeAt(kindOf(resources.leases), key)?.atMs ?? Number.NEGATIVE_INFINITY);
@@ -217,7 +250,9 @@ export class ModelChecker {
       return behind.map(({ kind }) => `${name} has an old cache of ${kind}`);
     });
     const recovery = [...leaderless.map((name) => `${name} has no leader`), ...lagging];
-    if (recovery.length > 0) return recovery.map((text) => ({ author: '', text, withinMs: RECONNECT_MS }));
+    if (recovery.length > 0) {
+      return recovery.map((text) => ({ author: '', text, withinMs: RECONNECT_MS }));
+    }
 
     const moment: Moment = {
       ...state,
@@ -237,7 +272,9 @@ export class ModelChecker {
 const FULL = `the store's history has more than ${WRITES_MAX} writes`;
 
 function raftExcuse(isCorrupted: boolean, messages: number): string | undefined {
-  if (isCorrupted) return 'a fault has corrupted a disk';
+  if (isCorrupted) {
+    return 'a fault has corrupted a disk';
+  }
   return messages === 0 ? 'the store has one member' : undefined;
 }
 

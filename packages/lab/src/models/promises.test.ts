@@ -41,11 +41,12 @@ const hashed = (hash) => ({ labels: { 'controller-revision-hash': hash } });
 
 function historyOf(objects) {
   const history = new StoreHistory(0, [], 0);
-  for (const each of [maker(resources.namespaces)({}, { phase: 'Active' }, { name: 'default' }), ...objects])
+  for (const each of [maker(resources.namespaces)({}, { phase: 'Active' }, { name: 'default' }), ...objects]) {
     history.add(
       { key: each.metadata.uid, value: Buffer.from(JSON.stringify(each)), revision: history.revision + 1 },
       nowMs,
     );
+  }
   return history;
 }
 

@@ -20,7 +20,9 @@ test('followLogs yields new lines of all logs in time order, waits for partial l
   let looks = 0;
   const logs = async () => {
     // By the second poll it has recorded the end of each log.
-    if (++looks === 2) following.resolve();
+    if (++looks === 2) {
+      following.resolve();
+    }
     return [one, other].map((path) => files.open({ member: path.slice(folder.length + 1), path }));
   };
   const stop = new AbortController();

@@ -33,7 +33,9 @@ test('all of a log is its rotated files, the oldest first, and then itself', asy
     'a.audit-2027-01-02T00-00-00.000.log': '2',
     'a.audit-2027-01-01T00-00-00.000.log': '1',
   };
-  for (const [name, line] of Object.entries(files)) writeFileSync(join(folder, name), `${line}\n`);
+  for (const [name, line] of Object.entries(files)) {
+    writeFileSync(join(folder, name), `${line}\n`);
+  }
   const audit = new LogFiles().open({ member: 'a', path: join(folder, 'a.audit.log'), isAudit: true });
   expect((await readLogs([log, audit])).map(({ lines }) => lines)).toEqual([
     ['old', 'new'],

@@ -7,7 +7,9 @@ export function reloadingTransport(readConnection: () => ServerConnection, clock
   const transport = new SwitchingTransport(current, clock);
   const reload = (): void => {
     const found = readConnection();
-    if (found.ca !== current.ca || found.cert !== current.cert) transport.use(found);
+    if (found.ca !== current.ca || found.cert !== current.cert) {
+      transport.use(found);
+    }
     current = found;
   };
   return {
@@ -16,7 +18,9 @@ export function reloadingTransport(readConnection: () => ServerConnection, clock
         reload();
         throw error;
       });
-      if (response.status === 401) reload();
+      if (response.status === 401) {
+        reload();
+      }
       return response;
     },
     close: () => transport.close(),

@@ -58,9 +58,13 @@ function reasonIn({ responseStatus, objectRef, verb }: AuditEvent): Pick<Audited
 export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent | undefined {
   const { objectRef, responseStatus, annotations, stageTimestamp = '' } = entry;
   const atMs = Date.parse(stageTimestamp);
-  if (entry.apiVersion !== 'audit.k8s.io/v1' || objectRef === undefined || Number.isNaN(atMs)) return undefined;
+  if (entry.apiVersion !== 'audit.k8s.io/v1' || objectRef === undefined || Number.isNaN(atMs)) {
+    return undefined;
+  }
   const verb = startsWithList(entry) ? 'list' : (entry.verb ?? '');
-  if (verb === 'watch') return undefined;
+  if (verb === 'watch') {
+    return undefined;
+  }
   const code = responseStatus?.code ?? 0;
   const revision = annotations?.[REVISION];
   const user = entry.impersonatedUser?.username ?? entry.user?.username ?? 'unknown user';
@@ -87,7 +91,9 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
     } as const;
     return { atMs, lane, kind: 'request', text: `${text}, answered with ${code}`, request: refused };
   }
-  if (verb === 'list') return { atMs, lane, kind: 'request', text, request };
+  if (verb === 'list') {
+    return { atMs, lane, kind: 'request', text, request };
+  }
   const key = [resource, namespace, name].filter((part) => part !== undefined).join('/');
   const act = subresource === 'binding' ? 'bind' : verb;
   return {

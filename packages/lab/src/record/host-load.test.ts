@@ -9,7 +9,9 @@ test.each([
   const stop = new AbortController();
   const clock = {
     async sleep() {
-      if (samples.length === 0) stop.abort();
+      if (samples.length === 0) {
+        stop.abort();
+      }
       stop.signal.throwIfAborted();
     },
   };

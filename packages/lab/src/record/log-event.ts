@@ -84,13 +84,23 @@ export function parseRecordedEvent(lane: string, line: string): TimelineEvent | 
 }
 
 function eventOf(lane: string, entry: LogLine): TimelineEvent | undefined {
-  if ('ts' in entry) return parseOfficialEvent(lane, entry);
-  if (entry.time === undefined) return parseAuditEvent(lane, entry as AuditEvent);
+  if ('ts' in entry) {
+    return parseOfficialEvent(lane, entry);
+  }
+  if (entry.time === undefined) {
+    return parseAuditEvent(lane, entry as AuditEvent);
+  }
   const atMs = Date.parse(entry.time);
-  if (Number.isNaN(atMs)) return undefined;
+  if (Number.isNaN(atMs)) {
+    return undefined;
+  }
   const when = { atMs, ...(entry.monotonicUs === undefined ? {} : { monotonicUs: entry.monotonicUs }) };
-  if (entry.plan !== undefined) return { ...when, lane, ...planEvent(entry.plan) };
-  if (entry.wait !== undefined) return { ...when, lane, ...waitEvent(entry.wait) };
+  if (entry.plan !== undefined) {
+    return { ...when, lane, ...planEvent(entry.plan) };
+  }
+  if (entry.wait !== undefined) {
+    return { ...when, lane, ...waitEvent(entry.wait) };
+  }
   const { msg = '', level = 0 } = entry;
   const details = extraFields(entry);
   const kind = kinds[msg] ?? (level >= WARNING ? 'problem' : 'other');
@@ -109,14 +119,22 @@ function eventOf(lane: string, entry: LogLine): TimelineEvent | undefined {
 }
 
 function changeOf({ msg = '', role, reason }: LogLine): DaemonChange | undefined {
-  if (msg === 'leader changed' && role === 'leader') return 'leader';
-  if (msg === 'stopping' && reason === 'SIGTERM') return 'stopping';
-  if (msg === EXITED && reason === 'OOMKilled') return 'out-of-memory';
+  if (msg === 'leader changed' && role === 'leader') {
+    return 'leader';
+  }
+  if (msg === 'stopping' && reason === 'SIGTERM') {
+    return 'stopping';
+  }
+  if (msg === EXITED && reason === 'OOMKilled') {
+    return 'out-of-memory';
+  }
   return msg.startsWith('Serving securely') ? 'serving' : ownValue(changes, msg);
 }
 
 function parseLine(line: string): LogLine | undefined {
-  if (!line.startsWith('{')) return undefined;
+  if (!line.startsWith('{')) {
+    return undefined;
+  }
   try {
     return JSON.parse(line);
   } catch {
@@ -142,7 +160,9 @@ const RESTART_BACKOFF = declareWait({
 
 /** The line that a daemon's restarter adds to its log has the back-off. */
 function restartWait({ msg, delayMs: ms }: LogLine): Pick<TimelineEvent, 'wait'> {
-  if (msg !== EXITED || typeof ms !== 'number') return {};
+  if (msg !== EXITED || typeof ms !== 'number') {
+    return {};
+  }
   const { id, kind, reason } = RESTART_BACKOFF;
   const countdown = { beside: 'daemon', outcome: 'restarts' } as const;
   return { wait: { id, kind, reason, ms, leftMs: ms, countdown } };

@@ -20,7 +20,9 @@ const decisions =
 export function parseOfficialEvent(lane: string, entry: OfficialLine): TimelineEvent | undefined {
   const { ts, msg } = entry;
   const atMs = typeof ts === 'number' ? Math.floor(ts) : Date.parse(String(ts));
-  if (Number.isNaN(atMs) || typeof msg !== 'string') return undefined;
+  if (Number.isNaN(atMs) || typeof msg !== 'string') {
+    return undefined;
+  }
   return { atMs, lane, ...(raftRole(msg) ?? leaseRole(msg, entry) ?? message(msg, entry)) };
 }
 
@@ -34,7 +36,9 @@ function raftRole(msg: string): Content | undefined {
   }
   const [, self, leader, of] =
     /^raft\.node: (\w+) (?:elected leader|changed leader from \w+ to) (\w+) at term (\d+)$/.exec(msg) ?? [];
-  if (self === leader) return undefined;
+  if (self === leader) {
+    return undefined;
+  }
   return { kind: 'leader', text: `follower in term ${of}`, details: [msg, `leader: ${leader}`] };
 }
 
@@ -43,8 +47,12 @@ function leaseRole(msg: string, { lock }: OfficialLine): Content | undefined {
   if (acquired !== null) {
     return { kind: 'leader', text: 'became leader', details: [`lease: ${acquired[1] || lock}`], becomes: 'leader' };
   }
-  if (/^attempting to acquire leader lease/i.test(msg)) return { kind: 'leader', text: 'waiting for the Lease' };
-  if (/^leaderelection lost/i.test(msg)) return { kind: 'leader', text: 'leaderelection lost' };
+  if (/^attempting to acquire leader lease/i.test(msg)) {
+    return { kind: 'leader', text: 'waiting for the Lease' };
+  }
+  if (/^leaderelection lost/i.test(msg)) {
+    return { kind: 'leader', text: 'leaderelection lost' };
+  }
   return undefined;
 }
 
@@ -52,14 +60,20 @@ function message(msg: string, entry: OfficialLine): Content {
   if (/^(received signal; shutting down|Requested to terminate)/.test(msg)) {
     return { kind: 'life', text: 'stopping', details: ['reason: SIGTERM'], becomes: 'stopping' };
   }
-  if (msg.startsWith('starting an etcd server')) return { kind: 'life', text: msg };
-  if (msg.startsWith('Serving securely')) return { kind: 'life', text: msg, becomes: 'serving' };
+  if (msg.startsWith('starting an etcd server')) {
+    return { kind: 'life', text: msg };
+  }
+  if (msg.startsWith('Serving securely')) {
+    return { kind: 'life', text: msg, becomes: 'serving' };
+  }
   const subject = nameOf(entry['pod'] ?? entry['replicaSet'] ?? entry['node']);
   const text = (subject === undefined ? msg : `${msg}: ${subject}`).slice(0, TEXT_MAX);
   const details = Object.entries(entry)
     .filter(([name]) => !standardFields.has(name))
     .map(([name, value]) => `${name}: ${nameOf(value) ?? JSON.stringify(value)}`.slice(0, TEXT_MAX));
-  if (msg.startsWith('Successfully bound pod')) details.push(`bind pods/${subject}`);
+  if (msg.startsWith('Successfully bound pod')) {
+    details.push(`bind pods/${subject}`);
+  }
   // Kubernetes leaves out the verbosity on errors.
   const isProblem = entry['level'] === undefined ? entry['v'] === undefined : entry['level'] !== 'info';
   return { kind: decisions.test(msg) ? 'plan' : isProblem ? 'problem' : 'other', text, details };
@@ -67,7 +81,9 @@ function message(msg: string, entry: OfficialLine): Content {
 
 /** A string, or klog's reference to an object. */
 function nameOf(value: unknown): string | undefined {
-  if (typeof value === 'string') return value;
+  if (typeof value === 'string') {
+    return value;
+  }
   const { namespace, name } = (value ?? {}) as { readonly namespace?: string; readonly name?: string };
   return namespace === undefined ? name : `${namespace}/${name}`;
 }

@@ -12,7 +12,9 @@ export function withoutOwnRequests(events: readonly TimelineEvent[]): readonly T
   const requests = Map.groupBy(daemonRequests, ({ acts }) => acts?.[0]);
   const completed = events.map((event) => {
     const { kind, acts, read = [], wrote = [], atMs } = event;
-    if (kind !== 'plan' || acts === undefined) return event;
+    if (kind !== 'plan' || acts === undefined) {
+      return event;
+    }
     const seen = Math.max(0, ...read.map(Number));
     const revisions = acts.flatMap((act) =>
       (requests.get(act) ?? [])

@@ -72,11 +72,15 @@ export class Activities {
     this.members = members;
     for (const kind of kindsWithLeader) {
       const leader = members.find((member) => member.kind === kind && member.leader);
-      if (leader !== undefined) this.ledBefore.set(kind, leader.name);
+      if (leader !== undefined) {
+        this.ledBefore.set(kind, leader.name);
+      }
     }
     const { id, startedAt } = await faults.begin(request, { name: owner, bound: true });
     this.faultLog.update();
-    if (optional !== true) this.faultLog.require(id);
+    if (optional !== true) {
+      this.faultLog.require(id);
+    }
     this.#active.set(name ?? id, async () => {
       await faults.end(id);
       this.faultLog.update();
@@ -88,7 +92,9 @@ export class Activities {
   /** @returns for a fault, when it ended */
   async stop(name: string): Promise<number | undefined> {
     const stop = this.#active.get(name);
-    if (stop === undefined) throw new Error(`"${name}" is not running`);
+    if (stop === undefined) {
+      throw new Error(`"${name}" is not running`);
+    }
     const endedMs = await stop();
     this.#active.delete(name);
     return endedMs ?? undefined;
@@ -96,7 +102,9 @@ export class Activities {
 
   async startClients(name: string, request: ApiLoadRequest): Promise<void> {
     const { cluster, clock, random, observations, slowsDown: isSimulated = false } = this.#options;
-    if (this.#active.has(name)) throw new Error(`"${name}" is still running`);
+    if (this.#active.has(name)) {
+      throw new Error(`"${name}" is still running`);
+    }
     const load = new ApiLoad({ name, request, clock, random, observations, isSimulated });
     this.clients.set(name, load);
     this.#options.onClients?.(name, load);
@@ -110,14 +118,18 @@ export class Activities {
   /** Requests that fail before any fault say nothing about faults, so those to a loaded application must succeed first. */
   async startTraffic(name: string, service: string, signal: AbortSignal): Promise<void> {
     const { cluster, client, clock } = this.#options;
-    if (this.traffic.has(name)) throw new Error(`there is traffic called "${name}" already`);
+    if (this.traffic.has(name)) {
+      throw new Error(`there is traffic called "${name}" already`);
+    }
     try {
       const entry = this.#loader.entryFor(service);
       const visit = await cluster.reach(entry ?? service, client, () => this.lostNodes().union(this.#killedNodes));
       const isAnswered = async () => (await withTimeout(clock, VISIT_MS_MAX, visit)) !== undefined;
       const endMs = clock.now() + FIRST_ANSWERS_MS_MAX;
       while (entry !== undefined && !(await isAnswered())) {
-        if (clock.now() > endMs) throw new Error('even before a fault, the Service does not answer "GET /" with 200');
+        if (clock.now() > endMs) {
+          throw new Error('even before a fault, the Service does not answer "GET /" with 200');
+        }
         await clock.sleep(FULL_RATE_MS, signal);
       }
       const traffic = new Traffic(visit, clock);
@@ -153,7 +165,9 @@ export class Activities {
   /** Stops traffic and clients, and then ends the faults. */
   async stopAll(): Promise<void> {
     for (const name of [...this.traffic.keys(), ...this.clients.keys(), ...this.#active.keys()]) {
-      if (this.#active.has(name)) await this.stop(name);
+      if (this.#active.has(name)) {
+        await this.stop(name);
+      }
     }
   }
 }

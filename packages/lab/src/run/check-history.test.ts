@@ -15,8 +15,11 @@ async function check(steps: string, final: string, more: Partial<HistoryCheck> =
     const [, kind, digits, ifRevision = '', revision] = /^(.)(\d*)(?:\/(\d+))?(?:@(\d+))?$/.exec(step) ?? [];
     const number = Number(digits);
     const output = revision === undefined ? undefined : { number, revision };
-    if (kind === 'r') history.begin('reader', 'a', { kind: 'read' })(output ?? ABSENT);
-    else history.begin('writer', 'a', { kind: 'write', number, ifRevision })(output);
+    if (kind === 'r') {
+      history.begin('reader', 'a', { kind: 'read' })(output ?? ABSENT);
+    } else {
+      history.begin('writer', 'a', { kind: 'write', number, ifRevision })(output);
+    }
   }
   const [number, resourceVersion] = final.split('@');
   const read = async () => (final === '' ? [] : [{ metadata: { name: 'a', resourceVersion }, data: { number } }]);

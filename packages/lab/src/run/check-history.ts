@@ -28,7 +28,9 @@ export async function checkHistory(check: HistoryCheck): Promise<Record<'no-lost
   const found = await check.read().catch((error: unknown) => `the final state cannot be read: ${messageOf(error)}`);
   if (typeof found !== 'string') {
     const final = new Map(found.map((object) => [object.metadata?.name, object]));
-    for (const { name, end } of reads) end(versionOf(final.get(name)));
+    for (const { name, end } of reads) {
+      end(versionOf(final.get(name)));
+    }
   }
   const { objects } = history;
   if (objects === undefined) {

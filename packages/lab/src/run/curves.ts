@@ -38,7 +38,9 @@ export class CurveSampler {
   }
 
   async run(signal: AbortSignal): Promise<void> {
-    while (await pause(this.#sources.clock, SAMPLE_EVERY_MS, signal)) await this.sample();
+    while (await pause(this.#sources.clock, SAMPLE_EVERY_MS, signal)) {
+      await this.sample();
+    }
   }
 
   async sample(): Promise<void> {
@@ -62,13 +64,16 @@ export class CurveSampler {
       this.#add(name, 'rejected', (totals.rejected - before.rejected) / seconds);
       this.#add(name, 'failed', failed / seconds);
     }
-    for (const { name, memoryBytes } of await daemons()) this.#add(name, 'memory', memoryBytes ?? null);
+    for (const { name, memoryBytes } of await daemons()) {
+      this.#add(name, 'memory', memoryBytes ?? null);
+    }
   }
 
   #add(of: string, kind: Curve['kind'], value: number | null): void {
     const key = `${kind} ${of}`;
     const curve = getOrInsert(this.#curves, key, () => ({ of, kind, points: [] }));
-    if (curve.points.length < POINTS_MAX)
+    if (curve.points.length < POINTS_MAX) {
       curve.points.push([this.#lastMs, value === null ? null : Number(value.toFixed(1))]);
+    }
   }
 }

@@ -70,7 +70,9 @@ export function runVerdict(
   { held, steps, expectations, invariants }: Pick<RunResult, 'held' | 'steps' | 'expectations' | 'invariants'>,
   host: HostLoad | undefined,
 ): RunResult['verdict'] {
-  if (held) return 'passed';
+  if (held) {
+    return 'passed';
+  }
   const missedOnlyTimes =
     steps.every(({ problem }) => problem === undefined) &&
     invariants.every(isAsExpected) &&
@@ -107,7 +109,9 @@ function checkExpectation(
       const absence = absenceOf(expectation, moments, observed.steps ?? []);
       return { ...description, ...drawn, absence, held: holdsWithoutValue };
     }
-    if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) throw new Error(`"${to}" came before "${from}"`);
+    if (Math.max(toMs, observed.afterMs?.get(to) ?? toMs) < fromMs) {
+      throw new Error(`"${to}" came before "${from}"`);
+    }
     if (measure === 'workloads') {
       const workloads = observed.workloads?.(fromMs, toMs) ?? [];
       if (workloads.every(({ before }) => before === 0)) {
@@ -180,7 +184,9 @@ function rejectWithoutTraffic({ of = '', to }: Expectation, { noTraffic, steps =
   const reason = [...(noTraffic ?? [])].find(
     ([name, why]) => name === of || why === (last?.problem ?? last?.ignoredProblem),
   );
-  if (reason !== undefined) throw new Error(`${NOT_MEASURED}: ${reason[1]}`);
+  if (reason !== undefined) {
+    throw new Error(`${NOT_MEASURED}: ${reason[1]}`);
+  }
 }
 
 /** A workload that had no ready pod before the period says nothing about it. */
@@ -218,14 +224,18 @@ function measureSeries(expectation: Expectation, series: Series | undefined, { l
   }
   if (measure === 'least' || measure === 'most') {
     const extreme = extremeOf(series, measure);
-    if (extreme === undefined) throw new Error('the metric could not be read between the steps');
+    if (extreme === undefined) {
+      throw new Error('the metric could not be read between the steps');
+    }
     return extreme;
   }
   if (count === undefined) {
     return undefined;
   }
   const last = listed?.(expectation) ?? series.at(-1)?.[1] ?? 0;
-  if (last instanceof Error) throw last;
+  if (last instanceof Error) {
+    throw last;
+  }
   return measure === 'increase' ? last - (valueAt(series, 0) ?? 0) : last;
 }
 
@@ -258,7 +268,9 @@ export function isWithinBounds({ atLeast, atMost }: Expectation, profile: 'upstr
 /** @throws Error if there is nothing to measure */
 function measureBetween(expectation: Expectation, fromMs: number, toMs: number, observed: Observations): number {
   const { measure, from = '', to, of, percentile = 99, metric = '', daemon = DEFAULT_DAEMON } = expectation;
-  if (measure === 'writeGap') return observed.longestPauseMs(fromMs, toMs);
+  if (measure === 'writeGap') {
+    return observed.longestPauseMs(fromMs, toMs);
+  }
   if (measure === 'value' || measure === 'increase') {
     const before = measure === 'increase' ? observed.scrape(daemon, from) : undefined;
     return metricValue({ metric, daemon }, before, observed.scrape(daemon, to));
@@ -267,9 +279,15 @@ function measureBetween(expectation: Expectation, fromMs: number, toMs: number, 
   const within = until(toMs);
   const requests = within.length > 0 ? within : until(fromMs + SHORT_PERIOD_MS);
   const times = requests.flatMap(({ tookMs }) => tookMs ?? []).sort((a, b) => a - b);
-  if (requests.length === 0) throw new Error('there was no request');
-  if (measure === 'errorRate') return (100 * (requests.length - times.length)) / requests.length;
+  if (requests.length === 0) {
+    throw new Error('there was no request');
+  }
+  if (measure === 'errorRate') {
+    return (100 * (requests.length - times.length)) / requests.length;
+  }
   const latencyMs = times[Math.ceil((percentile * times.length) / 100) - 1];
-  if (latencyMs === undefined) throw new Error('no request succeeded');
+  if (latencyMs === undefined) {
+    throw new Error('no request succeeded');
+  }
   return latencyMs;
 }

@@ -55,7 +55,9 @@ export function crashes(
   const problems = [...exits, ...missing].flatMap(({ daemon, atMs }) => {
     const own = events.filter((event) => event.lane === daemon && event.atMs <= atMs);
     const fatal = broken.includes(daemon) ? undefined : fatalError(own);
-    if (fatal === undefined) return [];
+    if (fatal === undefined) {
+      return [];
+    }
     const reason = [fatal.text, ...(fatal.details?.slice(0, 1) ?? [])].join(': ');
     return tellsOfRemoval(fatal) ? [] : `${daemon} exited: ${reason}`;
   });

@@ -9,7 +9,9 @@ async function absencesOf(states) {
     { name: 'scheduler-1', kind: 'scheduler', state: states[second] === 'r' ? 'running' : 'gone' },
   ];
   const observer = new AbsenceObserver(daemons, { now: () => second * 1000 });
-  for (; second < states.length; second++) await observer.poll();
+  for (; second < states.length; second++) {
+    await observer.poll();
+  }
   return observer.absences;
 }
 
@@ -66,7 +68,9 @@ test('a restart by a kubelet shows by the pid alone, and the exit says who made 
   const observer = new AbsenceObserver(async () => [{ ...daemon, pid: second < 2 ? 7 : 8 }], {
     now: () => second * 1000,
   });
-  for (; second < 4; second++) await observer.poll();
+  for (; second < 4; second++) {
+    await observer.poll();
+  }
   expect(ownExits(observer.absences, { outages: [], steps: [], events: [] })).toEqual([
     { daemon: 'scheduler-1', kind: 'scheduler', atMs: 2000, restartedMs: 2000, restartedBy: restarter },
   ]);

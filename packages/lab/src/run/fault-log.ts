@@ -22,7 +22,9 @@ export class FaultLog {
   update(): void {
     for (const record of this.#faults.recorded()) {
       const { id, request, members, startedAt, endsAt } = record;
-      if (endsAt < this.#sinceMs || members === undefined) continue;
+      if (endsAt < this.#sinceMs || members === undefined) {
+        continue;
+      }
       const outage = this.outages.get(id) ?? faultOutage(request, stepsOf([record]), members, startedAt);
       this.outages.set(id, { ...outage, fromMs: Math.max(startedAt, this.#sinceMs), toMs: endsAt });
       this.#records.set(id, record);
@@ -35,12 +37,18 @@ export class FaultLog {
 
   /** Notes what a command has done to the faults. */
   afterCommand({ what, startedMs, endedMs }: StepResult, isOptional: boolean): void {
-    if (!/^wherry (fault|down)\b/.test(what)) return;
+    if (!/^wherry (fault|down)\b/.test(what)) {
+      return;
+    }
     const known = new Set(this.#records.keys());
     this.update();
-    if (isOptional || !what.startsWith('wherry fault add ')) return;
+    if (isOptional || !what.startsWith('wherry fault add ')) {
+      return;
+    }
     for (const { id, startedAt } of this.#records.values()) {
-      if (!known.has(id) && startedAt >= startedMs && startedAt <= endedMs) this.require(id);
+      if (!known.has(id) && startedAt >= startedMs && startedAt <= endedMs) {
+        this.require(id);
+      }
     }
   }
 
@@ -59,7 +67,9 @@ export class FaultLog {
         record.steps.map(({ step }) => step),
       );
       faults.push({ what, fromMs, toMs: Math.min(toMs, nowMs), ...(hits !== undefined && { hits }), unit });
-      if (hits !== 0 || !this.#required.has(id)) continue;
+      if (hits !== 0 || !this.#required.has(id)) {
+        continue;
+      }
       failed.push({
         what: `the fault "${what}" has an effect`,
         startedMs: nowMs,

@@ -117,7 +117,9 @@ export class InvariantChecker {
     this.#podWriter = new PodWriter(this.#client, clock, NAMESPACE);
     this.watchers = new Watchers(this.#client, clock, NAMESPACE, podsMayExpire, (isExpired) => {
       observations.note(WATCH_ENDED);
-      if (isExpired) observations.note(WATCH_EXPIRED);
+      if (isExpired) {
+        observations.note(WATCH_EXPIRED);
+      }
     });
     this.containers = cluster.observeContainers?.();
     this.models = cluster.internals && new ModelChecker(cluster.internals, clock, hasDeadlines);
@@ -147,7 +149,9 @@ export class InvariantChecker {
     await this.watchers.start();
     this.#podWriter.start(this.#pace, this.#writesPodsRarely);
     this.writer.start();
-    for (const reader of this.#readers) reader.start();
+    for (const reader of this.#readers) {
+      reader.start();
+    }
     this.containers?.start();
   }
 
@@ -259,7 +263,9 @@ export class InvariantChecker {
 
   async #compareMembers(readRevision: bigint, endsBroken: boolean): Promise<Finding> {
     const { storeHashes } = this.#cluster;
-    if (storeHashes === undefined) return { problems: [], unchecked: NO_STORE };
+    if (storeHashes === undefined) {
+      return { problems: [], unchecked: NO_STORE };
+    }
     return compareHashes(storeHashes, readRevision, this.#clock, endsBroken ? BROKEN_MS_MAX : CATCH_UP_MS_MAX);
   }
 }
@@ -287,7 +293,9 @@ function aroundRestore<T extends { readonly atMs: number }>(
   events: readonly T[],
   forgotten: LostWriteWindow | undefined,
 ): readonly (readonly T[])[] {
-  if (forgotten === undefined) return [events];
+  if (forgotten === undefined) {
+    return [events];
+  }
   return [events.filter(({ atMs }) => atMs < forgotten.fromMs), events.filter(({ atMs }) => atMs >= forgotten.toMs)];
 }
 

@@ -12,6 +12,8 @@ export function judgeInvariants(findings: { readonly [Id in InvariantId]?: Findi
 /** A problem is a violation even if the rest of the check could not be made. */
 export function judgeInvariant(id: InvariantId, { problems, unchecked, judged }: Finding): InvariantResult {
   const named = { id, what: invariants[id], problems, ...(judged && { judged }) };
-  if (problems.length > 0) return { ...named, verdict: 'violated' };
+  if (problems.length > 0) {
+    return { ...named, verdict: 'violated' };
+  }
   return unchecked === undefined ? { ...named, verdict: 'held' } : { ...named, verdict: 'not-checked', unchecked };
 }

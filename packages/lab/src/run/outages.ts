@@ -18,8 +18,12 @@ export function faultOutage(
 ): Outage {
   const names = (found: readonly Member[]) => found.map(({ name }) => name);
   const hit = steps.flatMap((step) => {
-    if ('pod' in step || (step.act === 'inject' && step.fault.kind === 'nodes')) return [];
-    if ('node' in step) return names(select(members, step.node));
+    if ('pod' in step || (step.act === 'inject' && step.fault.kind === 'nodes')) {
+      return [];
+    }
+    if ('node' in step) {
+      return names(select(members, step.node));
+    }
     // On kubeadm's machines, packets are dropped by a machine.
     const isOfClients = step.act === 'lose' && step.loss.connections?.cgroups !== undefined;
     const candidates = isOfClients ? select(members, request.targets.join()) : members;
@@ -46,7 +50,9 @@ export function faultOutage(
     return { ...outage, memoryBytes: Object.fromEntries(limits) };
   }
   const [from = '', to = ''] = targets;
-  if (faultNames[kind].targets === 1 || from === to) return outage;
+  if (faultNames[kind].targets === 1 || from === to) {
+    return outage;
+  }
   const lacksEngine = ({ machine }: Member): boolean => machine === undefined || hit.includes(`containerd-${machine}`);
   const [first = [], second = []] =
     to === 'docker' ? [names(select(members, from).filter(lacksEngine)), [to]] : sidesOf(members, from, to).map(names);
@@ -68,7 +74,9 @@ export function commandOutages(steps: readonly StepResult[], members: readonly M
     return verb === undefined ? [] : [{ what, verb, members: hit.map(({ name }) => name), atMs: startedMs }];
   });
   return changes.flatMap(({ what, verb, members: hit, atMs }, index) => {
-    if (/up|start|resume/.test(verb) || hit.length === 0) return [];
+    if (/up|start|resume/.test(verb) || hit.length === 0) {
+      return [];
+    }
     const kind = verb === 'down' ? 'stop' : verb.endsWith('pause') ? 'pause' : 'kill';
     const undoing = kind === 'pause' ? /resume|kill|down/ : /up|start/;
     const ends = Map.groupBy(hit, (name) => {

@@ -13,7 +13,9 @@ export async function perform(cluster: Target, step: FaultStep, forMs: number): 
       await cluster.kill(step.member);
       return required(cluster.readdress)(step.member);
     case 'powerOff':
-      if (cluster.powerOff === undefined) throw new Error('Only a simulated daemon can lose power: use "kill"');
+      if (cluster.powerOff === undefined) {
+        throw new Error('Only a simulated daemon can lose power: use "kill"');
+      }
       return cluster.powerOff(step.member);
     case 'pause':
       return cluster.pause(step.member);
@@ -43,7 +45,9 @@ export async function perform(cluster: Target, step: FaultStep, forMs: number): 
  * @param inForce the steps of the other faults
  */
 export async function undo(cluster: Target, step: FaultStep, inForce: readonly FaultStep[]): Promise<void> {
-  if (inForce.some((other) => isSameOutage(step, other))) return;
+  if (inForce.some((other) => isSameOutage(step, other))) {
+    return;
+  }
   switch (step.act) {
     case 'kill':
     case 'move':
@@ -69,14 +73,20 @@ export async function undo(cluster: Target, step: FaultStep, inForce: readonly F
     case 'inject':
       await required(cluster.refreshFaults)(step.member);
       // These faults may have made the store exit.
-      if (step.fault.kind === 'disk' && step.fault.effect !== 'slow') await cluster.start(step.member);
+      if (step.fault.kind === 'disk' && step.fault.effect !== 'slow') {
+        await cluster.start(step.member);
+      }
   }
 }
 
 /** Whether undoing one of the steps would undo both. */
 function isSameOutage(step: FaultStep, other: FaultStep): boolean {
-  if (step.act !== other.act) return false;
-  if ('node' in step && 'node' in other) return step.node === other.node;
+  if (step.act !== other.act) {
+    return false;
+  }
+  if ('node' in step && 'node' in other) {
+    return step.node === other.node;
+  }
   return (
     ['kill', 'pause', 'killEngine'].includes(step.act) &&
     'member' in step &&
@@ -86,6 +96,8 @@ function isSameOutage(step: FaultStep, other: FaultStep): boolean {
 }
 
 function required<T>(operation: T | undefined): T {
-  if (operation === undefined) throw new Error('A fault step was planned that this cluster does not support');
+  if (operation === undefined) {
+    throw new Error('A fault step was planned that this cluster does not support');
+  }
   return operation;
 }

@@ -49,7 +49,9 @@ export class Recorder {
       const read = await log.read(0).catch((error: unknown) => this.#noteUnreadable(log, error));
       const events = (read?.lines ?? []).flatMap((line) => parseRecordedEvent(log.member, line) ?? []);
       const elected = events.findLast(({ kind, atMs }) => kind === 'leader' && atMs <= nowMs);
-      if (elected !== undefined) this.#leaders.push({ ...elected, atMs: nowMs });
+      if (elected !== undefined) {
+        this.#leaders.push({ ...elected, atMs: nowMs });
+      }
     }
   }
 

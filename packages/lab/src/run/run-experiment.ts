@@ -194,12 +194,16 @@ class Run {
     const { zones } = this.#experiment.cluster;
     // The nodes of another Kubernetes are not the lab's to label.
     const isOwn = zones !== undefined && (await this.#options.cluster.members()).length > 0;
-    if (isOwn) await giveZones(this.#client, zones);
+    if (isOwn) {
+      await giveZones(this.#client, zones);
+    }
     try {
       await during('start the background load', this.#warmUp());
       this.#rejectImpossibleStep();
       const hasLoad = !isQuiet(this.#experiment.steps);
-      if (!hasLoad) await this.#checker.stopRequests();
+      if (!hasLoad) {
+        await this.#checker.stopRequests();
+      }
       const startedMs = clock.now();
       this.#startedMs = startedMs;
       await this.#recorder.start(startedMs);
@@ -213,7 +217,9 @@ class Run {
       await during('end the faults', this.#runner.stopAll());
       this.#endsBroken = hasLoad && !(await during('wait for a write after the last step', this.#takesWritesAgain()));
       const { faults, failed } = await this.#runner.activities.faultLog.judge(clock.now());
-      for (const step of failed) this.#recordStep(step);
+      for (const step of failed) {
+        this.#recordStep(step);
+      }
       await clock.sleep(AFTERWARDS_MS, this.#options.signal);
       ended.abort();
       await observing;
@@ -243,12 +249,16 @@ class Run {
     const nodes = this.#checker.watchers.nodes.events.map(({ object }) => nameOfNode(object));
     const cluster = { members: this.#members, nodes, isSimulated: this.#checker.models !== undefined };
     const { step, problem } = impossibleStep(this.#experiment.steps, cluster) ?? {};
-    if (step !== undefined) throw new BadExperiment(`The step "${describeStep(step)}" can never pass: ${problem}`);
+    if (step !== undefined) {
+      throw new BadExperiment(`The step "${describeStep(step)}" can never pass: ${problem}`);
+    }
   }
 
   #newSampler(): CurveSampler | undefined {
     const { steps } = this.#experiment;
-    if (!hasLimits(steps) && !allSteps(steps).some(({ kind }) => kind === 'clients')) return undefined;
+    if (!hasLimits(steps) && !allSteps(steps).some(({ kind }) => kind === 'clients')) {
+      return undefined;
+    }
     const { clock } = this.#options;
     return new CurveSampler({ clock, clients: this.#runner.activities.clients, daemons: () => this.#limitedDaemons() });
   }
@@ -258,7 +268,9 @@ class Run {
     const names = [...this.#runner.activities.outages.values()].flatMap(({ kind, members }) =>
       isLimit(kind) ? members : [],
     );
-    if (names.length === 0) return [];
+    if (names.length === 0) {
+      return [];
+    }
     const daemons = await this.#options.cluster.daemons();
     return daemons.filter(({ name }) => names.includes(name));
   }
@@ -309,10 +321,14 @@ class Run {
 
   #allowedLoss(): LostWriteWindow | undefined {
     const { allowDataLoss } = this.#experiment;
-    if (allowDataLoss === undefined) return undefined;
+    if (allowDataLoss === undefined) {
+      return undefined;
+    }
     const fromMs = this.#runner.moments.get(allowDataLoss.from);
     const toMs = this.#runner.afterMs.get(allowDataLoss.to);
-    if (fromMs === undefined || toMs === undefined) return undefined;
+    if (fromMs === undefined || toMs === undefined) {
+      return undefined;
+    }
     return { fromMs, toMs, revisionGoesBack: allowDataLoss.revisionGoesBack };
   }
 
@@ -408,7 +424,9 @@ class Run {
   #endedAt(): string | undefined {
     const failed = this.#played.find(({ result }) => result.problem !== undefined);
     const isCleanUp = this.#played.some(({ step }) => step.phase === 'cleanup');
-    if (failed === undefined || isCleanUp) return undefined;
+    if (failed === undefined || isCleanUp) {
+      return undefined;
+    }
     const { steps } = this.#experiment;
     const cleanUpIndex = steps.findIndex(({ phase }) => phase === 'cleanup');
     const proper = cleanUpIndex === -1 ? steps : steps.slice(0, cleanUpIndex);
@@ -422,8 +440,12 @@ class Run {
     const periods = this.#experiment.expect.map((expectation, index) => {
       const ms = result.expectations[index]?.observedMs;
       const toMs = moments.get(expectation.to);
-      if (ms === undefined || toMs === undefined) return undefined;
-      if (expectation.measure === 'time') return { fromMs: toMs - ms, toMs, step: expectation.to };
+      if (ms === undefined || toMs === undefined) {
+        return undefined;
+      }
+      if (expectation.measure === 'time') {
+        return { fromMs: toMs - ms, toMs, step: expectation.to };
+      }
       const isGap = expectation.measure === 'writeGap';
       return isGap ? this.#checker.writer.longestGap(...periodOf(expectation, moments, afterMs)) : undefined;
     });
@@ -443,8 +465,12 @@ class Run {
     // Another Kubernetes has no members, and its API server is all that can be reached.
     const isForeign = cluster.metrics === undefined && target === DEFAULT_DAEMON;
     const [member, second] = isForeign ? [] : running(await cluster.members(), target);
-    if (second !== undefined) throw new Error(`name one daemon, such as ${second.name}`);
-    if (member !== undefined && member.kind !== 'apiserver' && cluster.metrics) return cluster.metrics(member.name);
+    if (second !== undefined) {
+      throw new Error(`name one daemon, such as ${second.name}`);
+    }
+    if (member !== undefined && member.kind !== 'apiserver' && cluster.metrics) {
+      return cluster.metrics(member.name);
+    }
     const client = new ApiClient(await cluster.connect({ server: member }));
     try {
       return await withTimeout(clock, REQUEST_MS_MAX, async (signal) =>
@@ -473,11 +499,12 @@ class Run {
 
   #requestsOf(step: string | undefined): readonly RequestOutcome[] {
     const { acknowledgedMs, tookMs, failedMs } = this.#checker.writer;
-    if (step === undefined)
+    if (step === undefined) {
       return [
         ...acknowledgedMs.map((atMs, index) => ({ atMs, tookMs: tookMs[index] })),
         ...failedMs.map((atMs) => ({ atMs })),
       ];
+    }
     const visits = this.#runner.activities.traffic
       .get(step)
       ?.visits.map((visit) => ({ atMs: visit.sentMs, tookMs: visit.tookMs }));
@@ -489,7 +516,9 @@ class Run {
     const recorded = { ...result, ...(step?.name !== undefined && { name: step.name }), ...(isOrigin && { isOrigin }) };
     this.#steps.push(recorded);
     this.#runner.activities.faultLog.afterCommand(result, step?.optional === true);
-    if (step !== undefined) this.#played.push({ step, result });
+    if (step !== undefined) {
+      this.#played.push({ step, result });
+    }
     this.#options.onStep({ ...recorded, ...withoutUndefined({ unrecorded }) });
   }
 
@@ -501,7 +530,9 @@ class Run {
     await this.#until(async () => {
       const found = await unlessNotFound(this.#client.get(resources.namespaces, NAMESPACE));
       // Left over from a run that has just finished.
-      if (found?.metadata?.deletionTimestamp !== undefined) return `namespace ${NAMESPACE} is still terminating`;
+      if (found?.metadata?.deletionTimestamp !== undefined) {
+        return `namespace ${NAMESPACE} is still terminating`;
+      }
       if (found !== undefined && this.#options.isGuest) {
         throw new NeverHolds(
           `Another run of the lab is using this cluster, as its namespace ${NAMESPACE} shows. If none is, delete that namespace`,

@@ -41,7 +41,9 @@ function objectSpans<T>(
 ): readonly Span[] {
   const spans: Span[] = [];
   for (const [index, { type, object, atMs }] of changes.entries()) {
-    if (type === 'DELETED') continue;
+    if (type === 'DELETED') {
+      continue;
+    }
     const state = stateOf(object);
     const toMs = changes[index + 1]?.atMs ?? endedMs;
     const before = spans.at(-1);
@@ -65,7 +67,9 @@ function podState(pod: Pod): State {
     const isEvicted = getCondition(status?.conditions, 'DisruptionTarget')?.status === 'True';
     return { lane, what: `${isEvicted ? 'evicted, ' : ''}Terminating${where}`, good: false };
   }
-  if (isPodReady(pod)) return { lane, what: `ready${where}`, good: true };
+  if (isPodReady(pod)) {
+    return { lane, what: `ready${where}`, good: true };
+  }
   const phase = status?.phase === 'Running' ? 'not ready' : (status?.phase ?? 'Pending').toLowerCase();
   return { lane, what: `${phase}${where}`, good: status?.phase === 'Succeeded' };
 }

@@ -11,8 +11,12 @@ async function run(steps) {
   const ended = [];
   const applied = [];
   const command = async ([verb, name]) => {
-    if (verb === 'signal') signals[name].resolve();
-    if (verb === 'await') await signals[name].promise;
+    if (verb === 'signal') {
+      signals[name].resolve();
+    }
+    if (verb === 'await') {
+      await signals[name].promise;
+    }
     return { code: verb === 'fail' ? 1 : 0, output: `${verb} ${name}` };
   };
   const runner = new StepRunner({
@@ -44,7 +48,9 @@ test('branches run at the same time, each in order and with its own output', asy
   ]);
   expect(failed).toBeUndefined();
   expect(done.map(({ what }) => what).slice(4)).toEqual(['3 branches in parallel', 'wherry after all']);
-  for (const { what, unrecorded } of done.slice(0, 4)) expect(what).toBe(`wherry ${unrecorded}`);
+  for (const { what, unrecorded } of done.slice(0, 4)) {
+    expect(what).toBe(`wherry ${unrecorded}`);
+  }
   expect([...moments.keys()]).toEqual(['inner', 'outer']);
 });
 

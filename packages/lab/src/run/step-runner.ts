@@ -93,7 +93,9 @@ export class StepRunner {
     for (const step of steps) {
       if (step.kind === 'drain') {
         const failed = await this.#drain(step, signal);
-        if (failed !== undefined) return failed;
+        if (failed !== undefined) {
+          return failed;
+        }
         overMs = clock.now();
         sinceMs = overMs;
         continue;
@@ -105,7 +107,9 @@ export class StepRunner {
         sinceMs = overMs;
       }
       signal.throwIfAborted();
-      if (needsApi(step)) await this.#restarted.untilServing(signal);
+      if (needsApi(step)) {
+        await this.#restarted.untilServing(signal);
+      }
       const attempt: Attempt = {
         startedMs: clock.now(),
         sinceMs,
@@ -121,15 +125,25 @@ export class StepRunner {
       pace?.quicken();
       try {
         const resolved = await this.#resolve(step);
-        if ('condition' in resolved) played = resolved;
-        if (step.name !== undefined && step.kind === 'fault') await onMoment?.(step);
+        if ('condition' in resolved) {
+          played = resolved;
+        }
+        if (step.name !== undefined && step.kind === 'fault') {
+          await onMoment?.(step);
+        }
         momentMs = await reportWaits(what, this.#perform(resolved, attempt), this.#options);
-        if (step.name !== undefined) this.#noteMoment(step.name, step, momentMs ?? clock.now(), overMs);
-        if (step.name !== undefined && step.kind !== 'fault') await onMoment?.(step);
+        if (step.name !== undefined) {
+          this.#noteMoment(step.name, step, momentMs ?? clock.now(), overMs);
+        }
+        if (step.name !== undefined && step.kind !== 'fault') {
+          await onMoment?.(step);
+        }
       } catch (error) {
         signal.throwIfAborted();
         what = this.#withToldValues(what);
-        if (step.kind === 'until' && error instanceof NotKnown) isNotKnown = true;
+        if (step.kind === 'until' && error instanceof NotKnown) {
+          isNotKnown = true;
+        }
         problem = await withObstacles(messageOf(error), played, attempt, { ...this.#options, labNamespace: NAMESPACE });
       }
       overMs = momentMs === undefined || step.kind === 'fault' ? clock.now() : Math.max(overMs, momentMs);
@@ -148,7 +162,9 @@ export class StepRunner {
       });
       const result: LiveStep = { what, startedMs, endedMs: clock.now(), ...more };
       onStep(result, played);
-      if (result.problem !== undefined) return result;
+      if (result.problem !== undefined) {
+        return result;
+      }
     }
     return undefined;
   }
@@ -164,7 +180,9 @@ export class StepRunner {
   /** The step with the saved values, and with the name of the one daemon that its condition names by its kind. */
   async #resolve(given: Step): Promise<Step> {
     const step = withSavedValues(given, this.variables);
-    if (!('condition' in step) || step.condition.kind !== 'daemon') return step;
+    if (!('condition' in step) || step.condition.kind !== 'daemon') {
+      return step;
+    }
     const [daemon, second] = daemonsNamed(step.condition.daemon, await this.#options.cluster.members());
     return daemon === undefined || second !== undefined
       ? step
@@ -192,7 +210,9 @@ export class StepRunner {
       const failed = await this.#runInOrder([drain], signal);
       const isDrained = this.moments.has(name);
       const last = failed ?? (await this.#runInOrder(isDrained ? [wait, uncordon] : [uncordon], signal));
-      if (last !== undefined || !isDrained) return last;
+      if (last !== undefined || !isDrained) {
+        return last;
+      }
     }
     return undefined;
   }
@@ -235,7 +255,9 @@ export class StepRunner {
           break;
         }
         const endedMs = await this.activities.stop(step.step);
-        if (step.optional !== true) await this.#restarted.untilServingIfUnhindered(signal);
+        if (step.optional !== true) {
+          await this.#restarted.untilServingIfUnhindered(signal);
+        }
         return endedMs;
       }
       case 'apply':
@@ -264,7 +286,9 @@ export class StepRunner {
       case 'assert':
         do {
           const answer = await this.#check(step.condition, attempt);
-          if (answer !== true) throw new Error(step.forMs ? `after ${clock.now() - startedMs} ms ${answer}` : answer);
+          if (answer !== true) {
+            throw new Error(step.forMs ? `after ${clock.now() - startedMs} ms ${answer}` : answer);
+          }
           await clock.sleep(pollMs(clock.now() - startedMs, this.#options), signal);
         } while (clock.now() < startedMs + timeFor(step.forMs, profile));
         break;
@@ -292,9 +316,13 @@ export class StepRunner {
     const check = async (): Promise<true | string> => {
       const checkedMs = clock.now();
       // A load that has slowed down would find out late.
-      if (isMeasured && condition.kind === 'writes') pace?.quicken();
+      if (isMeasured && condition.kind === 'writes') {
+        pace?.quicken();
+      }
       const answer = await this.#check(condition, attempt);
-      if (answer !== true) missedMs = checkedMs;
+      if (answer !== true) {
+        missedMs = checkedMs;
+      }
       return answer;
     };
     const needsPromptPolls = isMeasured && (condition.kind === 'run' || condition.kind === 'converged');
@@ -318,7 +346,9 @@ export class StepRunner {
     const signal = AbortSignal.any([outer, failure.signal]);
     const runBranch = async (branch: readonly Step[]) => {
       const failed = await this.#runInOrder(branch, signal);
-      if (failed !== undefined) throw new Error(`the step "${failed.what}" failed`);
+      if (failed !== undefined) {
+        throw new Error(`the step "${failed.what}" failed`);
+      }
     };
     await Promise.all(branches.map((branch) => runBranch(branch).catch((error: unknown) => failure.abort(error))));
     signal.throwIfAborted();
@@ -332,7 +362,9 @@ export class StepRunner {
     const { application } = this.loader;
     const inOrder = application?.inDrainOrder(nodes) ?? nodes.map(nameOfNode);
     const names = worst === undefined ? inOrder : await application?.worstOf(nodes, worst, signal);
-    if (names === undefined) throw new Error('nothing is loaded');
+    if (names === undefined) {
+      throw new Error('nothing is loaded');
+    }
     return chooseNodes(names, choice, random);
   }
 

@@ -60,7 +60,9 @@ export class Watchers {
   }
 
   async start(): Promise<void> {
-    for (const { history } of this.#all) await history.start();
+    for (const { history } of this.#all) {
+      await history.start();
+    }
   }
 
   async stop(): Promise<void> {
@@ -73,7 +75,9 @@ export class Watchers {
     const prefixes = this.#all.map(({ prefix }) => prefix);
     let found: Finding;
     try {
-      if (storedHistory === undefined) throw new Error('it is out of reach');
+      if (storedHistory === undefined) {
+        throw new Error('it is out of reach');
+      }
       const stored = await withTimeout(this.#clock, HISTORY_MS_MAX, (signal) =>
         Promise.race([storedHistory(prefixes, first), aborted(signal)]),
       );
@@ -101,9 +105,13 @@ export class Watchers {
     const due = dueEvents(changes, selects);
     const last = due.at(-1)?.revision ?? 0n;
     const endMs = this.#clock.monotonicMs() + CATCH_UP_MS_MAX;
-    while (history.revision < last && this.#clock.monotonicMs() < endMs) await this.#clock.sleep(POLL_MS);
+    while (history.revision < last && this.#clock.monotonicMs() < endMs) {
+      await this.#clock.sleep(POLL_MS);
+    }
     const problems = watchGaps(history, due, stored);
-    if (history.revision >= last) return { problems };
+    if (history.revision >= last) {
+      return { problems };
+    }
     const behind = `${history.name} is still at ${history.revision}, and the last change was at ${last}`;
     return (await history.isServed()) ? { problems: [...problems, behind] } : { problems, unchecked: behind };
   }

@@ -56,9 +56,13 @@ export async function runAndMatch(
 ): Promise<string> {
   const { code, output } = await runCommand(splitArguments(command), cluster, attempt);
   const excerpt = attempt.unrecorded === undefined ? excerptOf(output) : attempt.output;
-  if ((code !== 0) !== fails) throw new Error(`the command exited with code ${code}: ${excerpt}`);
+  if ((code !== 0) !== fails) {
+    throw new Error(`the command exited with code ${code}: ${excerpt}`);
+  }
   const found = matches === undefined ? [output.trim()] : new RegExp(matches, 'm').exec(output);
-  if (found === null) throw new Error(`unexpected output: ${excerpt}`);
+  if (found === null) {
+    throw new Error(`unexpected output: ${excerpt}`);
+  }
   return found[1] ?? found[0] ?? '';
 }
 
@@ -103,11 +107,15 @@ export async function withObstacles(
     // A drain gives up at once on a pod with two budgets.
     const isDrain = step.kind === 'run' && !step.fails && step.command.startsWith('drain ');
     const isConcerned = isDrain || hasGivenUp(problem) ? concernOf(step, labNamespace) : undefined;
-    if (isConcerned === undefined) return problem;
+    if (isConcerned === undefined) {
+      return problem;
+    }
     const obstacles = await withTimeout(clock, OBSTACLES_MS_MAX, (signal) =>
       findObstacles(client, isConcerned, signal, showOnly),
     );
-    if (obstacles.length === 0) return problem;
+    if (obstacles.length === 0) {
+      return problem;
+    }
     attempt.obstacles = obstacles;
     return `${problem}\n${describeObstacles(obstacles)}`;
   } catch (error) {

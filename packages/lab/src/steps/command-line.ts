@@ -57,9 +57,13 @@ function substitute(
 ): string {
   return text.replace(/\{\{([a-z]+)\}\}/g, (_, name: string) => {
     const value = variables.get(name);
-    if (value === undefined) return ofUnknown(name);
+    if (value === undefined) {
+      return ofUnknown(name);
+    }
     const problem = limit.add(name, value);
-    if (problem !== undefined) throw new Error(problem);
+    if (problem !== undefined) {
+      throw new Error(problem);
+    }
     return value;
   });
 }

@@ -98,9 +98,13 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     async check({ daemon, state }, { cluster }) {
       const members = await cluster.members();
       const [found, second] = daemonsNamed(daemon, members);
-      if (second !== undefined) throw new NeverHolds(notOneDaemon(daemon, members));
+      if (second !== undefined) {
+        throw new NeverHolds(notOneDaemon(daemon, members));
+      }
       // A later step, or another branch, may still add it.
-      if (found === undefined) return notOneDaemon(daemon, members);
+      if (found === undefined) {
+        return notOneDaemon(daemon, members);
+      }
       return found.state === state || `${daemon} is ${found.state}`;
     },
   },
@@ -150,7 +154,9 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     text: ({ workloads }) => `the workloads ${workloads === 'ready' ? 'are ready' : 'have recovered'}`,
     needs: onlyApi,
     check({ workloads }, { checkWorkloads }, signal) {
-      if (checkWorkloads === undefined) throw new NeverHolds('nothing is loaded');
+      if (checkWorkloads === undefined) {
+        throw new NeverHolds('nothing is loaded');
+      }
       return checkWorkloads(workloads, signal);
     },
     // It also depends on the faults, so `recoveredMs` dates it.
@@ -166,9 +172,13 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     text: () => 'the cluster has converged',
     needs: () => ['simulation'],
     check(_, { models }) {
-      if (models === undefined) throw new NeverHolds('the condition "converged" needs an experiment with --simulate');
+      if (models === undefined) {
+        throw new NeverHolds('the condition "converged" needs an experiment with --simulate');
+      }
       const { outstanding, overdue } = models.progress();
-      if (overdue.length > 0) throw new NeverHolds(firstOf(overdue));
+      if (overdue.length > 0) {
+        throw new NeverHolds(firstOf(overdue));
+      }
       return outstanding.length === 0 || firstOf(outstanding);
     },
     pauseMsMin: () => CHECK_EVERY_MS,
@@ -225,9 +235,13 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     needs: onlyApi,
     check({ traffic: name, is }, { traffic, noTraffic }) {
       const reason = noTraffic.get(name);
-      if (reason !== undefined) throw new NeverHolds(reason);
+      if (reason !== undefined) {
+        throw new NeverHolds(reason);
+      }
       const failures = traffic.get(name)?.recentFailures;
-      if (failures === undefined) return `there is no traffic "${name}" yet`;
+      if (failures === undefined) {
+        return `there is no traffic "${name}" yet`;
+      }
       return (failures === 0) === (is === 'succeeding') || `${failures} of the last requests failed`;
     },
     dependsOn: outsideLab,
@@ -237,7 +251,9 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     needs: () => ['logs'],
     async check({ event, logged }, context) {
       const found = firstMatching(await context.events(), event);
-      if (found === undefined) return notKnown('events', context) ?? (!logged || 'no daemon has logged it');
+      if (found === undefined) {
+        return notKnown('events', context) ?? (!logged || 'no daemon has logged it');
+      }
       return logged || eventLine(found);
     },
   },
@@ -247,7 +263,9 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     needs: onlyApi,
     async check({ fact, seen = true, since }, context) {
       const observations = await observedSince(since, context);
-      if (observations === undefined) return `the step "${since}" has not completed`;
+      if (observations === undefined) {
+        return `the step "${since}" has not completed`;
+      }
       const facts = new Set(observations.map((each) => each.fact));
       const unknown = facts.has(fact) ? undefined : notKnown(sourceOf(fact), context);
       return unknown ?? (facts.has(fact) === seen || `seen: ${[...facts].sort().join(', ') || 'nothing'}`);
@@ -259,9 +277,13 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
     needs: onlyApi,
     check({ clients: name, status, are }, context) {
       const load = context.clients.get(name);
-      if (load === undefined) return `there are no clients "${name}"`;
+      if (load === undefined) {
+        return `there are no clients "${name}"`;
+      }
       const { tally, clients } = load;
-      if (status !== undefined) return tally.answered(status) > 0 || tally.summary;
+      if (status !== undefined) {
+        return tally.answered(status) > 0 || tally.summary;
+      }
       const counts = `${tally.clientsThat(true)} succeed and ${tally.clientsThat(false)} fail`;
       return tally.state.are === are || `of ${clients} clients ${counts} (${tally.summary})`;
     },
@@ -313,7 +335,9 @@ export async function observedSince(
   { observed, afterMs }: ConditionContext,
 ): Promise<readonly Observation[] | undefined> {
   const fromMs = step === undefined ? 0 : afterMs.get(step);
-  if (fromMs === undefined) return undefined;
+  if (fromMs === undefined) {
+    return undefined;
+  }
   return (await observed(fromMs)).filter(({ atMs }) => atMs >= fromMs);
 }
 

@@ -13,7 +13,9 @@ export function judgeNode({ node, ready }: Condition<'node'>, { status }: Node):
 /** @param pods those that the condition selects by their namespace and labels */
 export function judgePods(condition: Condition<'pods'>, pods: readonly Pod[]): true | string {
   const { ready, onNode, notOnNode, namespace = 'default' } = condition;
-  if (pods.length === 0 && ready > 0) return `no pod in the namespace ${namespace} has the labels ${condition.pods}`;
+  if (pods.length === 0 && ready > 0) {
+    return `no pod in the namespace ${namespace} has the labels ${condition.pods}`;
+  }
   const found = pods
     .filter(isPodReady)
     .filter(
@@ -49,8 +51,12 @@ export function judgeObject(
   { object, exists, contains = {} }: Condition<'object'>,
   found: ApiObject | undefined,
 ): true | string {
-  if (exists === false) return found === undefined || `${object} exists`;
-  if (found === undefined) return `${object} does not exist`;
+  if (exists === false) {
+    return found === undefined || `${object} exists`;
+  }
+  if (found === undefined) {
+    return `${object} does not exist`;
+  }
   return containsFields(found, contains) || `${object} has other values`;
 }
 

@@ -30,14 +30,21 @@ export async function applyAll(
       const resource = await resourceOf(client, object, clock, signal);
       const options = { fieldManager: 'wherry-lab', signal, ...placeOf(resource, object) };
       // A Binding is never stored, so there is nothing to apply it to.
-      if (resource === resources.bindings) await client.create(resource, object, options);
-      else await client.apply(resource, object, { ...options, force: true });
+      if (resource === resources.bindings) {
+        await client.create(resource, object, options);
+      } else {
+        await client.apply(resource, object, { ...options, force: true });
+      }
     }
   } catch (error) {
-    if (fails && error instanceof StatusError) return;
+    if (fails && error instanceof StatusError) {
+      return;
+    }
     throw error;
   }
-  if (fails) throw new Error('nothing was refused');
+  if (fails) {
+    throw new Error('nothing was refused');
+  }
 }
 
 export function placeOf({ namespaced }: Resource, { metadata }: ApiObject): { readonly namespace?: string } {
@@ -66,8 +73,12 @@ async function customResourceNamed(client: ApiClient, plural: string, signal: Ab
   const [definition, second] = items.filter(({ metadata, spec }) =>
     [metadata.name, spec.names.plural].includes(plural),
   );
-  if (definition === undefined) throw new Error(`There is no resource "${plural}"`);
-  if (second !== undefined) throw new Error(`Several groups have "${plural}": write ${definition.metadata.name}`);
+  if (definition === undefined) {
+    throw new Error(`There is no resource "${plural}"`);
+  }
+  if (second !== undefined) {
+    throw new Error(`Several groups have "${plural}": write ${definition.metadata.name}`);
+  }
   return definedBy(definition, definition.spec.versions.find(({ served }) => served)?.name ?? '');
 }
 
@@ -79,13 +90,21 @@ export async function resourceOf(
   signal: AbortSignal,
 ): Promise<Resource> {
   const builtIn = builtInResourceOf(object);
-  if (builtIn !== undefined) return builtIn;
+  if (builtIn !== undefined) {
+    return builtIn;
+  }
   const endMs = clock.monotonicMs() + ESTABLISHED_MS_MAX;
   for (;;) {
     const definition = await definitionOf(client, object, signal);
-    if (definition === undefined) throw new Error(`There is no kind ${object.kind} in ${object.apiVersion ?? ''}`);
-    if (isConditionTrue(definition.status?.conditions, 'Established')) return definedBy(definition, versionOf(object));
-    if (clock.monotonicMs() > endMs) throw new Error(`The definition ${definition.metadata.name} is not established`);
+    if (definition === undefined) {
+      throw new Error(`There is no kind ${object.kind} in ${object.apiVersion ?? ''}`);
+    }
+    if (isConditionTrue(definition.status?.conditions, 'Established')) {
+      return definedBy(definition, versionOf(object));
+    }
+    if (clock.monotonicMs() > endMs) {
+      throw new Error(`The definition ${definition.metadata.name} is not established`);
+    }
     await clock.sleep(POLL_MS, signal);
   }
 }
@@ -97,7 +116,9 @@ export async function knownResourceOf(
   signal: AbortSignal,
 ): Promise<Resource | undefined> {
   const builtIn = builtInResourceOf(object);
-  if (builtIn !== undefined) return builtIn;
+  if (builtIn !== undefined) {
+    return builtIn;
+  }
   const definition = await definitionOf(client, object, signal);
   return definition && definedBy(definition, versionOf(object));
 }

@@ -41,11 +41,17 @@ export async function pollUntil(
     const checkedMs = clock.now();
     // An error during a fault only means that the condition does not hold yet.
     const answer = await check().catch((error: unknown) => {
-      if (error instanceof NeverHolds) throw error;
+      if (error instanceof NeverHolds) {
+        throw error;
+      }
       return messageOf(error);
     });
-    if (answer === true) return;
-    if (clock.now() > startedMs + msMax) throw new Error(`${NOT_WITHIN} ${formatDuration(msMax)}: ${answer}`);
+    if (answer === true) {
+      return;
+    }
+    if (clock.now() > startedMs + msMax) {
+      throw new Error(`${NOT_WITHIN} ${formatDuration(msMax)}: ${answer}`);
+    }
     await pauseAfter(checkedMs, Math.max(pauseMsMin, pollMs(clock.now() - startedMs, options)), options);
   }
 }

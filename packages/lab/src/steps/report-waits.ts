@@ -11,7 +11,9 @@ export interface WaitOptions {
 
 /** Awaits `work`, and meanwhile tells what the run is waiting for. */
 export async function reportWaits<T>(what: string, work: Promise<T>, { clock, onWait }: WaitOptions): Promise<T> {
-  if (onWait === undefined) return work;
+  if (onWait === undefined) {
+    return work;
+  }
   let timer: Timer;
   const tell = (waitedMs: number): void => {
     onWait(what, waitedMs);

@@ -29,8 +29,12 @@ export const listed = (names: readonly string[]): string =>
 
 export function bandsOf(outage: Outage): readonly Band[] {
   const { what, kind, members, sides, oneWay, fromMs, toMs } = outage;
-  if (isLimit(kind)) return members.map((lane) => ({ lane, label: what, isLimit: true, fromMs, toMs }));
-  if (sides === undefined) return members.map((lane) => ({ lane, label: states[kind] ?? what, fromMs, toMs }));
+  if (isLimit(kind)) {
+    return members.map((lane) => ({ lane, label: what, isLimit: true, fromMs, toMs }));
+  }
+  if (sides === undefined) {
+    return members.map((lane) => ({ lane, label: states[kind] ?? what, fromMs, toMs }));
+  }
   const [first, second] = sides;
   const effect = (verb: string) => (kind === 'partition' ? `cannot ${verb}` : `${kind} on the link with`);
   const [sends, receives] = oneWay ? [effect('send to'), effect('hear')] : [effect('reach'), effect('reach')];
@@ -48,20 +52,28 @@ export function bandsOf(outage: Outage): readonly Band[] {
 
 /** The fault in a sentence, with the daemons that it hit. */
 export function describeOutage({ what, kind, members, sides, oneWay }: Outage): string {
-  if (members.length === 0 && sides === undefined) return `Fault “${what}” begins.`;
+  if (members.length === 0 && sides === undefined) {
+    return `Fault “${what}” begins.`;
+  }
   if (kind === 'kill-node' || kind === 'disconnect-node') {
     const state = kind === 'disconnect-node' ? 'is disconnected from the network' : 'loses power';
     return `${what.slice(what.indexOf(' ') + 1)} ${state}, and with it ${listed(members)}.`;
   }
   if (sides === undefined) {
     const state = states[kind];
-    if (kind === 'down') return `${listed(members)} is not running.`;
-    if (state === undefined) return `Fault “${what}” begins on ${listed(members)}.`;
+    if (kind === 'down') {
+      return `${listed(members)} is not running.`;
+    }
+    if (state === undefined) {
+      return `Fault “${what}” begins on ${listed(members)}.`;
+    }
     const isOne = members.length === 1;
     return `${listed(members)} ${isOne ? `is ${state}` : `are ${state.replace('its', 'their')}`} (${what}).`;
   }
   const [first, second] = sides.map(listed);
-  if (kind !== 'partition') return `Fault “${what}” begins between ${first} and ${second}.`;
+  if (kind !== 'partition') {
+    return `Fault “${what}” begins between ${first} and ${second}.`;
+  }
   return oneWay
     ? `A one-way partition stops all traffic from ${first} to ${second}.`
     : `A partition separates ${first} from ${second}.`;

@@ -36,7 +36,9 @@ export function daemonStatements(
   const told = new Set<TimelineEvent>();
   const statements = rules.flatMap((rule) => {
     const all = entriesOf(rule, { run, period, entries });
-    for (const { event } of all) told.add(event);
+    for (const { event } of all) {
+      told.add(event);
+    }
     return groupsToTell(rule, all).map((group) => {
       const [first] = group;
       const timesMs = group.map(({ event }) => event.atMs);
@@ -149,6 +151,8 @@ function describePlan(plan: TimelineEvent): string {
   const { verb = '', key } = mainAction(plan) ?? {};
   const deed = `The ${plan.controller} ${verbs[verb] ?? `does “${verb}” on`} ${key}`;
   // A node's score and a new pod's lack of a sandbox tell a reader nothing.
-  if (verb === 'bind') return `${deed} to ${chosenNodeOf(plan)}.`;
+  if (verb === 'bind') {
+    return `${deed} to ${chosenNodeOf(plan)}.`;
+  }
   return deedOf(plan)?.kind === 'first-sandbox' ? `${deed}.` : `${deed}: ${reasonOf(plan)}.`;
 }

@@ -15,14 +15,20 @@ export function writeStatements(
   { writes, steps, endedMs, outages, lanes = [] }: StoryRecord,
   period: Period,
 ): readonly Statement[] {
-  if (writes === undefined) return [];
+  if (writes === undefined) {
+    return [];
+  }
   const { acknowledgedMs } = writes;
   // The run had no background load.
-  if (writes.failedMs.length === 0 && acknowledgedMs.every((atMs) => atMs <= (steps[0]?.startedMs ?? 0))) return [];
+  if (writes.failedMs.length === 0 && acknowledgedMs.every((atMs) => atMs <= (steps[0]?.startedMs ?? 0))) {
+    return [];
+  }
   const failed = writes.failedMs.filter((atMs) => isWithin(period, atMs));
   // A gap during a fault that no write passes has another cause, such as a busy host.
   const faults = outages.filter(({ fromMs }) => isWithin(period, fromMs));
-  if (failed.length === 0 && faults.length > 0 && !faults.some(delaysWrites)) return [];
+  if (failed.length === 0 && faults.length > 0 && !faults.some(delaysWrites)) {
+    return [];
+  }
   // The writers stop at the first acknowledgement after the last step. Waiting for their last answers is no outage.
   const lastMs = acknowledgedMs.at(-1) ?? 0;
   const stoppedMs = lastMs > (steps.at(-1)?.endedMs ?? endedMs) ? lastMs : endedMs;
@@ -39,7 +45,9 @@ export function writeStatements(
     .reduce((a, b) => (b.toMs - b.fromMs > a.toMs - a.fromMs ? b : a));
   const gapMs = gap.toMs - gap.fromMs;
   const isPause = gapMs >= PAUSE_MS;
-  if (!isPause && failed.length === 0) return [];
+  if (!isPause && failed.length === 0) {
+    return [];
+  }
   const failures = failed.length === 0 ? [] : [`${counted(failed.length, 'write')} of the lab failed.`];
   // The lab's writers keep their connection, so they tell nothing about the other API servers.
   const hasOtherServers = lanes.filter((lane) => kindOf(lane) === 'apiserver').length > 1;
@@ -54,17 +62,22 @@ export function writeStatements(
   };
   const troubleEndMs = Math.max(isPause ? gap.toMs : 0, failed.at(-1) ?? 0);
   const atMs = acknowledgedMs.find((each) => each >= troubleEndMs && isWithin(period, each));
-  if (atMs === undefined) return [impact];
+  if (atMs === undefined) {
+    return [impact];
+  }
   return [impact, { phase: 'recovery', atMs, lane: 'writes', text: 'Writes are acknowledged again.' }];
 }
 
 /** What the console saw, which read from the API again and again in this period. */
 export function readStatements({ failedReads, outages, endedMs }: StoryRecord, period: Period): readonly Statement[] {
-  if (failedReads === undefined) return [];
+  if (failedReads === undefined) {
+    return [];
+  }
   const lane = 'reads';
   const all = failedReads.filter(({ fromMs, toMs }) => toMs > period.fromMs && fromMs < period.toMs);
-  if (all.length === 0)
+  if (all.length === 0) {
     return [{ phase: 'impact', atMs: period.fromMs, lane, text: 'No read from the API failed.', isOverall: true }];
+  }
 
   // A gap is told after the last fault that had begun when its first read failed. That read may have been sent earlier.
   const faultTimes = outages.map(({ fromMs }) => fromMs).filter((atMs) => isWithin(period, atMs));
@@ -78,7 +91,9 @@ export function readStatements({ failedReads, outages, endedMs }: StoryRecord, p
     const gapsMs = gaps.reduce((sum, { fromMs, toMs }) => sum + Math.min(toMs, endedMs) - fromMs, 0);
     const text = `The API served the console no consistent read for ${roughly(gapsMs)}.`;
     const impact: Statement = { phase: 'impact', atMs: Math.max(firstMs, faultMs), lane, text };
-    if (lastMs > endedMs) return [impact];
+    if (lastMs > endedMs) {
+      return [impact];
+    }
     return [impact, { phase: 'recovery', atMs: lastMs, lane, text: 'The API serves reads again.' }];
   });
 }
@@ -101,7 +116,9 @@ export function trafficStatements({ traffic }: StoryRecord, period: Period): rea
   const afterwards = answered.filter((each) => each > lastMs);
   const [atMs] = afterwards;
   const felt = { ...impact, atMs: firstMs, text };
-  if (atMs === undefined || afterwards.length < RECOVERY_ANSWERS) return [felt];
+  if (atMs === undefined || afterwards.length < RECOVERY_ANSWERS) {
+    return [felt];
+  }
   return [felt, { phase: 'recovery', atMs, lane: 'traffic', text: 'The application answers every request again.' }];
 }
 
@@ -129,7 +146,9 @@ export function effectStatements(
 /** The invariants that the run violated. They are found at its end, so they belong to no fault in particular. */
 export function violationStatements({ invariants }: StoryRecord, { fromMs }: Period): readonly Statement[] {
   return invariants.flatMap(({ what, problems: [first, ...more] }): readonly Statement[] => {
-    if (first === undefined) return [];
+    if (first === undefined) {
+      return [];
+    }
     const others = more.length === 0 ? '' : `, and ${more.length} more`;
     return [
       {

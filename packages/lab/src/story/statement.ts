@@ -99,7 +99,9 @@ export function causesIn(
   const chain = new Set([last]);
   for (const { cause = -1 } of chain) {
     const next = events[cause];
-    if (next !== undefined && next.atMs >= fromMs && chain.size < CAUSES_MAX) chain.add(next);
+    if (next !== undefined && next.atMs >= fromMs && chain.size < CAUSES_MAX) {
+      chain.add(next);
+    }
   }
   return [...chain];
 }

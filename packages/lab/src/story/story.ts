@@ -51,10 +51,14 @@ export function tellStory(run: StoryRecord): Story {
   const setup = setupNotes(run);
   const main = mainPeriod(run);
   const marked = markedEpisode(run, main);
-  if (marked !== undefined) return { setup, episodes: [marked], untold: 0 };
+  if (marked !== undefined) {
+    return { setup, episodes: [marked], untold: 0 };
+  }
 
   const groups = overlapping(run.outages.filter(({ fromMs }) => isWithin(main, fromMs)));
-  if (groups.length === 0) return { setup, episodes: stepEpisode(run, main), untold: 0 };
+  if (groups.length === 0) {
+    return { setup, episodes: stepEpisode(run, main), untold: 0 };
+  }
 
   const episodes = groups.slice(0, EPISODES_MAX).map((outages, index) => {
     const period = { fromMs: outages[0]?.fromMs ?? 0, toMs: groups[index + 1]?.[0]?.fromMs ?? main.toMs };
@@ -70,8 +74,11 @@ export function overlapping<T extends Outage>(outages: readonly T[]): readonly (
   const groups: T[][] = [];
   for (const outage of outages.toSorted((a, b) => a.fromMs - b.fromMs)) {
     const last = groups.at(-1);
-    if (last?.some(({ toMs }) => toMs > outage.fromMs)) last.push(outage);
-    else groups.push([outage]);
+    if (last?.some(({ toMs }) => toMs > outage.fromMs)) {
+      last.push(outage);
+    } else {
+      groups.push([outage]);
+    }
   }
   return groups;
 }
@@ -80,7 +87,9 @@ export function overlapping<T extends Outage>(outages: readonly T[]): readonly (
 function stepEpisode(run: StoryRecord, { toMs }: Period): readonly Episode[] {
   const causing = causingSteps(run).steps;
   const first = causing[0] ?? measuredStep(run);
-  if (first === undefined) return [];
+  if (first === undefined) {
+    return [];
+  }
   const later = run.steps.slice(run.steps.indexOf(first) + 1);
   const changes = later.filter(
     ({ isChange, phase, startedMs }) => isChange && phase === undefined && startedMs < toMs - 1,
@@ -113,7 +122,9 @@ const requestsOf = ({ events }: StoryRecord, { startedMs, endedMs }: StepResult)
 function markedEpisode(run: StoryRecord, main: Period): Episode | undefined {
   const steps = run.steps.filter(({ problem }) => problem === undefined);
   const faults = steps.filter(({ phase }) => phase === 'fault');
-  if (faults.length === 0) return undefined;
+  if (faults.length === 0) {
+    return undefined;
+  }
   const fromMs = Math.min(...faults.map(({ startedMs }) => startedMs));
   // Unless the experiment marks its clean-up, that is what follows the last marked step of a repaired cluster.
   const next = run.steps[run.steps.findLastIndex(({ phase }) => phase !== undefined) + 1];
@@ -127,7 +138,9 @@ function outageStatements(run: StoryRecord, outage: Outage, period: Period): rea
   const { members, fromMs, toMs } = outage;
   const [lane = 'lab'] = members;
   const statements: Statement[] = [{ phase: 'fault', atMs: fromMs, lane, text: describeOutage(outage) }];
-  if (toMs >= run.endedMs) return statements;
+  if (toMs >= run.endedMs) {
+    return statements;
+  }
   statements.push({
     phase: 'recovery',
     atMs: toMs,
@@ -162,8 +175,9 @@ function readyStatements(run: StoryRecord, period: Period, reactions: readonly S
     .map((key) => key.split('/').at(-1));
   const pod = ready.find(({ lane, what }) => what.startsWith('ready') && created.includes(lane.replace('pod ', '')));
   const statements: Statement[] = [];
-  if (pod)
+  if (pod) {
     statements.push({ phase: 'recovery', atMs: pod.fromMs, lane: pod.lane, text: `The new pod is ${pod.what}.` });
+  }
   const inOrder = nodes.toSorted((a, b) => a.fromMs - b.fromMs);
   for (const group of closeInTime(inOrder, ({ fromMs }) => fromMs).slice(0, REPEATS_MAX)) {
     const names = [...new Set(group.map(({ lane }) => lane.replace('node ', '')))];
@@ -188,7 +202,9 @@ function podsStartedBy(event: TimelineEvent): readonly string[] {
 function repairStatements({ steps }: StoryRecord, period: Period): readonly Statement[] {
   return steps.flatMap(({ what, problem, endedMs }) => {
     const command = /wherry store (recover|snapshot restore)/.exec(what)?.[0];
-    if (command === undefined || problem !== undefined || what.endsWith('(is refused)')) return [];
+    if (command === undefined || problem !== undefined || what.endsWith('(is refused)')) {
+      return [];
+    }
     const text = `An operator has run “${command}”.`;
     return isWithin(period, endedMs) ? [{ phase: 'recovery', atMs: endedMs, lane: 'lab', text } as const] : [];
   });
@@ -201,7 +217,9 @@ function twoLeaders({ spans }: StoryRecord, period: Period): readonly Statement[
     const old = leaders.find(
       (span) => kindOf(span.lane) === kindOf(lane) && span.fromMs < fromMs && span.toMs > fromMs,
     );
-    if (old === undefined) continue;
+    if (old === undefined) {
+      continue;
+    }
     const text = `Has not stepped down, so for ${roughly(Math.min(toMs, old.toMs) - fromMs)} both it and ${lane} believe that they lead.`;
     return [{ phase: 'reaction', atMs: fromMs, lane: old.lane, text, label: 'two leaders' }];
   }

@@ -7,7 +7,9 @@ const share = (count, of) => ({ count, of });
 test.each([1, 2, 3, 4, 9, 30])("Student's t with %d degrees of freedom has the tails of its density", (freedom) => {
   const areaFrom = (angle) => {
     let area = 0;
-    for (let at = angle + 5e-6; at < Math.PI / 2; at += 1e-5) area += Math.cos(at) ** (freedom - 1);
+    for (let at = angle + 5e-6; at < Math.PI / 2; at += 1e-5) {
+      area += Math.cos(at) ** (freedom - 1);
+    }
     return area;
   };
   for (const t of [0.5, 2, 6]) {

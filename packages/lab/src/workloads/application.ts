@@ -83,7 +83,9 @@ export class Application {
       }
       return new Application({ objects, entry: prepared.entry }, notes, options, prepared);
     }
-    if (readSource === undefined) throw new Error('there are no files here');
+    if (readSource === undefined) {
+      throw new Error('there are no files here');
+    }
     const manifests = await readManifests(path, readSource, notes);
     return new Application(planLoad(manifests, { namespace, expose, whatIsNotSimulated }, notes), notes, options);
   }
@@ -103,7 +105,9 @@ export class Application {
    */
   entry(): string {
     const { entry } = this.#plan;
-    if (typeof entry === 'string') throw new Error(entry);
+    if (typeof entry === 'string') {
+      throw new Error(entry);
+    }
     return objectKey(entry);
   }
 
@@ -156,7 +160,9 @@ export class Application {
     try {
       const { metadata } = await send('Strict').catch(async (error: unknown) => {
         const fields = messageOf(error).match(/(?<=unknown field )".*?"/g);
-        if (fields === null) throw error;
+        if (fields === null) {
+          throw error;
+        }
         const created = await send('Ignore');
         this.#notes.add(
           'Ignored, although kubectl refuses such unknown fields',
@@ -201,12 +207,16 @@ export class Application {
     const labels = new Set(this.#created.map(({ object }) => labelOf(object.kind, object)));
     const check = async (): Promise<true | string> => {
       const pod = (await this.#readiness.pods(signal)).find((each) => labels.has(workloadOf('Pod', each)));
-      if (pod !== undefined) return `pod ${objectKey(pod)} still exists`;
+      if (pod !== undefined) {
+        return `pod ${objectKey(pod)} still exists`;
+      }
       for (const { resource, object, uid } of this.#created) {
         const found = await unlessNotFound(
           client.get(resource, object.metadata?.name ?? '', { ...placeOf(resource, object), signal }),
         );
-        if (found?.metadata.uid === uid) return `${labelOf(object.kind, object)} still exists`;
+        if (found?.metadata.uid === uid) {
+          return `${labelOf(object.kind, object)} still exists`;
+        }
       }
       return true;
     };

@@ -122,10 +122,14 @@ test('a hook that is deleted when it has run is no workload, and every assumptio
 const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: plain }';
 function read(files) {
   const readSource = async (source) => {
-    if (typeof source !== 'string') return [['built', manifest.replace('plain', source.kustomization)]];
+    if (typeof source !== 'string') {
+      return [['built', manifest.replace('plain', source.kustomization)]];
+    }
     const isBare = (name) => name.endsWith('/Kustomization');
     const found = Object.entries(files).filter(([name]) => isBare(name) === isBare(source));
-    if (found.length === 0) throw new Error('there is no such file');
+    if (found.length === 0) {
+      throw new Error('there is no such file');
+    }
     return found;
   };
   return readManifests('app', readSource, new Assumptions()).then((objects) =>

@@ -90,7 +90,9 @@ async function withBareKustomizations(path: string, read: ReadSource): Promise<F
     return [...bare, ...(await read(path, true))];
   } catch (error) {
     // A kustomization needs no other file beside it.
-    if (bare.length === 0) throw error;
+    if (bare.length === 0) {
+      throw error;
+    }
     return bare;
   }
 }

@@ -44,14 +44,18 @@ export function standInsFor(
     if (!given.has(label)) {
       const data = object.data && { data: { ...made.get(label)?.data, ...object.data } };
       made.set(label, { ...object, ...data });
-      if (note !== undefined) notes.add(note, label);
+      if (note !== undefined) {
+        notes.add(note, label);
+      }
     }
   };
 
   for (const object of objects) {
     const namespace = object.metadata?.namespace;
     const spec = templateOf(object)?.spec;
-    if (namespace !== undefined) need(objectOf('v1', 'Namespace', namespace));
+    if (namespace !== undefined) {
+      need(objectOf('v1', 'Namespace', namespace));
+    }
     if (spec === undefined) {
       continue;
     }
@@ -70,7 +74,9 @@ export function standInsFor(
     }
     for (const { kind, name, keys } of makesUpData ? dataReferences(spec) : []) {
       const data = Object.fromEntries(keys.map((key) => [key, '']));
-      if (name !== 'kube-root-ca.crt') need(objectOf('v1', kind, name, namespace, { data }), MISSING);
+      if (name !== 'kube-root-ca.crt') {
+        need(objectOf('v1', kind, name, namespace, { data }), MISSING);
+      }
     }
   }
   for (const object of storageFor([...objects, ...made.values()], volumeKind, notes)) {

@@ -32,14 +32,18 @@ export async function serveZonalDisks(client: ApiClient, signal: AbortSignal): P
   const provisionAll = async () => {
     while (!signal.aborted) {
       for await (const { type, object } of client.watch(resources.persistentvolumeclaims, { signal })) {
-        if (type === 'ADDED' || type === 'MODIFIED') await provision(client, object, signal);
+        if (type === 'ADDED' || type === 'MODIFIED') {
+          await provision(client, object, signal);
+        }
       }
     }
   };
   const attachAll = async () => {
     while (!signal.aborted) {
       for await (const { type, object } of client.watch(resources.volumeattachments, { signal })) {
-        if (type === 'ADDED') await attach(client, object, signal);
+        if (type === 'ADDED') {
+          await attach(client, object, signal);
+        }
       }
     }
   };

@@ -22,7 +22,9 @@ export function planVolume({ volume, provisioner, folder }: VolumeInput): Volume
   const { metadata, spec, status } = volume;
   const path = spec?.local?.path ?? '';
   const isOurs = metadata?.annotations?.[PROVISIONED_BY] === provisioner && isDirectlyBelow(path, folder);
-  if (!isOurs) return { kind: 'none' };
+  if (!isOurs) {
+    return { kind: 'none' };
+  }
   const isProtected = metadata.finalizers?.includes(FINALIZER) === true;
   const isDeleted = metadata.deletionTimestamp !== undefined;
   // The phase lags behind the spec: a volume whose claimRef has just lost its uid is about to become Available.
@@ -30,8 +32,12 @@ export function planVolume({ volume, provisioner, folder }: VolumeInput): Volume
   if (spec?.persistentVolumeReclaimPolicy !== 'Delete' || (isDeleted && !hasClaimRef)) {
     return { kind: isProtected ? 'remove-finalizer' : 'none' };
   }
-  if (hasClaimRef && (status?.phase === 'Released' || status?.phase === 'Failed')) return { kind: 'delete', path };
-  if (status?.phase === 'Bound' && !isDeleted && !isProtected) return { kind: 'add-finalizer' };
+  if (hasClaimRef && (status?.phase === 'Released' || status?.phase === 'Failed')) {
+    return { kind: 'delete', path };
+  }
+  if (status?.phase === 'Bound' && !isDeleted && !isProtected) {
+    return { kind: 'add-finalizer' };
+  }
   return { kind: 'none' };
 }
 

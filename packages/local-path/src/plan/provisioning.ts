@@ -38,12 +38,16 @@ export interface ClaimInput {
 
 export function planClaim({ claim, volume, storageClass, provisioner, serves }: ClaimInput): ClaimPlan {
   const { metadata, spec } = claim;
-  if (metadata.deletionTimestamp !== undefined) return NONE;
+  if (metadata.deletionTimestamp !== undefined) {
+    return NONE;
+  }
   if (spec?.volumeName) {
     const isOurs = volume !== undefined && volume.metadata?.annotations?.[PROVISIONED_BY] === provisioner;
     return isOurs ? planGrowth(claim, volume) : NONE;
   }
-  if (metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || storageClass === undefined) return NONE;
+  if (metadata.annotations?.[STORAGE_PROVISIONER] !== provisioner || storageClass === undefined) {
+    return NONE;
+  }
   const node = metadata.annotations[SELECTED_NODE];
   if (node === undefined) {
     return storageClass.volumeBindingMode === 'WaitForFirstConsumer'
@@ -52,11 +56,16 @@ export function planClaim({ claim, volume, storageClass, provisioner, serves }: 
           'configuration error, no node was specified: the class must have volumeBindingMode WaitForFirstConsumer',
         );
   }
-  if (!serves(node)) return NONE;
-  if (spec?.volumeMode === 'Block') return refuse('a directory cannot be a block volume');
+  if (!serves(node)) {
+    return NONE;
+  }
+  if (spec?.volumeMode === 'Block') {
+    return refuse('a directory cannot be a block volume');
+  }
   const shared = (spec?.accessModes ?? []).filter((mode) => mode !== 'ReadWriteOnce' && mode !== 'ReadWriteOncePod');
-  if (shared.length > 0 && !isShared(storageClass))
+  if (shared.length > 0 && !isShared(storageClass)) {
     return refuse(`a directory of one node cannot be ${shared.join(', ')}`);
+  }
   return { kind: 'provision', node, storageClass };
 }
 
@@ -67,7 +76,9 @@ function planGrowth(claim: Claim, volume: PersistentVolume): ClaimPlan {
   const wanted = claim.spec?.resources?.requests?.['storage'];
   const has = claim.status?.capacity?.['storage'];
   const isBound = claim.status?.phase === 'Bound' && volume.spec?.claimRef?.uid === claim.metadata.uid;
-  if (!isBound || wanted === undefined || has === undefined || compareQuantities(wanted, has) <= 0) return NONE;
+  if (!isBound || wanted === undefined || has === undefined || compareQuantities(wanted, has) <= 0) {
+    return NONE;
+  }
   return { kind: 'grow', size: wanted };
 }
 

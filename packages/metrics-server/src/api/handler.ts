@@ -47,12 +47,18 @@ const root = `/apis/${GROUP}/${VERSION}/`;
 
 /** @returns undefined when the path names no resource of this API */
 export function targetOf(path: string): Target | undefined {
-  if (!path.startsWith(root)) return undefined;
+  if (!path.startsWith(root)) {
+    return undefined;
+  }
   const parts = path.slice(root.length).split('/').map(decodeURIComponent);
   const namespace = parts[0] === 'namespaces' ? (parts[1] ?? '') : '';
   const [resource, name = '', ...rest] = namespace === '' ? parts : parts.slice(2);
-  if (rest.length > 0) return undefined;
-  if (resource === 'nodes' && namespace === '') return { kind: 'NodeMetrics', resource, namespace, name };
+  if (rest.length > 0) {
+    return undefined;
+  }
+  if (resource === 'nodes' && namespace === '') {
+    return { kind: 'NodeMetrics', resource, namespace, name };
+  }
   const isPod = resource === 'pods' && (name === '' || namespace !== '');
   return isPod ? { kind: 'PodMetrics', resource, namespace, name } : undefined;
 }
@@ -68,7 +74,9 @@ function metricsOf(sources: Sources, { resource, namespace, name }: Target, sele
   if (resource === 'nodes') {
     const chosen = name === '' ? nodes.list() : [nodes.get(name)].filter((node) => node !== undefined);
     return chosen.flatMap(({ metadata }) => {
-      if (!selects(metadata)) return [];
+      if (!selects(metadata)) {
+        return [];
+      }
       const usage = readings.node(metadata.name);
       return usage === undefined ? [] : [nodeMetrics(metadata, usage)];
     });
@@ -80,7 +88,9 @@ function metricsOf(sources: Sources, { resource, namespace, name }: Target, sele
         : pods.byIndex('namespace', namespace)
       : [pods.get(`${namespace}/${name}`)].filter((pod) => pod !== undefined);
   return chosen.flatMap(({ metadata, spec }) => {
-    if (!selects(metadata)) return [];
+    if (!selects(metadata)) {
+      return [];
+    }
     const usage = readings.pod(spec?.nodeName ?? '', `${metadata.namespace}/${metadata.name}`);
     return usage === undefined ? [] : [podMetrics(metadata, usage)];
   });
@@ -97,7 +107,9 @@ function selectionOf(query: URLSearchParams): Selects {
       return labelsMatch(labels, metadata.labels) && fieldsMatch(fields, fieldOf);
     };
   } catch (error) {
-    if (error instanceof SelectorError) throw badRequest(error.message, { cause: error });
+    if (error instanceof SelectorError) {
+      throw badRequest(error.message, { cause: error });
+    }
     throw error;
   }
 }
@@ -117,7 +129,9 @@ export function answer(sources: Sources, target: Target, query: URLSearchParams,
   if (name !== '') {
     const [item] = found;
     const objectName = namespace === '' ? name : `${namespace}/${name}`;
-    if (item === undefined) throw notFound({ group: GROUP, resource: kind.toLowerCase() }, objectName);
+    if (item === undefined) {
+      throw notFound({ group: GROUP, resource: kind.toLowerCase() }, objectName);
+    }
     return wantsTable ? tableOf([item]) : item;
   }
   const items = found.toSorted((left, right) => (objectKey(left) < objectKey(right) ? -1 : 1));

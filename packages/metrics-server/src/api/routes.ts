@@ -36,7 +36,9 @@ const alwaysAllowedPaths: readonly string[] = ['/healthz', '/readyz', '/livez'];
 export function respond(request: Request, serving: Serving): Promise<Response> {
   return route(request, serving).catch((error: unknown) => {
     const statusError = statusErrorOf(error);
-    if (statusError === undefined) serving.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
+    if (statusError === undefined) {
+      serving.logger[levelOfFailure(error)]({ err: error }, 'a request failed');
+    }
     const failure = statusError ?? internalError(messageOf(error));
     return json(failure.code, failure.status);
   });
@@ -45,9 +47,13 @@ export function respond(request: Request, serving: Serving): Promise<Response> {
 async function route(request: Request, { access, health, metrics, sources }: Serving): Promise<Response> {
   const { pathname, searchParams } = new URL(request.url, 'https://metrics-server');
   const target = targetOf(pathname);
-  if (!alwaysAllowedPaths.includes(pathname)) await authorize(request, pathname, target, access);
+  if (!alwaysAllowedPaths.includes(pathname)) {
+    await authorize(request, pathname, target, access);
+  }
   const healthy = await health.answer(pathname, searchParams.has('verbose'));
-  if (healthy !== undefined) return { ...healthy, contentType: 'text/plain; charset=utf-8' };
+  if (healthy !== undefined) {
+    return { ...healthy, contentType: 'text/plain; charset=utf-8' };
+  }
   // The request was authorized for its own verb. Without this check, the permission to delete would allow reading.
   if (target !== undefined && request.method !== 'GET') {
     throw methodNotSupported({ group: GROUP, resource: target.resource }, request.method.toLowerCase());
@@ -65,10 +71,14 @@ async function route(request: Request, { access, health, metrics, sources }: Ser
 /** @throws StatusError */
 async function authorize(request: Request, path: string, target: Target | undefined, access: Access): Promise<void> {
   const caller = await request.caller();
-  if (caller === undefined) throw unauthorized();
+  if (caller === undefined) {
+    throw unauthorized();
+  }
   const verb = target === undefined || request.method !== 'GET' ? request.method.toLowerCase() : verbOf(target);
   const permission = await access.permit(caller, attributesOf(path, target, verb));
-  if (permission.allowed) return;
+  if (permission.allowed) {
+    return;
+  }
   const denial =
     target === undefined
       ? `User ${JSON.stringify(caller.name)} cannot ${verb} path ${JSON.stringify(path)}`
@@ -78,7 +88,9 @@ async function authorize(request: Request, path: string, target: Target | undefi
 }
 
 function attributesOf(path: string, target: Target | undefined, verb: string): AccessAttributes {
-  if (target === undefined) return { nonResourceAttributes: { path, verb } };
+  if (target === undefined) {
+    return { nonResourceAttributes: { path, verb } };
+  }
   const { resource, namespace, name } = target;
   return { resourceAttributes: { group: GROUP, version: VERSION, resource, namespace, name, verb } };
 }

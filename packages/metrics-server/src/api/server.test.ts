@@ -47,7 +47,9 @@ beforeAll(async () => {
     spec: { containers: [], nodeName: 'n1' },
   };
   pods.replace([pod], '1');
-  for (const seconds of [0, 10]) readings.add('n1', parsePoints(said(seconds), 0), 0);
+  for (const seconds of [0, 10]) {
+    readings.add('n1', parsePoints(said(seconds), 0), 0);
+  }
   server = new MetricsServer({
     host: '127.0.0.1',
     port: 0,

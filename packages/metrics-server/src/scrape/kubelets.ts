@@ -46,7 +46,9 @@ export class Kubelets {
   async resourceMetrics(node: Node, signal: AbortSignal): Promise<string> {
     const { addressTypes, timeoutMs, clock, credentials } = this.#options;
     const address = kubeletAddressOf(node, addressTypes);
-    if (address === undefined) throw new Error(`it has no address of the types ${addressTypes.join(', ')}`);
+    if (address === undefined) {
+      throw new Error(`it has no address of the types ${addressTypes.join(', ')}`);
+    }
     const token = tokenOf(credentials);
     const headers = token === undefined ? {} : { authorization: `Bearer ${token}` };
     return new Promise((resolve, reject) => {
@@ -62,6 +64,8 @@ export class Kubelets {
 
 async function textOf(response: IncomingMessage): Promise<string> {
   const text = String(await readAtMost(response, BODY_BYTES_MAX, `more than ${BODY_BYTES_MAX} bytes`));
-  if (response.statusCode !== 200) throw new Error(`status ${response.statusCode}: ${text.slice(0, 200)}`);
+  if (response.statusCode !== 200) {
+    throw new Error(`status ${response.statusCode}: ${text.slice(0, 200)}`);
+  }
   return text;
 }

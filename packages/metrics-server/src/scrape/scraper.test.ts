@@ -12,7 +12,9 @@ it('scrapes new nodes twice in quick succession, and all nodes periodically', as
   const read = (node: Node) => {
     const name = node.metadata?.name ?? '';
     asked.push(`${name}@${clock.now() / 1000}`);
-    if (name === 'silent') return Promise.reject(new Error('no answer'));
+    if (name === 'silent') {
+      return Promise.reject(new Error('no answer'));
+    }
     return Promise.resolve(`node_cpu_usage_seconds_total 1 ${clock.now()}\nnode_memory_working_set_bytes 1\n`);
   };
   const readings = new Readings(15_000);

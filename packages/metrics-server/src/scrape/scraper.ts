@@ -49,13 +49,18 @@ export class Scraper {
     while (await pause(clock, waitMs, signal)) {
       const startedMs = clock.monotonicMs();
       const all = nodes.list();
-      if (startedMs < roundMs) await this.#readAll(all.filter(this.#isNew), signal);
-      else {
+      if (startedMs < roundMs) {
+        await this.#readAll(all.filter(this.#isNew), signal);
+      } else {
         roundMs = startedMs + resolutionMs;
         await this.#readAll(all, signal);
         const names = new Set(all.map(({ metadata }) => metadata.name));
         readings.keepOnly(names, clock.now());
-        for (const name of this.#failing) if (!names.has(name)) this.#failing.delete(name);
+        for (const name of this.#failing) {
+          if (!names.has(name)) {
+            this.#failing.delete(name);
+          }
+        }
         this.#rounds++;
       }
       const nextMs = all.some(this.#isNew) ? Math.min(startedMs + SECOND_READING_MS, roundMs) : roundMs;
@@ -70,8 +75,9 @@ export class Scraper {
   async #readAll(wanted: readonly Stored<Node>[], signal: AbortSignal): Promise<void> {
     const left = [...wanted];
     const work = async (): Promise<void> => {
-      for (let node = left.pop(); node !== undefined && !signal.aborted; node = left.pop())
+      for (let node = left.pop(); node !== undefined && !signal.aborted; node = left.pop()) {
         await this.#read(node, signal);
+      }
     };
     await Promise.all(Array.from({ length: CONCURRENCY_MAX }, work));
   }
@@ -82,11 +88,17 @@ export class Scraper {
     try {
       readings.add(name, parsePoints(await read(node, signal), clock.now()), clock.now());
       this.#requests.inc({ success: 'true' });
-      if (this.#failing.delete(name)) logger.info({ node: name }, 'the node can be scraped again');
+      if (this.#failing.delete(name)) {
+        logger.info({ node: name }, 'the node can be scraped again');
+      }
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       this.#requests.inc({ success: 'false' });
-      if (!this.#failing.has(name)) logger.warn({ err: error, node: name }, 'cannot scrape the node');
+      if (!this.#failing.has(name)) {
+        logger.warn({ err: error, node: name }, 'cannot scrape the node');
+      }
       this.#failing.add(name);
     }
   }

@@ -30,15 +30,21 @@ const line = /^(node|container)_([a-z_]+)(?:\{(.*)\})? (\S+)(?: (\d+))?$/gm;
 const label = /([a-z_]+)="((?:[^"\\]|\\.)*)"/g;
 
 function pointOf({ atMs, cpuSeconds, memoryBytes, startedAtMs }: Draft): readonly Point[] {
-  if (atMs === undefined || cpuSeconds === undefined || memoryBytes === undefined) return [];
+  if (atMs === undefined || cpuSeconds === undefined || memoryBytes === undefined) {
+    return [];
+  }
   return [{ atMs, cpuSeconds, memoryBytes, startedAtMs }];
 }
 
 /** Stores a sample in the draft. Other series are ignored. */
 function take(draft: Draft, series: string, value: number, atMs: number): void {
-  if (series === 'cpu_usage_seconds_total') Object.assign(draft, { cpuSeconds: value, atMs });
-  else if (series === 'memory_working_set_bytes') draft.memoryBytes = value;
-  else if (series === 'start_time_seconds') draft.startedAtMs = value * 1000;
+  if (series === 'cpu_usage_seconds_total') {
+    Object.assign(draft, { cpuSeconds: value, atMs });
+  } else if (series === 'memory_working_set_bytes') {
+    draft.memoryBytes = value;
+  } else if (series === 'start_time_seconds') {
+    draft.startedAtMs = value * 1000;
+  }
 }
 
 /** @param nowMs the time of samples that have no timestamp */
@@ -60,7 +66,11 @@ export function parsePoints(text: string, nowMs: number): NodePoints {
   const points = new Map<string, PodPoints>();
   for (const [key, containers] of pods) {
     const complete = new Map<string, Point>();
-    for (const [name, draft] of containers) for (const point of pointOf(draft)) complete.set(name, point);
+    for (const [name, draft] of containers) {
+      for (const point of pointOf(draft)) {
+        complete.set(name, point);
+      }
+    }
     points.set(key, complete);
   }
   return { node: pointOf(node)[0], pods: points };

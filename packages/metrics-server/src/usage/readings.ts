@@ -39,7 +39,9 @@ export class Readings {
   keepOnly(nodes: ReadonlySet<string>, nowMs: number): void {
     for (const [name, { takenAtMs }] of this.#byNode) {
       const isExpired = nowMs - takenAtMs > ROUNDS_MAX * this.#resolutionMs;
-      if (isExpired || !nodes.has(name)) this.#byNode.delete(name);
+      if (isExpired || !nodes.has(name)) {
+        this.#byNode.delete(name);
+      }
     }
   }
 

@@ -79,7 +79,9 @@ describe('Readings', () => {
 
   it('drops nodes that are deleted, or unresponsive for three scrapes', () => {
     const readings = new Readings(15 * second);
-    for (const name of ['gone', 'silent', 'there']) readings.add(name, read(0, 0), name === 'silent' ? 0 : 40 * second);
+    for (const name of ['gone', 'silent', 'there']) {
+      readings.add(name, read(0, 0), name === 'silent' ? 0 : 40 * second);
+    }
     readings.keepOnly(new Set(['silent', 'there']), 46 * second);
     expect(readings.size).toBe(1);
   });

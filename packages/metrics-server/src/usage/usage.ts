@@ -25,7 +25,9 @@ const AGE_MS_MIN = 10_000;
 export function usageBetween(before: Point, last: Point): MeasuredUsage | undefined {
   const windowMs = last.atMs - before.atMs;
   const isRestarted = (last.startedAtMs ?? 0) > (before.startedAtMs ?? 0);
-  if (windowMs <= 0 || isRestarted || last.cpuSeconds < before.cpuSeconds) return undefined;
+  if (windowMs <= 0 || isRestarted || last.cpuSeconds < before.cpuSeconds) {
+    return undefined;
+  }
   const cpuNanoCores = Math.floor(((last.cpuSeconds - before.cpuSeconds) / windowMs) * 1e12);
   return { atMs: last.atMs, windowMs, cpuNanoCores, memoryBytes: last.memoryBytes };
 }
@@ -45,12 +47,16 @@ export function podUsage(before: PodPoints | undefined, last: PodPoints, resolut
   for (const [name, point] of last) {
     const earlier = before?.get(name);
     const usage = (earlier && usageBetween(earlier, point)) ?? sinceStart(point, resolutionMs);
-    if (usage === undefined) return undefined;
+    if (usage === undefined) {
+      return undefined;
+    }
     containers.push({ name, ...usage });
   }
   // The pod's timestamp and window are those of its oldest container reading.
   const oldest = containers.toSorted((left, right) => left.atMs - right.atMs)[0];
-  if (oldest === undefined) return undefined;
+  if (oldest === undefined) {
+    return undefined;
+  }
   return {
     atMs: oldest.atMs,
     windowMs: oldest.windowMs,

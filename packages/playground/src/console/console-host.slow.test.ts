@@ -20,7 +20,9 @@ async function start(settings, adjust = (parts) => parts) {
   const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, nodes: 1, ...settings });
   const { client, world } = cluster;
   await cluster.run(cluster.up());
-  for (const name of ['web', 'gone']) await cluster.run(client.create(resources.pods, pod(name)));
+  for (const name of ['web', 'gone']) {
+    await cluster.run(client.create(resources.pods, pod(name)));
+  }
   const spec = { type: 'NodePort', selector: labels, ports: [{ port: 8080 }] };
   await cluster.run(client.create(resources.services, { metadata: { name: 'web', namespace }, spec }));
   await cluster.run(client.delete(resources.pods, 'gone', { namespace, gracePeriodSeconds: 0 }));
@@ -48,7 +50,9 @@ it('answers every GET while time is paused, and runs the same whether or not it 
     await post('fault', { kind: 'kill', targets: ['scheduler-1'], for: '2s' });
     for (let second = 0; second < 5; second++) {
       await cluster.advance(1_000);
-      for (const path of asked) await get(path);
+      for (const path of asked) {
+        await get(path);
+      }
     }
     return { get, outcome: [cluster.world.trace.hash, cluster.world.random.next(), monitor.news.count] };
   };
@@ -93,7 +97,9 @@ it('counts nothing down for a node while no manager can write', async () => {
     const seen = new Set();
     for (let second = 0; second < seconds; second++) {
       await cluster.advance(1_000);
-      for (const { outcome } of (await get('view')).countdowns) seen.add(outcome);
+      for (const { outcome } of (await get('view')).countdowns) {
+        seen.add(outcome);
+      }
     }
     return [...seen];
   };
@@ -132,7 +138,9 @@ describe('on three store members', () => {
   const late = async function* (chunks, { path, signal }) {
     const aborted = new Promise((resolve) => signal.addEventListener('abort', resolve));
     for await (const chunk of chunks) {
-      if (slow.test(path)) await Promise.race([held, aborted]);
+      if (slow.test(path)) {
+        await Promise.race([held, aborted]);
+      }
       signal.throwIfAborted();
       yield chunk;
     }
@@ -198,8 +206,9 @@ describe('on three store members', () => {
       ['fault', { kind: 'kill' }, 400, "body must have required property 'targets'"],
       ['revive', { daemon: 'nobody' }, 404, 'There is no daemon "nobody"'],
       ['constructor', {}, 404, 'no route'],
-    ])
+    ]) {
       await expect(post(path, body)).rejects.toMatchObject({ statusCode, message: expect.stringContaining(message) });
+    }
   });
 
   it("tells the story of an outage, folds its retries, and keeps people's changes", async () => {
@@ -306,12 +315,16 @@ describe('a story says what is not known', () => {
 
     const { log } = cluster.process('scheduler');
     const { count } = log;
-    while (!log.kept(count).isCut) log.write(' '.repeat(1 << 20));
+    while (!log.kept(count).isCut) {
+      log.write(' '.repeat(1 << 20));
+    }
     await cluster.advance(2_000);
     expect(await notKnown(get)).toMatch(/^Not known: a part of what scheduler-1 did, because its log has dropped/);
 
     const event = { atMs: cluster.world.clock.now() - 1, lane: 'scheduler-1', kind: 'plan', text: 'bind' };
-    for (let added = 0; added <= 10_000; added++) monitor.daemons.activity.add(event);
+    for (let added = 0; added <= 10_000; added++) {
+      monitor.daemons.activity.add(event);
+    }
     expect(await notKnown(get)).toMatch(/the beginning of this story.*the middle of this story/s);
   });
 
@@ -321,7 +334,9 @@ describe('a story says what is not known', () => {
       ...parts,
       transport: {
         async request(request) {
-          if (isCutOff && request.path.includes('/pods?')) throw new Error('cut off');
+          if (isCutOff && request.path.includes('/pods?')) {
+            throw new Error('cut off');
+          }
           return transport.request(request);
         },
       },

@@ -59,10 +59,14 @@ async function podLog({ nodes }: SimulatedCluster, pod: Item, container: string,
       ({ name, namespace }) => name === pod.name && namespace === pod.namespace,
     );
     const latest = found?.containers.find(({ name }) => name === container);
-    if (latest === undefined) continue;
+    if (latest === undefined) {
+      continue;
+    }
     let text = '';
     const options = { tailLines, follow: false, timestamps: false, sinceMs: undefined };
-    for await (const line of await runtime.logs(latest.id, options)) text += line;
+    for await (const line of await runtime.logs(latest.id, options)) {
+      text += line;
+    }
     return text;
   }
   throw new Error('the container has not started, has been removed, or is on a hollow node');
@@ -70,6 +74,8 @@ async function podLog({ nodes }: SimulatedCluster, pod: Item, container: string,
 
 /** To a visitor, the "Failures: upstream" of `wherry status` would read like an alarm. */
 function failuresInWords({ failures, mitigations = [] }: FailureSettings): string {
-  if (failures === 'mitigated') return 'with all mitigations';
+  if (failures === 'mitigated') {
+    return 'with all mitigations';
+  }
   return mitigations.length === 0 ? '' : `with ${mitigations.join(', ')}`;
 }

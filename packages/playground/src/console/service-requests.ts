@@ -22,17 +22,26 @@ export function countServiceRequests({ nodes, world }: SimulatedCluster): () => 
   const isCurrent = ({ lastMs }: Requests): boolean => world.clock.now() - lastMs < QUIET_MS;
   nodes.onVisit = (service, isAnswered) => {
     for (const [name, each] of services) {
-      if (!isCurrent(each)) services.delete(name);
+      if (!isCurrent(each)) {
+        services.delete(name);
+      }
     }
     // A new Service refuses requests until the proxies know it. That is forgotten with its first answer.
-    if (isAnswered && services.get(service)?.total.answered === 0) services.delete(service);
+    if (isAnswered && services.get(service)?.total.answered === 0) {
+      services.delete(service);
+    }
     const requests = services.get(service) ?? { total: { answered: 0, failed: 0 }, recent: [], lastMs: 0 };
     services.set(service, requests);
     requests.lastMs = world.clock.now();
-    if (isAnswered) requests.total.answered++;
-    else requests.total.failed++;
+    if (isAnswered) {
+      requests.total.answered++;
+    } else {
+      requests.total.failed++;
+    }
     requests.recent.push(isAnswered);
-    if (requests.recent.length > RECENT) requests.recent.shift();
+    if (requests.recent.length > RECENT) {
+      requests.recent.shift();
+    }
   };
   return () =>
     [...services]

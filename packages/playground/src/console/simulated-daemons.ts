@@ -55,7 +55,9 @@ export class SimulatedDaemons {
     this.#clients = this.#cluster.settings.apiservers === 1 ? nextClientsLoad(this.#clients, clients) : undefined;
     const daemons = await this.now();
     for (const { name, state, raft } of daemons) {
-      if (state === 'running') await this.#sample(this.#cluster.process(name), raft);
+      if (state === 'running') {
+        await this.#sample(this.#cluster.process(name), raft);
+      }
     }
     return daemons.map((daemon) => ({ ...daemon, ...this.#probed(daemon) }));
   }
@@ -177,13 +179,17 @@ export class SimulatedDaemons {
     if (requests !== undefined) {
       probe.count = nextCount(probe.count, requests, nowMs);
     }
-    if (spec.kind !== 'apiserver' || nowMs - (probe.reading?.atMs ?? 0) < CHECK_EVERY_MS) return;
+    if (spec.kind !== 'apiserver' || nowMs - (probe.reading?.atMs ?? 0) < CHECK_EVERY_MS) {
+      return;
+    }
     const { registry } = host.metrics;
     const present = loadMetrics.filter((name) => registry.getSingleMetric(name) !== undefined);
     const texts = await Promise.all(present.map((name) => registry.getSingleMetricAsString(name)));
     // Only a daemon with a budget is charged for its CPU.
     const { isLimited, cpuMs, costs } = host.budget;
-    if (isLimited) texts.push(`process_cpu_seconds_total ${(cpuMs + (nowMs * costs.idlePercent) / 100) / 1000}`);
+    if (isLimited) {
+      texts.push(`process_cpu_seconds_total ${(cpuMs + (nowMs * costs.idlePercent) / 100) / 1000}`);
+    }
     probe.reading = nextLoad(probe.reading, texts.join('\n'), nowMs);
   }
 }

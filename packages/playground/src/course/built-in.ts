@@ -18,6 +18,8 @@ export function challengeFileOf(name: string): string {
     const advice = didYouMean(name, names) ?? `: there are ${names.join(', ')}`;
     throw new Error(`There is no challenge ${JSON.stringify(name)}${advice}`);
   }
-  if (found.whyNot === undefined) return found.file;
+  if (found.whyNot === undefined) {
+    return found.file;
+  }
   throw new Error(`"${name}" needs real processes: ${found.whyNot}. Run "wherry lab challenge start ${name}"`);
 }

@@ -35,8 +35,9 @@ export async function startChallenge(
   const { clock, random } = cluster.world;
   const options = { cluster: experimentCluster(cluster, signal, { texts: files }), clock, random, signal };
   const { failed, variables } = await playSetUp(challenge, options);
-  if (failed !== undefined)
+  if (failed !== undefined) {
     throw new Error(`Cannot prepare "${name}". The step "${failed.what}" failed: ${failed.problem}`);
+  }
   const saved = new Map(Object.entries(variables));
   return {
     solution: challenge.solution.commands.map((line) => substituteVariables(line, saved)),

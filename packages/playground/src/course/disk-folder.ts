@@ -10,17 +10,23 @@ const ENTRIES_MAX = 10_000;
 export function diskFolder(folder: string, isInManual: Folder['isInManual']): Folder {
   const root = realpathSync(folder);
   const kindOf: Folder['kindOf'] = (path) => {
-    if (!existsSync(join(root, path))) return undefined;
+    if (!existsSync(join(root, path))) {
+      return undefined;
+    }
     const real = realpathSync(join(root, path));
     if (/^\.\.(\/|$)/.test(relative(root, real))) {
       throw new Error(`${path} is a symbolic link that leads out of the course's folder`);
     }
     const status = statSync(real);
-    if (status.isDirectory()) return 'folder';
+    if (status.isDirectory()) {
+      return 'folder';
+    }
     return status.isFile() ? 'file' : undefined;
   };
   const startOf = (path: string): Buffer => {
-    if (kindOf(path) !== 'file') throw new Error(`${path} is no regular file`);
+    if (kindOf(path) !== 'file') {
+      throw new Error(`${path} is no regular file`);
+    }
     return readStart(join(root, path));
   };
   return {
@@ -28,7 +34,9 @@ export function diskFolder(folder: string, isInManual: Folder['isInManual']): Fo
     filesBelow: (path) => filesBelow(root, path),
     read(path) {
       const bytes = startOf(path);
-      if (bytes.length > FILE_BYTES_MAX) throw tooLarge(path);
+      if (bytes.length > FILE_BYTES_MAX) {
+        throw tooLarge(path);
+      }
       return decode(path, bytes);
     },
     // Without its zeros, UTF-16 that lacks a byte order mark is recognized, and then refused.
@@ -46,9 +54,14 @@ function filesBelow(root: string, start: string): readonly string[] {
     for (const entry of readdirSync(join(root, folder), { withFileTypes: true })) {
       const path = folder === '' ? entry.name : `${folder}/${entry.name}`;
       const isLeftOut = entry.name.startsWith('.') || entry.name === 'node_modules';
-      if (isLeftOut) continue;
-      if (!entry.isDirectory()) files.push(path);
-      else if (!existsSync(join(root, path, SITE_MARKER))) folders.push(path);
+      if (isLeftOut) {
+        continue;
+      }
+      if (!entry.isDirectory()) {
+        files.push(path);
+      } else if (!existsSync(join(root, path, SITE_MARKER))) {
+        folders.push(path);
+      }
       if (files.length + folders.length > ENTRIES_MAX) {
         throw new Error('the folder has more than 10,000 files and folders, which is the limit of a course');
       }
@@ -71,7 +84,9 @@ function readStart(path: string): Buffer {
 function decode(path: string, bytes: Buffer): string {
   const text = decodeText(bytes);
   const badAt = text.search(/[\uFFFD\0]/);
-  if (badAt === -1) return text;
+  if (badAt === -1) {
+    return text;
+  }
   const line = text.slice(0, badAt).split('\n').length;
   throw new Error(`${path}: line ${line}: this is no text in UTF-8, or in UTF-16 with a byte order mark`);
 }

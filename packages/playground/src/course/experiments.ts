@@ -12,7 +12,9 @@ export const experimentNames: readonly string[] = Object.keys(files);
  */
 export function builtInText(name: string): string {
   const found = ownValue(files, name);
-  if (found !== undefined) return found;
+  if (found !== undefined) {
+    return found;
+  }
   const advice = didYouMean(name, experimentNames) ?? ': "wherry lab list" lists them';
   throw new Error(`There is no experiment ${JSON.stringify(name)}${advice}`);
 }

@@ -27,12 +27,16 @@ export function textFolder(files: CourseFiles): Folder {
   const peek = (path: string): string => ownValue(files, path) ?? '';
   return {
     kindOf(path) {
-      if (Object.hasOwn(files, path)) return 'file';
+      if (Object.hasOwn(files, path)) {
+        return 'file';
+      }
       return filesBelow(path).length > 0 ? 'folder' : undefined;
     },
     filesBelow,
     read(path) {
-      if (peek(path).length > FILE_BYTES_MAX) throw tooLarge(path);
+      if (peek(path).length > FILE_BYTES_MAX) {
+        throw tooLarge(path);
+      }
       return peek(path);
     },
     peek,
@@ -49,12 +53,19 @@ export const tooLarge = (path: string): Error =>
  * @returns undefined if that is outside the folder from which `file` leads
  */
 export function resolveFrom(file: string, path: string): string | undefined {
-  if (/^([/\\]|[a-z][a-z\d+.-]*:)/i.test(path)) return undefined;
+  if (/^([/\\]|[a-z][a-z\d+.-]*:)/i.test(path)) {
+    return undefined;
+  }
   const parts = file.split('/').slice(0, -1);
   for (const part of path.split('/')) {
-    if (part === '..' && parts.length === 0) return undefined;
-    if (part === '..') parts.pop();
-    else if (part !== '.' && part !== '') parts.push(part);
+    if (part === '..' && parts.length === 0) {
+      return undefined;
+    }
+    if (part === '..') {
+      parts.pop();
+    } else if (part !== '.' && part !== '') {
+      parts.push(part);
+    }
   }
   return parts.join('/');
 }

@@ -25,8 +25,11 @@ interface Document {
 export function documentsOf(text: string): readonly Document[] {
   const documents: Document[] = [{ firstLine: 1, lines: [] }];
   for (const [index, line] of text.split(/\r?\n/).entries()) {
-    if (/^---(\s|#|$)/.test(line)) documents.push({ firstLine: index + 1, lines: [line.slice(3)] });
-    else documents.at(-1)?.lines.push(line);
+    if (/^---(\s|#|$)/.test(line)) {
+      documents.push({ firstLine: index + 1, lines: [line.slice(3)] });
+    } else {
+      documents.at(-1)?.lines.push(line);
+    }
   }
   return documents;
 }
@@ -45,7 +48,9 @@ function documentProblems({ firstLine, lines }: Document): readonly Problem[] {
 
   const twice = repeats.map(({ line, key }) => ({ line, text: `"${key}" is given twice, and only this one counts.` }));
   const missing = TYPE_KEYS.filter((key) => isObject(value) && !(key in value));
-  if (missing.length !== 1) return twice;
+  if (missing.length !== 1) {
+    return twice;
+  }
   const line = firstLine + lines.findIndex((each) => /^\s*[^\s#]/.test(each));
   return [{ line, text: `This object has no "${missing[0]}".` }, ...twice];
 }

@@ -34,7 +34,9 @@ export class NamedFiles {
   /** @throws Error beyond a limit */
   read(path: string): string {
     const known = this.#texts.get(path);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const text = this.#folder.read(path);
     this.#characters += text.length;
     if (this.#texts.size >= FILES_MAX || this.#characters > CHARACTERS_MAX) {
@@ -47,8 +49,12 @@ export class NamedFiles {
   /** @throws Error unless it is in the course */
   find(file: string, named: string): string {
     const path = resolveFrom(file, named);
-    if (path === undefined) throw new Error(`"${named}" is outside the course's folder`);
-    if (this.#folder.kindOf(path) !== undefined) return path;
+    if (path === undefined) {
+      throw new Error(`"${named}" is outside the course's folder`);
+    }
+    if (this.#folder.kindOf(path) !== undefined) {
+      return path;
+    }
     const isFromRoot = resolveFrom('', named) === named && this.#folder.kindOf(named) !== undefined;
     const advice = isFromRoot
       ? `; a path is relative to ${file}`
@@ -63,7 +69,9 @@ export class NamedFiles {
       for (const each of this.#filesAt(path)) {
         const text = this.read(each);
         // A folder may also hold what is no manifest.
-        if (each === path && MANIFEST.test(each)) checkYaml(each, text);
+        if (each === path && MANIFEST.test(each)) {
+          checkYaml(each, text);
+        }
       }
       return path || '.';
     };
@@ -75,9 +83,13 @@ export class NamedFiles {
   }
 
   #filesAt(path: string): readonly string[] {
-    if (this.#folder.kindOf(path) === 'file') return [path];
+    if (this.#folder.kindOf(path) === 'file') {
+      return [path];
+    }
     const manifests = this.#folder.filesBelow(path).filter((each) => MANIFEST.test(each));
-    if (manifests.length === 0) throw new Error(`the folder "${path}" has no .yaml, .yml or .json file`);
+    if (manifests.length === 0) {
+      throw new Error(`the folder "${path}" has no .yaml, .yml or .json file`);
+    }
     return manifests;
   }
 
@@ -96,7 +108,9 @@ export class NamedFiles {
     const locate = (named: string, isManifest: boolean): string => {
       const path = isManifest || /[./]/.test(named) ? resolveFrom(file, named) : undefined;
       const kind = path === undefined || named === '' ? undefined : this.#folder.kindOf(path);
-      if (path === undefined || kind === undefined || (kind === 'folder' && !isManifest)) return named;
+      if (path === undefined || kind === undefined || (kind === 'folder' && !isManifest)) {
+        return named;
+      }
       for (const each of this.#filesAt(path)) {
         this.#giveToEditor(each);
         files.push(each);
@@ -112,14 +126,19 @@ export class NamedFiles {
 
   #link(file: string, href: string): ReturnType<Names['link']> {
     const named = decodeURIComponent(href.replace(/#.*/, ''));
-    if (named === '') return undefined;
+    if (named === '') {
+      return undefined;
+    }
     const path = resolveFrom(file, named);
-    if (path === undefined) return manualLink(file, href, this.#folder.isInManual);
+    if (path === undefined) {
+      return manualLink(file, href, this.#folder.isInManual);
+    }
     if (this.#parts?.includes(path) ?? this.#isOtherPart(path)) {
       return { tag: 'part', href: path };
     }
-    if (this.#folder.kindOf(this.find(file, named)) !== 'file')
+    if (this.#folder.kindOf(this.find(file, named)) !== 'file') {
       throw new Error(`a link cannot lead to the folder "${named}"`);
+    }
     this.#giveToEditor(path);
     return { tag: 'file', href: path, files: [path] };
   }
@@ -150,7 +169,9 @@ export function partKindOf(path: string, folder: Folder): 'lesson' | 'challenge'
 /** Any other mistake fails its step, or may be what the exercise is about. */
 function checkYaml(path: string, text: string): void {
   const lost = problemsOf(path, text).find((problem) => problem.text === MISSING_SEPARATOR);
-  if (lost !== undefined) throw mistakeAt(path, lost.line, lost.text);
+  if (lost !== undefined) {
+    throw mistakeAt(path, lost.line, lost.text);
+  }
 }
 
 function problemsOf(path: string, text: string): ReturnType<typeof manifestProblems> {

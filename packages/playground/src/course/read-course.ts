@@ -68,14 +68,20 @@ function readHead(file: string, folder: Folder, named: NamedFiles): Pick<Course,
   const end = blocks.findIndex(({ tag }) => tag === 'h2');
   const head = end === -1 ? blocks : blocks.slice(0, end);
   const prose = readProse(file, head, named.namesFor(file));
-  if (head[0]?.tag !== 'h1') return { introduction: prose };
+  if (head[0]?.tag !== 'h1') {
+    return { introduction: prose };
+  }
   return { title: textOf(prose.slice(0, 1)), introduction: prose.slice(1) };
 }
 
 function readPart(file: string, folder: Folder, named: NamedFiles): Part {
   const kind = partKindOf(file, folder);
-  if (kind === undefined) throw new BadCourse(`${file} is neither a lesson nor a challenge`);
-  if (kind === 'challenge') return readChallengePart(file, named);
+  if (kind === undefined) {
+    throw new BadCourse(`${file} is neither a lesson nor a challenge`);
+  }
+  if (kind === 'challenge') {
+    return readChallengePart(file, named);
+  }
 
   const { run, result, ...written } = readLesson(file, named.read(file), named.namesFor(file));
   const { experiment, text } = experimentOf(file, run, named);
@@ -108,7 +114,9 @@ function experimentOf(
       ? readExperiment(name, text)
       : { ...readExperiment(path, text, true, {}, 'upstream', named.locateFor(path)), name: nameOf(path) };
   const reason = experimentCatalog.find((each) => each.name === name)?.whyNot ?? whyNotSimulated(experiment);
-  if (reason !== undefined) throw mistakeAt(file, line, `the playground cannot run ${name}: ${reason}`);
+  if (reason !== undefined) {
+    throw mistakeAt(file, line, `the playground cannot run ${name}: ${reason}`);
+  }
   return { experiment, text };
 }
 

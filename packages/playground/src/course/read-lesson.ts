@@ -80,9 +80,12 @@ class LessonReader {
       }
       const { line, text } = block;
       const heading = headings.find((each) => each === text);
-      if (heading === undefined)
+      if (heading === undefined) {
         throw this.#mistake(line, `a lesson has no section "${text}"${suggest(text, headings)}`);
-      if (this.#sections.has(heading)) throw this.#mistake(line, `the section "${heading}" is given twice`);
+      }
+      if (this.#sections.has(heading)) {
+        throw this.#mistake(line, `the section "${heading}" is given twice`);
+      }
       current = [];
       this.#sections.set(heading, { line, blocks: current });
     }
@@ -91,7 +94,9 @@ class LessonReader {
 
   #required(heading: Heading): Section {
     const section = this.#sections.get(heading);
-    if (section === undefined) throw this.#mistake(1, `this lesson needs a section "## ${heading}"`);
+    if (section === undefined) {
+      throw this.#mistake(1, `this lesson needs a section "## ${heading}"`);
+    }
     return section;
   }
 
@@ -106,7 +111,9 @@ class LessonReader {
     const itemTokens = list.tokens.filter(({ type, level }) => type === 'list_item_open' && level === 1);
     const choices = items.map((item, index) => {
       const { letter, rest } = labelled(childrenOf(item).flatMap(withoutParagraph));
-      if (letter === CHOICE_LETTERS[index]) return rest;
+      if (letter === CHOICE_LETTERS[index]) {
+        return rest;
+      }
       const itemLine = (itemTokens[index]?.map?.[0] ?? line) + 1;
       throw this.#mistake(itemLine, `this choice must begin with "**${CHOICE_LETTERS[index]}.**"`);
     });
@@ -134,7 +141,9 @@ class LessonReader {
     // That is how the playground runs it anyway.
     const [name, other] = splitArguments(command.replace(/(^| )(--simulate|--seed 1)(?= |$)/g, ''));
     const line = section.line + index + 1;
-    if (name === undefined) throw this.#mistake(line, '"Run" needs a line "wherry lab run <name or file> --simulate"');
+    if (name === undefined) {
+      throw this.#mistake(line, '"Run" needs a line "wherry lab run <name or file> --simulate"');
+    }
     if (other !== undefined) {
       throw this.#mistake(line, `the playground runs an experiment as its file has it, so it cannot take "${other}"`);
     }
@@ -151,19 +160,24 @@ class LessonReader {
 
   #subject(): Subject {
     const setting = this.#setting('map');
-    if (setting === undefined) return [];
+    if (setting === undefined) {
+      return [];
+    }
     return setting.name.split(',').map((words) => {
       const [name, ...only] = words.trim().split(/\s+/);
       const part = mapParts.find((each) => each === name);
-      if (part === undefined)
+      if (part === undefined) {
         throw this.#mistake(setting.line, `the map has no part "${name}", only ${mapParts.join(', ')}`);
+      }
       return only.length === 0 ? { part } : { part, only };
     });
   }
 
   #question(block: Block): Lesson['questions'][number] {
     const [first, ...answer] = this.#prose([block]).flatMap(childrenOf);
-    if (typeof first === 'object' && first.tag === 'em') return { question: first.children, answer };
+    if (typeof first === 'object' && first.tag === 'em') {
+      return { question: first.children, answer };
+    }
     const problem = 'each paragraph of "Questions" must begin with its question, as in "*Why?* Because …"';
     throw this.#mistake(block.line, problem);
   }

@@ -42,7 +42,9 @@ export const mistakeAt = (file: string, line: number, problem: string): BadCours
 export function blocksOf(markdown: string): readonly Block[] {
   const groups: Token[][] = [];
   for (const token of markdownIt({ html: true }).parse(markdown, {})) {
-    if (token.level === 0 && token.nesting !== -1) groups.push([]);
+    if (token.level === 0 && token.nesting !== -1) {
+      groups.push([]);
+    }
     groups.at(-1)?.push(token);
   }
   const blocks = groups.map((tokens) => ({
@@ -126,8 +128,12 @@ class ProseReader {
     const prose: Prose[number][] = [];
     for (;;) {
       const { done, value: token } = tokens.next();
-      if (done || token.nesting === -1) return prose;
-      if (token.map !== null) this.line = token.map[0] + 1;
+      if (done || token.nesting === -1) {
+        return prose;
+      }
+      if (token.map !== null) {
+        this.line = token.map[0] + 1;
+      }
       prose.push(...(token.nesting === 1 ? this.#container(token, tokens) : this.#leaf(token)));
     }
   }
@@ -141,13 +147,21 @@ class ProseReader {
   /** @returns undefined if only the element's children are shown */
   #headOf(token: Token): Omit<ProseElement, 'children'> | undefined {
     // The paragraphs of a list without blank lines.
-    if (token.hidden) return undefined;
+    if (token.hidden) {
+      return undefined;
+    }
     const href = token.attrGet('href');
-    if (href !== null) return /^(https?:\/\/|mailto:)/i.test(href) ? { tag: 'a', href } : this.#names.link(href);
+    if (href !== null) {
+      return /^(https?:\/\/|mailto:)/i.test(href) ? { tag: 'a', href } : this.#names.link(href);
+    }
     // The page has headings of its own above these.
-    if (/^h\d$/.test(token.tag)) return { tag: 'h4' };
+    if (/^h\d$/.test(token.tag)) {
+      return { tag: 'h4' };
+    }
     const tag = proseTags.find((each) => each === token.tag);
-    if (tag === undefined) throw new Error(`the playground cannot show <${token.tag}>`);
+    if (tag === undefined) {
+      throw new Error(`the playground cannot show <${token.tag}>`);
+    }
     const start = token.attrGet('start');
     return { tag, ...(start !== null && { start: Number(start) }) };
   }
@@ -182,7 +196,9 @@ class ProseReader {
 
   /** Each line for a shell is a command, unless they belong together. */
   #code(content: string, language: string): Prose {
-    if (!SHELL_LANGUAGES.includes(language) || content.includes('<<')) return [element('pre', content.trimEnd())];
+    if (!SHELL_LANGUAGES.includes(language) || content.includes('<<')) {
+      return [element('pre', content.trimEnd())];
+    }
     const lines = content.replace(/ *\\\n\s*/g, ' ').match(/\S.*/g) ?? [];
     const hasPrompts = lines.some((line) => line.startsWith('$ '));
     return lines.map((line) => {

@@ -7,9 +7,13 @@ export const SITE_MARKER = 'wherry-version.txt';
 /** Where the site has a file or folder of the repository. */
 export function siteFileOf(path: string): string {
   // docs/README.md is the index.
-  if (path === 'README.md') return 'docs/about.html';
+  if (path === 'README.md') {
+    return 'docs/about.html';
+  }
   const inDocs = `docs/${path.replace(/^docs\//, '')}`;
-  if (path.endsWith('.md')) return inDocs.replace(/\bREADME\.md$/, 'index.md').replace(/md$/, 'html');
+  if (path.endsWith('.md')) {
+    return inDocs.replace(/\bREADME\.md$/, 'index.md').replace(/md$/, 'html');
+  }
   return isPicture(path) ? inDocs : `docs/source/${path}.html`;
 }
 

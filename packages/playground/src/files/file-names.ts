@@ -22,7 +22,9 @@ export function filesOfExperiment(name: string, texts: ReadonlyMap<string, strin
 
 /** Whether a line of the terminal has a file's whole name, or that of a folder which holds it. */
 export function namesFile(line: string, name: string): boolean {
-  if (/(-f|--filename|load:)[ =]+\.\/?(\s|$)/.test(line)) return true;
+  if (/(-f|--filename|load:)[ =]+\.\/?(\s|$)/.test(line)) {
+    return true;
+  }
   const parts = name.split('/');
   const paths = parts.map((_, index) => parts.slice(0, index + 1).join('/'));
   const unescaped = line.replaceAll('\\ ', ' ');

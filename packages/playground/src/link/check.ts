@@ -25,9 +25,13 @@ const scenes: Readonly<Record<Scene['kind'], (scene: Fields) => boolean>> = {
 
 /** The cluster checks the names. */
 function isMode(mode: unknown): boolean {
-  if (!isFields(mode)) return false;
+  if (!isFields(mode)) {
+    return false;
+  }
   const { failures = 'upstream', mitigation = [], defaultFailures = 'mitigated' } = mode;
-  if (defaultFailures !== 'mitigated') return false;
+  if (defaultFailures !== 'mitigated') {
+    return false;
+  }
   return (failures === 'upstream' || failures === 'mitigated') && Array.isArray(mitigation) && mitigation.every(isName);
 }
 
@@ -51,22 +55,40 @@ const isOneOf = (kinds: Readonly<Record<string, (value: Fields) => boolean>>, va
  */
 export function checkRecording(value: object, refusal: string): StoredRecording {
   const problem = problemOf(value as Fields);
-  if (problem !== undefined) throw new Error(`${refusal}: ${problem}.`);
+  if (problem !== undefined) {
+    throw new Error(`${refusal}: ${problem}.`);
+  }
   return value as StoredRecording;
 }
 
 function problemOf({ version, seed, scene, mode = {}, actions: list, untilUs }: Fields): string | undefined {
-  if (!isName(version)) return 'it names no version';
-  if (!isWhole(seed, 0, 2 ** 32 - 1)) return 'its seed must be a whole number below 2³²';
-  if (!isOneOf(scenes, scene)) return 'this version does not know its scene';
-  if (!isMode(mode)) return 'its failures must be upstream or mitigated, and its mitigations names';
-  if (!isWhole(untilUs, 0, LINK_US_MAX)) return 'a link holds at most 24 hours of virtual time';
-  if (!Array.isArray(list) || list.length > ACTIONS_MAX) return 'a link holds a list of at most 10,000 actions';
+  if (!isName(version)) {
+    return 'it names no version';
+  }
+  if (!isWhole(seed, 0, 2 ** 32 - 1)) {
+    return 'its seed must be a whole number below 2³²';
+  }
+  if (!isOneOf(scenes, scene)) {
+    return 'this version does not know its scene';
+  }
+  if (!isMode(mode)) {
+    return 'its failures must be upstream or mitigated, and its mitigations names';
+  }
+  if (!isWhole(untilUs, 0, LINK_US_MAX)) {
+    return 'a link holds at most 24 hours of virtual time';
+  }
+  if (!Array.isArray(list) || list.length > ACTIONS_MAX) {
+    return 'a link holds a list of at most 10,000 actions';
+  }
   let lastUs = 0;
   for (const [index, entry] of list.entries()) {
     const [atUs, action] = Array.isArray(entry) ? entry : [];
-    if (!isOneOf(actions, action)) return `this version does not know its action ${index + 1}`;
-    if (!isWhole(atUs, lastUs, untilUs)) return `its action ${index + 1} is out of order`;
+    if (!isOneOf(actions, action)) {
+      return `this version does not know its action ${index + 1}`;
+    }
+    if (!isWhole(atUs, lastUs, untilUs)) {
+      return `its action ${index + 1} is out of order`;
+    }
     lastUs = atUs;
   }
   return undefined;

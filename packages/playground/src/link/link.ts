@@ -29,8 +29,12 @@ export const namedScene = (kind: 'experiment' | 'challenge', name: string): Extr
  * @returns undefined if the scene has files of its own, which only `toFragment` can hold
  */
 export function handWritten(scene: Scene): string | undefined {
-  if (scene.kind === 'application') return '';
-  if ('text' in scene || 'files' in scene) return undefined;
+  if (scene.kind === 'application') {
+    return '';
+  }
+  if ('text' in scene || 'files' in scene) {
+    return undefined;
+  }
   return String(new URLSearchParams({ [scene.kind]: scene.kind === 'course' ? scene.file : scene.name }));
 }
 
@@ -46,8 +50,9 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
   const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   const base64url = base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
   const fragment = `${new URLSearchParams({ version })}&run=${base64url}`;
-  if (fragment.length > LINK_CHARACTERS_MAX || json.size > JSON_BYTES_MAX)
+  if (fragment.length > LINK_CHARACTERS_MAX || json.size > JSON_BYTES_MAX) {
     throw new Error('This run does not fit in a link, which has at most 32,000 characters. Save it as an experiment.');
+  }
   return fragment;
 }
 
@@ -62,8 +67,12 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
 export async function fromLink(link: string, version: string): Promise<Recording | undefined> {
   const values = new URLSearchParams(link.slice(link.indexOf('#') + 1));
   const run = values.get('run');
-  if (run === null) return fromHandWritten(values, version);
-  if (run.length > LINK_CHARACTERS_MAX) throw new Error(`${REFUSAL}: it has more than 32,000 characters.`);
+  if (run === null) {
+    return fromHandWritten(values, version);
+  }
+  if (run.length > LINK_CHARACTERS_MAX) {
+    throw new Error(`${REFUSAL}: it has more than 32,000 characters.`);
+  }
   let parsed: object;
   try {
     const base64 = atob(run.replaceAll('-', '+').replaceAll('_', '/'));
@@ -79,7 +88,9 @@ export async function fromLink(link: string, version: string): Promise<Recording
 
 function fromHandWritten(values: URLSearchParams, version: string): Recording | undefined {
   const kind = (['experiment', 'challenge', 'course'] as const).find((each) => values.has(each));
-  if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) return undefined;
+  if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) {
+    return undefined;
+  }
   const scene = kind === undefined ? { kind: 'application' as const } : writtenScene(kind, values.get(kind) ?? '');
   const mode = {
     ...(values.has('failures') && { failures: values.get('failures') }),
@@ -99,7 +110,9 @@ async function readAtMost(stream: ReadableStream<Uint8Array<ArrayBuffer>>, bytes
   for (let next = await reader.read(); !next.done; next = await reader.read()) {
     chunks.push(next.value);
     size += next.value.length;
-    if (size <= bytesMax) continue;
+    if (size <= bytesMax) {
+      continue;
+    }
     await reader.cancel();
     throw new RangeError('it unpacks to more than 4 MiB.');
   }

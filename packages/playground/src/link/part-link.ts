@@ -14,6 +14,8 @@ export async function partFragment(version: string, file: string, files: CourseF
   const fragment = await toFragment(recording).catch((cause: unknown) => {
     throw new Error(refusal, { cause });
   });
-  if (fragment.length > PART_CHARACTERS_MAX) throw new Error(refusal);
+  if (fragment.length > PART_CHARACTERS_MAX) {
+    throw new Error(refusal);
+  }
   return fragment;
 }

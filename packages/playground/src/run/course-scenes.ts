@@ -26,8 +26,9 @@ export function teachersScene(
   ofSite: CourseFiles | undefined,
 ): PreparedScene {
   const files = scene.files ?? ofSite;
-  if (files === undefined)
+  if (files === undefined) {
     throw new Error(`This link is to "${scene.file}" of a course that this playground does not have.`);
+  }
   const { prepared, course } = partScene(files, scene.file);
   return scene.files === undefined ? prepared : { ...prepared, linked: course };
 }
@@ -58,7 +59,9 @@ function challengeScene(part: Extract<Part, { kind: 'challenge' }>, files: Cours
   const challenge = {
     status: { check: 'none', solution: [] } as ChallengeStatus,
     async check(): Promise<void> {
-      if (this.status.check === 'running') throw new Error('The check is still running.');
+      if (this.status.check === 'running') {
+        throw new Error('The check is still running.');
+      }
       const { solution } = started;
       this.status = { check: 'running', solution };
       try {

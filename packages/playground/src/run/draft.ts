@@ -49,7 +49,9 @@ export class Draft {
 
   add(change: Change): void {
     this.hasOverflown ||= this.entries.length >= ENTRIES_MAX;
-    if (this.hasOverflown) return;
+    if (this.hasOverflown) {
+      return;
+    }
     const mayDiffer = ({ item: { kind }, parent }: ObjectRecord) =>
       kind === 'Pod' || kind === 'PersistentVolume' || (parent !== undefined && kind !== 'Event');
     const objects = [...this.#objects()].filter(mayDiffer);
@@ -59,7 +61,9 @@ export class Draft {
   /** Notes a POST of the console as the command that does the same. */
   async during<T>(action: Extract<Action, { readonly kind: 'console' }>, post: () => Promise<T>): Promise<T> {
     const args = this.#argumentsOf(action);
-    if (args === undefined) return post();
+    if (args === undefined) {
+      return post();
+    }
     const command: ChangingCommand = { args, manifests: [], files: new Map(), writes: [] };
     this.add({ kind: 'run', command });
     const result = await post();
@@ -73,7 +77,9 @@ export class Draft {
       const isPaused = this.#cluster.processes.get(String(daemon))?.state === 'paused';
       return ['daemon', isPaused ? 'resume' : 'start', String(daemon)];
     }
-    if (path !== 'delete') return undefined;
+    if (path !== 'delete') {
+      return undefined;
+    }
     const [, namespace = '', name = ''] = String(key).split('/');
     return ['delete', 'pod', name, '-n', namespace, '--wait=false', ...(force ? ['--force', '--grace-period=0'] : [])];
   }

@@ -16,13 +16,18 @@ const DESCRIPTION =
 export function experimentFile(run: Run): string {
   const { recording, draft, cluster, experiments } = run;
   const { scene } = recording;
-  if (scene.kind === 'challenge')
+  if (scene.kind === 'challenge') {
     throw new Error(`A challenge is no experiment. On a real cluster: wherry lab challenge start ${scene.name}`);
-  if (run.scene.challenge !== undefined) throw new Error('A challenge is no experiment.');
+  }
+  if (run.scene.challenge !== undefined) {
+    throw new Error('A challenge is no experiment.');
+  }
   const { text: written, experiment } = run.scene;
   if (written !== undefined && experiment !== undefined && experiments.status?.name === experiment.name) {
     const paths = manifestPaths(experiment.steps);
-    if (paths.length === 0) return written;
+    if (paths.length === 0) {
+      return written;
+    }
     throw new Error(`This experiment needs ${paths.join(', ')} beside it, so it cannot be saved as one file.`);
   }
   if (experiments.last !== undefined) {

@@ -78,7 +78,9 @@ export class ExperimentRun {
   /** Lets it go on, and reports its further steps. */
   release(onLine: (line: string) => void, signal: AbortSignal): void {
     this.#onLine = onLine;
-    if (signal.aborted) this.#stop.abort();
+    if (signal.aborted) {
+      this.#stop.abort();
+    }
     signal.addEventListener('abort', () => this.#stop.abort(), { once: true });
     this.isHeld = false;
     this.#released.resolve();
@@ -113,7 +115,9 @@ export class ExperimentRun {
   #beforeStep(step: Step): Promise<void> | undefined {
     const holds = this.#stepsBegun === this.#holdsAfter;
     this.#stepsBegun++;
-    if (holds) return this.#hold().then(() => this.#announce(step));
+    if (holds) {
+      return this.#hold().then(() => this.#announce(step));
+    }
     return this.#announce(step);
   }
 
@@ -130,7 +134,9 @@ export class ExperimentRun {
 
   /** @returns a promise if the step must wait */
   #announce(step: Step): Promise<void> | undefined {
-    if (step.phase === 'cleanup') this.#change({ isCleaningUp: true, caption: 'The rest is clean-up.' });
+    if (step.phase === 'cleanup') {
+      this.#change({ isCleaningUp: true, caption: 'The rest is clean-up.' });
+    }
     this.#tell(sentenceBefore(step));
     return step.name === RESULT_STEP ? this.#showResult() : undefined;
   }
@@ -145,13 +151,18 @@ export class ExperimentRun {
     const { what, unrecorded } = step;
     const problem = step.problem && [step.problem, unrecorded].filter(Boolean).join('\n');
     this.#onLine(problem === undefined ? `ok      ${what}` : `FAILED  ${what}: ${problem}`);
-    if (problem === undefined) this.#tell(sentenceAfter(step), step.momentMs);
-    else this.status = { ...this.status, problem };
+    if (problem === undefined) {
+      this.#tell(sentenceAfter(step), step.momentMs);
+    } else {
+      this.status = { ...this.status, problem };
+    }
   }
 
   /** @param momentMs when it happened, if that was before it was seen */
   #tell(text: string | undefined, momentMs?: number): void {
-    if (text === undefined || this.status.isCleaningUp) return;
+    if (text === undefined || this.status.isCleaningUp) {
+      return;
+    }
     const atMs = this.#cluster.world.clock.now();
     const unread = atMs - this.#latest.atMs < UNREAD_MS ? this.#latest.captions : [];
     const captions = [...unread, text].slice(-CAPTIONS_MAX);

@@ -57,7 +57,9 @@ export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperi
   };
 
   readonly runExperiment: ConsoleHost['runExperiment'] = async (name, here, onLine, signal): Promise<RunOutcome> => {
-    if (!here) throw new Error('a cluster of its own is another run');
+    if (!here) {
+      throw new Error('a cluster of its own is another run');
+    }
     const verdict = await this.play(name, undefined, onLine, signal);
     return { verdict, ...(this.last?.result && { report: '' }) };
   };
@@ -65,7 +67,9 @@ export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperi
   /** Plays the experiment's set-up, if it marks one. `play` goes on from there. */
   async setUp(experiment: Experiment): Promise<void> {
     const count = experiment.steps.findLastIndex(({ phase }) => phase === 'setup') + 1;
-    if (count === 0) return;
+    if (count === 0) {
+      return;
+    }
     const lab = await this.#cluster.world.timeline.held(import('./lab.ts'));
     await this.#begin(lab, experiment, this.#sceneFiles, allSteps(experiment.steps.slice(0, count)).length).setUp;
   }
@@ -83,28 +87,35 @@ export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperi
     files: CourseFiles = {},
   ): Promise<string> {
     const lab = await this.#cluster.world.timeline.held(import('./lab.ts'));
-    if (this.status !== undefined && this.status.outcome === undefined)
+    if (this.status !== undefined && this.status.outcome === undefined) {
       throw new Error(`The experiment ${this.status.name} is still running.`);
+    }
     const isScene = text === undefined && name === this.#ofScene?.name;
     const experiment = isScene ? (this.#ofScene as Experiment) : lab.loadExperiment(name, text);
     const lacks = missingFlags(this.#cluster.settings, experiment.cluster).join(' ');
-    if (lacks !== '')
+    if (lacks !== '') {
       throw new Error(`"${name}" needs a cluster with ${lacks}. The editor and the tab Experiments start one for it.`);
+    }
     const held = this.last?.isHeld ? this.last : undefined;
-    if (held !== undefined && !isScene)
+    if (held !== undefined && !isScene) {
       throw new Error('This cluster is set up for its lesson. Run the lesson first, or start a new cluster.');
+    }
 
     const run = held ?? this.#begin(lab, experiment, isScene ? this.#sceneFiles : files, Infinity);
     run.release(onLine, signal);
     const outcome = await run.ended;
-    for (const line of outcomeLines(outcome)) onLine(line);
+    for (const line of outcomeLines(outcome)) {
+      onLine(line);
+    }
     return outcome.verdict;
   }
 
   /** @throws Error unless an experiment has ended */
   async report(): Promise<string> {
     const result = this.last?.result;
-    if (result === undefined) throw new Error('No experiment has ended yet.');
+    if (result === undefined) {
+      throw new Error('No experiment has ended yet.');
+    }
     return (await import('./lab.ts')).reportOf(result);
   }
 

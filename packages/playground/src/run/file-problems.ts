@@ -9,7 +9,9 @@ import type { FileProblem } from '../protocol/calls.ts';
 const PROBLEMS_MAX = 20;
 
 export function fileProblems(name: string, text: string): readonly FileProblem[] {
-  if (!/\.ya?ml$/i.test(name)) return [];
+  if (!/\.ya?ml$/i.test(name)) {
+    return [];
+  }
   try {
     if (isExperiment(text)) {
       readExperiment('file', text, true);
@@ -18,7 +20,9 @@ export function fileProblems(name: string, text: string): readonly FileProblem[]
     const problems = manifestProblems(text);
     return (problems.length > 0 ? problems : unknownFields(text)).slice(0, PROBLEMS_MAX);
   } catch (error) {
-    if (!(error instanceof YamlError || error instanceof BadExperiment)) throw error;
+    if (!(error instanceof YamlError || error instanceof BadExperiment)) {
+      throw error;
+    }
     const [, line = '1', problem = error.message] = /line (\d+): (.*)/s.exec(error.message) ?? [];
     return [{ line: Number(line), text: problem }];
   }

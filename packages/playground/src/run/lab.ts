@@ -31,7 +31,9 @@ export function loadExperiment(name: string, text?: string): Experiment {
   const experiment =
     text === undefined ? builtInExperiment(name) : readExperiment(name, text, true, {}, 'upstream', locate);
   const reason = whyNotSimulated(experiment);
-  if (reason === undefined) return experiment;
+  if (reason === undefined) {
+    return experiment;
+  }
   throw new Error(`"${name}" needs real processes: ${reason}. Install Wherry, and use "wherry lab run".`);
 }
 

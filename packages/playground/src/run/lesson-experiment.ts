@@ -10,7 +10,9 @@ type Step = Experiment['steps'][number];
 export function withFlagsAtStart(experiment: Experiment): Experiment {
   const { cluster, steps } = experiment;
   const flags = serverFlags(steps[0]);
-  if (flags.length === 0 || serverFlags(steps.at(-1)).length === 0) return experiment;
+  if (flags.length === 0 || serverFlags(steps.at(-1)).length === 0) {
+    return experiment;
+  }
 
   const kubeApiserverArg = replaceFlags(cluster.kubeApiserverArg ?? [], flags);
   return { ...experiment, cluster: { ...cluster, kubeApiserverArg }, steps: steps.slice(1, -1) };
@@ -18,6 +20,8 @@ export function withFlagsAtStart(experiment: Experiment): Experiment {
 
 /** Empty unless the step does nothing but change them. */
 function serverFlags(step: Step | undefined): readonly string[] {
-  if (step?.kind !== 'run' || !/^up( --kube-apiserver-arg \S+)+$/.test(step.command)) return [];
+  if (step?.kind !== 'run' || !/^up( --kube-apiserver-arg \S+)+$/.test(step.command)) {
+    return [];
+  }
   return step.command.split(' --kube-apiserver-arg ').slice(1);
 }

@@ -35,12 +35,21 @@ export class LessonPace {
   get speed(): number | undefined {
     const { experiments, scene, nowUs } = this.#run;
     const { status } = experiments;
-    if (status === undefined || status.name !== scene.experiment?.name || status.outcome !== undefined)
+    if (status === undefined || status.name !== scene.experiment?.name || status.outcome !== undefined) {
       return undefined;
-    if (status.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) return CLEANUP_SPEED;
-    if (this.election?.state === 'slow') return ELECTION_SPEED;
-    if (this.#caption === undefined && nowUs - this.#newsUs < BEFORE_FAULT_US_MAX) return BEFORE_FAULT_SPEED;
-    if (this.#awaitedElection !== undefined) return speeds[0].speed;
+    }
+    if (status.isCleaningUp && nowUs - this.#newsUs >= speeds[1].afterS * 1e6) {
+      return CLEANUP_SPEED;
+    }
+    if (this.election?.state === 'slow') {
+      return ELECTION_SPEED;
+    }
+    if (this.#caption === undefined && nowUs - this.#newsUs < BEFORE_FAULT_US_MAX) {
+      return BEFORE_FAULT_SPEED;
+    }
+    if (this.#awaitedElection !== undefined) {
+      return speeds[0].speed;
+    }
     return speeds.findLast(({ afterS }) => nowUs - this.#newsUs >= afterS * 1e6)?.speed;
   }
 
@@ -60,12 +69,17 @@ export class LessonPace {
   /** Takes what has happened since the last call. */
   follow(): void {
     const run = this.#run;
-    if (this.election?.state === 'slow') this.election.endIfShown(run);
-    else this.election?.endIfMissed(run);
+    if (this.election?.state === 'slow') {
+      this.election.endIfShown(run);
+    } else {
+      this.election?.endIfMissed(run);
+    }
     const { status } = run.experiments;
     const caption = status?.caption;
     // The time in which the question is open does not count.
-    if (caption === this.#caption && status !== undefined) return;
+    if (caption === this.#caption && status !== undefined) {
+      return;
+    }
     this.#caption = caption;
     this.#newsUs = run.nowUs;
   }

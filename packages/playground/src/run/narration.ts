@@ -17,12 +17,16 @@ export function withNarration(experiment: Experiment): Experiment {
   const hasNotes = all.some((step) => sentenceOf(step) !== undefined);
   const untold = all.filter((step) => step.kind === 'fault' && sentenceOf(step) === undefined);
   const narrated = (step: Step): Step => {
-    if (step.kind === 'parallel') return { ...step, branches: step.branches.map((branch) => branch.map(narrated)) };
+    if (step.kind === 'parallel') {
+      return { ...step, branches: step.branches.map((branch) => branch.map(narrated)) };
+    }
     const fault = step.kind === 'stop' ? untold.find(({ name }) => name === step.step) : undefined;
     if (fault !== undefined && sentenceOf(step) === undefined) {
       return { ...step, note: `The fault ends: ${describeStep(fault)}.` };
     }
-    if (hasNotes || step.kind === 'fault') return step;
+    if (hasNotes || step.kind === 'fault') {
+      return step;
+    }
     const what = describeStep(step);
     return { ...step, note: step.kind === 'until' ? `Now ${what.slice('until '.length)}.` : `Step: ${what}.` };
   };

@@ -21,7 +21,9 @@ async function start(scene, recording = newRecording('1', scene)) {
   await player.start(recording, 1);
   await player.recording();
   const until = async (isReached) => {
-    while (!isReached(player.status)) await new Promise(setImmediate);
+    while (!isReached(player.status)) {
+      await new Promise(setImmediate);
+    }
   };
   return { player, until };
 }
@@ -51,7 +53,9 @@ test('skipping over the election leaves no slow motion, and does not pass the re
   const { player } = await start(namedScene('experiment', 'leader-kill'));
   await player.act({ kind: 'experiment' });
   await player.pause();
-  while (!player.status.experiment.hasResult) await player.skip();
+  while (!player.status.experiment.hasResult) {
+    await player.skip();
+  }
   expect(player.status).toMatchObject({
     election: 'over',
     experiment: { caption: expect.stringMatching(/^Writes succeed/) },

@@ -10,6 +10,8 @@ test('a skip ends with the command that waits in the terminal', async () => {
   await player.recording();
   await player.act({ kind: 'command', line: 'sleep 20' });
   const fromUs = player.status.nowUs;
-  while (player.status.isCommandRunning) await player.skip();
+  while (player.status.isCommandRunning) {
+    await player.skip();
+  }
   expect(player.status.nowUs - fromUs).toBeLessThan(21e6);
 }, 180_000);

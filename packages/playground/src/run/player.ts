@@ -74,7 +74,9 @@ export class Player implements Calls {
   }
 
   get status(): RunStatus | undefined {
-    if (this.#started === undefined) return undefined;
+    if (this.#started === undefined) {
+      return undefined;
+    }
     const { run, recording } = this.#started;
     const election = (this.#pace?.election ?? this.#election).state;
     return {
@@ -129,7 +131,9 @@ export class Player implements Calls {
     const isRead = action.kind === 'command' && this.#speed < 1 && (await onlyReads(action.line));
     const { result } = await this.#inTurn(async (run) => {
       const begun = await run.act(action);
-      if (isRead || action.kind === 'interrupt') await run.advanceUntil(run.shell.untilIdle(), run.nowUs + READ_US_MAX);
+      if (isRead || action.kind === 'interrupt') {
+        await run.advanceUntil(run.shell.untilIdle(), run.nowUs + READ_US_MAX);
+      }
       return begun;
     });
     return result;
@@ -156,7 +160,9 @@ export class Player implements Calls {
       const sent = Promise.withResolvers<void>();
       run.inFlight.onSend = ({ open }) => {
         const isSkipped = skipsRoutine && open().isRoutine;
-        if (!isSkipped) sent.resolve();
+        if (!isSkipped) {
+          sent.resolve();
+        }
       };
       await run.advanceUntil(sent.promise, run.nowUs + STEP_US_MAX);
       run.inFlight.onSend = () => undefined;
@@ -173,14 +179,20 @@ export class Player implements Calls {
     try {
       while (this.#skip === skip && monitor.news.count === count) {
         // The next of several pasted lines may have begun already.
-        if (isRunning && (!shell.isRunning || shell.ended !== ended)) return 'The command has ended.';
-        if (this.#run.nowUs - nowUs >= SKIP_US_MAX) return 'Nothing has happened in 15 minutes.';
+        if (isRunning && (!shell.isRunning || shell.ended !== ended)) {
+          return 'The command has ended.';
+        }
+        if (this.#run.nowUs - nowUs >= SKIP_US_MAX) {
+          return 'Nothing has happened in 15 minutes.';
+        }
         await this.#inTurn((run) => run.advanceTo(run.nowUs + SKIP_PORTION_US));
       }
       await this.#passFollowingNews(skip);
       return this.#skip === skip ? monitor.news.since(count) : '';
     } finally {
-      if (this.#skip === skip) this.#skip = undefined;
+      if (this.#skip === skip) {
+        this.#skip = undefined;
+      }
     }
   }
 
@@ -201,7 +213,9 @@ export class Player implements Calls {
 
   async message(id: number): Promise<string> {
     const message = this.#run.inFlight.messages.get(id);
-    if (message === undefined) throw new Error('That message has arrived.');
+    if (message === undefined) {
+      throw new Error('That message has arrived.');
+    }
     return toYaml(message.open().fields);
   }
 
@@ -237,7 +251,9 @@ export class Player implements Calls {
   }
 
   get #run(): Run {
-    if (this.#started === undefined) throw new Error('The cluster is starting.');
+    if (this.#started === undefined) {
+      throw new Error('The cluster is starting.');
+    }
     return this.#started.run;
   }
 
@@ -246,8 +262,12 @@ export class Player implements Calls {
   }
 
   get #playSpeed(): number {
-    if (this.#chosenSpeed !== undefined) return this.#chosenSpeed;
-    if (this.#election.state === 'slow') return ELECTION_SPEED;
+    if (this.#chosenSpeed !== undefined) {
+      return this.#chosenSpeed;
+    }
+    if (this.#election.state === 'slow') {
+      return ELECTION_SPEED;
+    }
     const checkedUs = this.#run.nowUs - (this.#checkUs ?? Infinity);
     return this.#pace?.speed ?? checkSpeeds.findLast(({ afterS }) => checkedUs >= afterS * 1e6)?.speed ?? 1;
   }
@@ -267,28 +287,42 @@ export class Player implements Calls {
       this.#measure(atMs, run.nowUs);
       const portionUs = this.#skip === undefined ? Math.floor(Math.min(owedUs, PORTION_US)) : 0;
       owedUs -= portionUs;
-      if (portionUs > 0) await this.#enqueue(() => this.#advance(run, run.nowUs + portionUs));
-      if (portionUs < PORTION_US) await this.#clock.sleep(TICK_MS);
+      if (portionUs > 0) {
+        await this.#enqueue(() => this.#advance(run, run.nowUs + portionUs));
+      }
+      if (portionUs < PORTION_US) {
+        await this.#clock.sleep(TICK_MS);
+      }
     }
   }
 
   async #advance(run: Run, untilUs: number): Promise<void> {
-    if (this.#pace?.speed !== undefined) return this.#pace.advance(untilUs);
-    if (run.experiments.last?.isHeld && run.nowUs < AWAY_US && untilUs >= AWAY_US) this.#isPaused = true;
+    if (this.#pace?.speed !== undefined) {
+      return this.#pace.advance(untilUs);
+    }
+    if (run.experiments.last?.isHeld && run.nowUs < AWAY_US && untilUs >= AWAY_US) {
+      this.#isPaused = true;
+    }
 
     // Only real time is slowed down for an election, so any other speed that the user has chosen stays.
     const election = this.#election;
     const isApplication = this.#started?.recording.scene.kind === 'application';
-    if (election.state !== undefined || this.#speed !== 1 || !isApplication) return run.advanceTo(untilUs);
+    if (election.state !== undefined || this.#speed !== 1 || !isApplication) {
+      return run.advanceTo(untilUs);
+    }
     const hasBegun = await election.advance(run, untilUs);
-    if (hasBegun && this.#chosenSpeed === 1) this.#chosenSpeed = undefined;
+    if (hasBegun && this.#chosenSpeed === 1) {
+      this.#chosenSpeed = undefined;
+    }
   }
 
   /** Called whenever time has passed, in whichever way, so that a step or a skip leaves no slow motion behind. */
   #followRun(): void {
     const run = this.#run;
     const { last, status } = run.experiments;
-    if (this.#election.state === 'slow') this.#election.endIfShown(run);
+    if (this.#election.state === 'slow') {
+      this.#election.endIfShown(run);
+    }
     this.#pace?.follow();
     this.#checkUs = run.scene.challenge?.status.check === 'running' ? (this.#checkUs ?? run.nowUs) : undefined;
     const isAchieved = status?.hasResult === true || run.scene.challenge?.status.check === 'solved';
@@ -306,13 +340,17 @@ export class Player implements Calls {
   #measure(atMs: number, nowUs: number): void {
     const last = this.#measured;
     const realMs = atMs - last.atMs;
-    if (realMs < MEASURE_EVERY_MS) return;
+    if (realMs < MEASURE_EVERY_MS) {
+      return;
+    }
     const virtualMs = (nowUs - last.nowUs) / 1000;
     this.#measured = { atMs, nowUs, reached: virtualMs / realMs };
   }
 
   async #inTurn<T>(work: (run: Run) => Promise<T>): Promise<T> {
-    if (this.#isReplaying) throw new Error('The run is still being replayed.');
+    if (this.#isReplaying) {
+      throw new Error('The run is still being replayed.');
+    }
     return this.#enqueue(() => work(this.#run));
   }
 
@@ -332,8 +370,14 @@ const messagesOf = ({ inFlight }: Run): readonly MessageView[] =>
   });
 
 function voteLabel(raftKind: string | undefined, fields: object): string | undefined {
-  if (raftKind === 'preVote') return 'pre-vote?';
-  if (raftKind === 'requestVote') return 'vote?';
-  if (!('granted' in fields)) return undefined;
+  if (raftKind === 'preVote') {
+    return 'pre-vote?';
+  }
+  if (raftKind === 'requestVote') {
+    return 'vote?';
+  }
+  if (!('granted' in fields)) {
+    return undefined;
+  }
   return fields.granted ? 'yes' : 'no';
 }

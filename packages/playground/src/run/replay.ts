@@ -27,11 +27,15 @@ export async function replayLink(
   { version, nextTurn, write, signal, courseFiles }: ReplayOptions,
 ): Promise<{ readonly version: string; readonly trace: string }> {
   const recording = await fromLink(link, version);
-  if (recording === undefined)
+  if (recording === undefined) {
     throw new Error('This link holds no run. The button "Share" of the playground makes one.');
+  }
   const show = ({ kind, text }: Output): void => {
-    if (kind === 'line') write(`$ ${text}\n`);
-    else write(kind === 'answer' ? `${text}\n` : text);
+    if (kind === 'line') {
+      write(`$ ${text}\n`);
+    } else {
+      write(kind === 'answer' ? `${text}\n` : text);
+    }
   };
   const run = await Run.start(recording, { nextTurn, write: show, courseFiles });
   do {

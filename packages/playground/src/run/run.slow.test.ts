@@ -33,7 +33,9 @@ test('a dropped event is lost; looking and the portions of time do not change th
     await run.api.get('view');
     await run.api.get('search?key=pod');
   }
-  for (const path of ['object', 'logs', 'why']) await run.api.get(`${path}?key=pods/default/seen`);
+  for (const path of ['object', 'logs', 'why']) {
+    await run.api.get(`${path}?key=pods/default/seen`);
+  }
   await run.advanceTo(run.nowUs + 3e6);
   const { result } = await run.act({
     kind: 'console',
@@ -80,7 +82,9 @@ test("a lesson's pods exist before it runs, its fault is slow, and its link repl
   };
   await advance(60e6);
   expect([run.experiments.status.caption, pace.speed]).toEqual([expect.stringContaining('are deleted'), 0.25]);
-  while (pace.speed !== undefined) await advance(1e6);
+  while (pace.speed !== undefined) {
+    await advance(1e6);
+  }
   expect(run.experiments.status.outcome.verdict).toBe('passed');
 
   const again = await start(run.recording);

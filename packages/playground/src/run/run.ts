@@ -127,9 +127,13 @@ export class Run {
   async advanceTo(untilUs: number): Promise<void> {
     for (;;) {
       const next = this.#actions[this.#done];
-      if (next === undefined) break;
+      if (next === undefined) {
+        break;
+      }
       const [atUs, action] = next;
-      if (atUs > untilUs) break;
+      if (atUs > untilUs) {
+        break;
+      }
       await this.#passTo(atUs);
       this.shell.isReplayed = true;
       const { result } = await this.#take(action);
@@ -151,8 +155,9 @@ export class Run {
    */
   async act(action: Action): Promise<{ readonly result: Promise<unknown> }> {
     const characters = this.#characters + JSON.stringify(action).length;
-    if (this.#done >= ACTIONS_MAX || characters > ACTION_CHARACTERS_MAX)
+    if (this.#done >= ACTIONS_MAX || characters > ACTION_CHARACTERS_MAX) {
       throw new Error('A run holds at most 10,000 actions and 16 MiB of them. Start a new cluster.');
+    }
     this.#actions.splice(this.#done, Infinity, [this.nowUs, action]);
     this.#host.onAction?.(this.recording);
     this.shell.isReplayed = false;
@@ -189,13 +194,19 @@ export class Run {
       case 'interrupt':
         return this.shell.interrupt();
       case 'drop':
-        if (!this.inFlight.drop(action.message)) throw new Error('That message has arrived.');
+        if (!this.inFlight.drop(action.message)) {
+          throw new Error('That message has arrived.');
+        }
         return undefined;
       case 'experiment':
-        if (this.scene.experiment === undefined) throw new Error('This cluster was not made for an experiment.');
+        if (this.scene.experiment === undefined) {
+          throw new Error('This cluster was not made for an experiment.');
+        }
         return this.monitor.experiments.start(this.scene.experiment.name, true);
       case 'check':
-        if (this.scene.challenge === undefined) throw new Error('This cluster has no challenge.');
+        if (this.scene.challenge === undefined) {
+          throw new Error('This cluster has no challenge.');
+        }
         return this.scene.challenge.check();
     }
   }

@@ -26,23 +26,37 @@ export function savedCommands(command: ChangingCommand): readonly SavedCommand[]
   const [name = ''] = args;
   const hasSucceeded = end?.outcome === 'succeeded';
   const isThrowaway = name === 'run' && args.includes('--rm');
-  if (LEFT_OUT.includes(name) || isThrowaway) return [];
-  if (writes.length === 0 && (!hasSucceeded || name === 'edit')) return [];
-  if (name === 'edit') throw new Error('an experiment has no editor. Use patch or apply');
-  if (name === 'delete' && (manifests.length > 0 || !hasSucceeded)) return deletions(command);
-  if (manifests.length > 0) return [{ apply: appliedObjects(command) }];
+  if (LEFT_OUT.includes(name) || isThrowaway) {
+    return [];
+  }
+  if (writes.length === 0 && (!hasSucceeded || name === 'edit')) {
+    return [];
+  }
+  if (name === 'edit') {
+    throw new Error('an experiment has no editor. Use patch or apply');
+  }
+  if (name === 'delete' && (manifests.length > 0 || !hasSucceeded)) {
+    return deletions(command);
+  }
+  if (manifests.length > 0) {
+    return [{ apply: appliedObjects(command) }];
+  }
   if (name === 'run') {
     const flagCount = args.includes('--') ? args.indexOf('--') : args.length;
     return [{ args: args.filter((word, index) => index > flagCount || !TERMINAL_FLAGS.test(word)) }];
   }
-  if (!hasSucceeded) throw new Error('it has done only a part of its work, which another run would not repeat');
+  if (!hasSucceeded) {
+    throw new Error('it has done only a part of its work, which another run would not repeat');
+  }
   return [{ args: withFilesInlined(command) }];
 }
 
 /** One command for each object that it has deleted. */
 function deletions({ args, writes, end }: ChangingCommand): readonly SavedCommand[] {
   const flags = args.flatMap((word, index) => {
-    if (!DELETE_FLAGS.includes(word.split('=')[0] ?? '')) return [];
+    if (!DELETE_FLAGS.includes(word.split('=')[0] ?? '')) {
+      return [];
+    }
     const value = args[index + 1] ?? '';
     return /^(-?\d+|true|false|background|foreground|orphan)$/.test(value) ? `${word}=${value}` : word;
   });
@@ -64,7 +78,9 @@ function appliedObjects({ args, manifests, writes, end }: ChangingCommand): read
     throw new Error('an experiment has no files. Name the object by its kind and name');
   }
   const flag = args.find((word) => /^-./.test(word) && !APPLY_FLAGS.test(word));
-  if (flag !== undefined) throw new Error(`an experiment applies objects without "${flag}"`);
+  if (flag !== undefined) {
+    throw new Error(`an experiment applies objects without "${flag}"`);
+  }
 
   const namespace = /(?:^| )(?:-n[= ]?|--namespace[= ])(\S+)/.exec(args.join(' '))?.[1];
   const objects = manifests.flatMap((text) => readDocuments(text) as ApiObject[]).flatMap(itemsOf);
@@ -86,14 +102,20 @@ function itemsOf(object: ApiObject): readonly ApiObject[] {
 function asManifest(object: ApiObject): ApiObject {
   const { kind, metadata = {} } = object;
   const { name, uid, ownerReferences = [] } = metadata;
-  if (name === undefined) throw new Error(`an experiment needs a name for the ${kind}`);
+  if (name === undefined) {
+    throw new Error(`an experiment needs a name for the ${kind}`);
+  }
   const manifest = { ...omit(object as Service, 'status'), metadata: omit(metadata, ...SERVER_FIELDS) };
-  if (uid === undefined) return manifest;
+  if (uid === undefined) {
+    return manifest;
+  }
 
   if (kind === 'Pod' || ownerReferences.length > 0 || JSON.stringify(manifest).includes(uid)) {
     throw new Error(`the ${kind} "${name}" was read from this cluster, and has values that no other would accept`);
   }
-  if (kind !== 'Service' || manifest.spec?.clusterIP === 'None') return manifest;
+  if (kind !== 'Service' || manifest.spec?.clusterIP === 'None') {
+    return manifest;
+  }
   const ports = manifest.spec?.ports?.map((port) => omit(port, 'nodePort'));
   const spec = { ...omit(manifest.spec ?? {}, 'clusterIP', 'clusterIPs'), ...withoutUndefined({ ports }) };
   return { ...manifest, spec } as Service;
@@ -120,13 +142,19 @@ function withFilesInlined({ args, files }: ChangingCommand): readonly string[] {
       const path = source.slice(source.indexOf('=') + 1);
       const key = source.includes('=') ? source.slice(0, source.indexOf('=')) : path.split('/').at(-1);
       const text = files.get(path);
-      if (text === undefined) throw new Error(`an experiment lacks the folder ${path}`);
+      if (text === undefined) {
+        throw new Error(`an experiment lacks the folder ${path}`);
+      }
       left.delete(path);
       inlined.push(flag === '--patch-file' ? `--patch=${text}` : `--from-literal=${key}=${text}`);
     }
   }
   const [missing] = left;
-  if (missing === '-') throw new Error('an experiment has no pipes');
-  if (missing !== undefined) throw new Error(`an experiment lacks the file ${missing}`);
+  if (missing === '-') {
+    throw new Error('an experiment has no pipes');
+  }
+  if (missing !== undefined) {
+    throw new Error(`an experiment lacks the file ${missing}`);
+  }
   return inlined;
 }

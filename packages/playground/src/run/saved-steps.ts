@@ -29,7 +29,9 @@ export function savedSteps(entries: readonly Entry[], run: Circumstances): reado
     .filter((entry) => !isExpiry(entry, entries))
     .map((entry) => ({ ...entry, atMs: placeOf(entry, entries) }))
     .sort((a, b) => a.atMs - b.atMs);
-  for (const [index, entry] of placed.entries()) writer.add(entry, placed[index + 1]?.atMs ?? Infinity);
+  for (const [index, entry] of placed.entries()) {
+    writer.add(entry, placed[index + 1]?.atMs ?? Infinity);
+  }
   writer.waitUntil(run.endedMs);
   return writer.steps;
 }
@@ -45,11 +47,15 @@ function isExpiry({ atMs, change }: Entry, entries: readonly Entry[]): boolean {
  * write, which may have waited for the end of a fault. A drain waits after that too.
  */
 function placeOf({ atMs, change }: Entry, entries: readonly Entry[]): number {
-  if (change.kind !== 'run') return atMs;
+  if (change.kind !== 'run') {
+    return atMs;
+  }
   const { args, writes, end } = change.command;
   const endMs = end?.atMs ?? atMs;
   const isOverlapped = entries.some((other) => other.atMs > atMs && other.atMs < endMs);
-  if (!isOverlapped) return atMs;
+  if (!isOverlapped) {
+    return atMs;
+  }
   return args[0] === 'drain' ? endMs : (writes[0]?.atMs ?? atMs);
 }
 
@@ -75,7 +81,9 @@ class StepWriter {
   }
 
   waitUntil(atMs: number): void {
-    if (atMs > this.#lastMs) this.steps.push({ wait: formatDuration(Math.ceil(atMs - this.#lastMs)) });
+    if (atMs > this.#lastMs) {
+      this.steps.push({ wait: formatDuration(Math.ceil(atMs - this.#lastMs)) });
+    }
     this.#lastMs = Math.max(this.#lastMs, atMs);
   }
 
@@ -93,7 +101,9 @@ class StepWriter {
     this.waitUntil(atMs);
     this.steps.push(...steps);
     const takesItsTime = change.kind === 'run' && change.command.end?.outcome === 'succeeded' && !isOverlapped;
-    if (takesItsTime) this.#lastMs = endMs;
+    if (takesItsTime) {
+      this.#lastMs = endMs;
+    }
     if (change.kind !== 'run' || !needsApi(change.command)) {
       this.#disturbances.push({ atMs, step });
     }
@@ -146,9 +156,13 @@ class StepWriter {
       const { steps: lookUps, variables } = this.#names.lookUp(args, objects);
       const nodeLookUps = this.#nodes.lookUp(args, objects);
       const words = args.map((word) => this.#nodes.fill(asArgument(word, variables)));
-      if (name === 'delete' && isOverlapped) words.push('--wait=false');
+      if (name === 'delete' && isOverlapped) {
+        words.push('--wait=false');
+      }
       // The pod may be one that an earlier command has labelled.
-      if (['label', 'annotate'].includes(name) && variables.size > 0) words.push('--overwrite');
+      if (['label', 'annotate'].includes(name) && variables.size > 0) {
+        words.push('--overwrite');
+      }
       const all = [...lookUps, ...nodeLookUps];
       return [...(usesApi ? all : this.#place(all, atMs)), { run: words.join(' ') }];
     });

@@ -36,7 +36,9 @@ export async function prepareScene(scene: Scene, courseFiles?: CourseFiles): Pro
 async function experimentScene(scene: Extract<Scene, { kind: 'experiment' }>): Promise<PreparedScene> {
   const { name, text, files = {}, asLesson } = scene;
   const lesson = asLesson && text === undefined ? (await courseScenes()).builtInLessonScene(name) : undefined;
-  if (lesson !== undefined) return lesson;
+  if (lesson !== undefined) {
+    return lesson;
+  }
   const { loadExperiment, builtInText } = await import('./lab.ts');
   const experiment = loadExperiment(name, text);
   return { settings: experiment.cluster, experiment, text: text ?? builtInText(name), files, set: letConsoleFollow };

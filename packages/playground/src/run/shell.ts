@@ -68,7 +68,9 @@ export class Shell {
 
   /** @throws Error if a line still runs */
   start(command: Command): void {
-    if (this.#running !== undefined) throw new Error('A command still runs in the terminal. Ctrl-C ends it.');
+    if (this.#running !== undefined) {
+      throw new Error('A command still runs in the terminal. Ctrl-C ends it.');
+    }
     const { write } = this.#host;
     this.#running = new AbortController();
     write({ kind: 'line', text: command.line });
@@ -92,14 +94,21 @@ export class Shell {
 
   /** @throws Error unless a command waits for it */
   answer(text: string | undefined): void {
-    if (this.#onAnswer === undefined) throw new Error('The command has ended.');
-    if (this.editing === undefined) this.#host.write({ kind: 'answer', text: text ?? '' });
+    if (this.#onAnswer === undefined) {
+      throw new Error('The command has ended.');
+    }
+    if (this.editing === undefined) {
+      this.#host.write({ kind: 'answer', text: text ?? '' });
+    }
     this.#reply(text);
   }
 
   interrupt(): void {
-    if (this.#onInterrupt !== undefined) this.#onInterrupt();
-    else this.#running?.abort();
+    if (this.#onInterrupt !== undefined) {
+      this.#onInterrupt();
+    } else {
+      this.#running?.abort();
+    }
     this.#reply(undefined);
   }
 
@@ -161,7 +170,9 @@ export class Shell {
   ): Promise<number> {
     const [verb, name, ...more] = words.filter((word) => word !== '--simulate');
     if (verb === 'list' && name === undefined) {
-      for (const each of this.#experiments.experiments()) write(`${each.name.padEnd(24)}${each.title}\n`);
+      for (const each of this.#experiments.experiments()) {
+        write(`${each.name.padEnd(24)}${each.title}\n`);
+      }
       return 0;
     }
     if (verb !== 'run' || name === undefined || more.length > 0) {

@@ -31,7 +31,9 @@ export class SlowElection {
     const asked = Promise.withResolvers<void>();
     run.inFlight.onSend = ({ open }) => {
       const { raftKind } = open();
-      if (raftKind !== 'preVote' && raftKind !== 'requestVote') return;
+      if (raftKind !== 'preVote' && raftKind !== 'requestVote') {
+        return;
+      }
       this.state = 'slow';
       asked.resolve();
     };
@@ -43,13 +45,19 @@ export class SlowElection {
 
   /** Ends the slow motion once all of the election has been shown. */
   endIfShown(run: Run): void {
-    if (leaderOf(run, this.#oldLeader) !== undefined) this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
-    if (run.nowUs >= this.#endUs) this.state = 'over';
+    if (leaderOf(run, this.#oldLeader) !== undefined) {
+      this.#endUs = Math.min(this.#endUs, run.nowUs + AFTER_WIN_US);
+    }
+    if (run.nowUs >= this.#endUs) {
+      this.state = 'over';
+    }
   }
 
   /** A skip or a replay may pass over all of it. */
   endIfMissed(run: Run): void {
-    if (leaderOf(run, this.#oldLeader) !== undefined) this.state = 'over';
+    if (leaderOf(run, this.#oldLeader) !== undefined) {
+      this.state = 'over';
+    }
   }
 }
 

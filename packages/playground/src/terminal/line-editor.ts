@@ -87,12 +87,16 @@ export function press(line: Line, key: string): Line {
 /** Also takes a tab, which `press` ignores. */
 export function insert(line: Line, added: string): Line {
   const { text, cursor } = line;
-  if (text.length + added.length > LINE_CHARACTERS_MAX) return line;
+  if (text.length + added.length > LINE_CHARACTERS_MAX) {
+    return line;
+  }
   return { ...line, text: text.slice(0, cursor) + added + text.slice(cursor), cursor: cursor + added.length };
 }
 
 function recall(line: Line, back: number): Line {
-  if (back < 0) return line;
+  if (back < 0) {
+    return line;
+  }
   const typed = line.back === 0 ? line.text : line.typed;
   const text = back === 0 ? typed : line.history.at(-back);
   return text === undefined ? line : { ...line, text, cursor: text.length, back, typed };
@@ -101,10 +105,14 @@ function recall(line: Line, back: number): Line {
 /** Extends the word before the cursor as far as all candidates agree. */
 export function completed(line: Line, candidates: readonly string[]): Line {
   const [first, ...others] = candidates;
-  if (first === undefined) return line;
+  if (first === undefined) {
+    return line;
+  }
   let common = first;
   for (const other of others) {
-    while (!other.startsWith(common)) common = common.slice(0, -1);
+    while (!other.startsWith(common)) {
+      common = common.slice(0, -1);
+    }
   }
   const word = /\S*$/.exec(line.text.slice(0, line.cursor))?.[0] ?? '';
   const added = common.slice(word.length) + (others.length === 0 && !/[=/]$/.test(first) ? ' ' : '');

@@ -4,7 +4,9 @@ export const isOfTable = (row: string): boolean => /\S {2,}\S.* {2,}\S/.test(row
 /** Breaks lines between words, where a terminal would break them within one. Tables and longer words stay as they are. */
 export function wrapWords(text: string, columns: number): string {
   const wrap = (line: string): string => {
-    if (isOfTable(line)) return line;
+    if (isOfTable(line)) {
+      return line;
+    }
     const rows: string[] = [];
     let row = '';
     for (const word of line.match(/\s*\S+|\s+$/g) ?? []) {

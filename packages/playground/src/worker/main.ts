@@ -32,14 +32,18 @@ let lastSent = '';
 function write(added: Output): void {
   output.push(added);
   characters += added.text.length;
-  if (characters >= 2 * OUTPUT_CHARACTERS_MAX) dropOldOutput();
+  if (characters >= 2 * OUTPUT_CHARACTERS_MAX) {
+    dropOldOutput();
+  }
 }
 
 function dropOldOutput(): void {
   const newestFirst: Output[] = [];
   characters = 0;
   for (const each of output.toReversed()) {
-    if (characters >= OUTPUT_CHARACTERS_MAX) break;
+    if (characters >= OUTPUT_CHARACTERS_MAX) {
+      break;
+    }
     const text = each.text.slice(-OUTPUT_CHARACTERS_MAX);
     newestFirst.push({ ...each, text });
     characters += text.length;
@@ -57,9 +61,13 @@ const player = new Player({ nextTurn, write, onFile, onAction }, clock, (error) 
 
 function sendStatus(): void {
   const { status, progress } = player;
-  if (status === undefined && progress !== undefined) scope.postMessage({ kind: 'starting', progress });
+  if (status === undefined && progress !== undefined) {
+    scope.postMessage({ kind: 'starting', progress });
+  }
   const text = JSON.stringify(status);
-  if (status === undefined || (text === lastSent && output.length === 0)) return;
+  if (status === undefined || (text === lastSent && output.length === 0)) {
+    return;
+  }
   scope.postMessage({ kind: 'status', status, output });
   output = [];
   characters = 0;
@@ -69,7 +77,9 @@ function sendStatus(): void {
 async function answer({ id, name, args }: Call): Promise<void> {
   try {
     const value: unknown = await Reflect.apply(player[name], player, args);
-    if (name !== 'get') sendStatus();
+    if (name !== 'get') {
+      sendStatus();
+    }
     scope.postMessage({ kind: 'result', id, value });
   } catch (error) {
     scope.postMessage({ kind: 'refusal', id, message: messageOf(error) });

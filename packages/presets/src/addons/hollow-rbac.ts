@@ -24,7 +24,9 @@ export async function ensureHollowRbac(
     ...(role.rules ?? []),
     { apiGroups: [''], resources: ['users'], resourceNames, verbs: ['impersonate'] },
   ];
-  if (await unlessNotFound(client.patch(resources.clusterroles, HOLLOW_USER, { rules }, { signal }))) return;
+  if (await unlessNotFound(client.patch(resources.clusterroles, HOLLOW_USER, { rules }, { signal }))) {
+    return;
+  }
   await client.create(resources.clusterroles, { ...role, rules }, { signal });
   await client.create(resources.clusterrolebindings, binding, { signal });
 }

@@ -32,16 +32,20 @@ export async function ensureMetricsApi(
   };
   const service: APIService = { apiVersion: 'apiregistration.k8s.io/v1', kind: 'APIService', metadata: { name }, spec };
   const existing = await unlessNotFound(client.get(resources.apiservices, name, { signal }));
-  if (existing === undefined) await client.create(resources.apiservices, service, { signal });
-  else if (existing.spec?.caBundle !== spec.caBundle || existing.spec.service?.port !== spec.service.port)
+  if (existing === undefined) {
+    await client.create(resources.apiservices, service, { signal });
+  } else if (existing.spec?.caBundle !== spec.caBundle || existing.spec.service?.port !== spec.service.port) {
     await client.patch(resources.apiservices, name, { spec }, { signal });
+  }
 }
 
 /** An endpoint cannot be a loopback address, so a daemon on loopback is reached through an ExternalName Service. */
 async function setServiceType(client: ApiClient, isLocal: boolean, signal: AbortSignal): Promise<void> {
   const scope = { namespace: NAMESPACE, signal };
   const existing = await client.get(resources.services, NAME, scope);
-  if ((existing.spec?.type === 'ExternalName') === isLocal) return;
+  if ((existing.spec?.type === 'ExternalName') === isLocal) {
+    return;
+  }
   const spec = isLocal
     ? { type: 'ExternalName', externalName: '127.0.0.1' }
     : { type: 'ClusterIP', externalName: null };

@@ -15,9 +15,13 @@ export async function ensureObjects(
 ): Promise<void> {
   const ensure = async (object: ApiObject): Promise<unknown> => {
     const resource = findResource(object);
-    if (!isNewCluster || object.kind === 'Service') return getOrCreate(client, resource, object, signal);
+    if (!isNewCluster || object.kind === 'Service') {
+      return getOrCreate(client, resource, object, signal);
+    }
     return client.create(resource, object, scopeOf(object, signal)).catch((error: unknown) => {
-      if (!isAlreadyExists(error)) throw error;
+      if (!isAlreadyExists(error)) {
+        throw error;
+      }
     });
   };
   await Promise.all(objects.map(ensure));
@@ -52,6 +56,8 @@ export async function deleteIfExists<T extends ApiObject>(
 export function findResource({ apiVersion, kind }: ApiObject): Resource<ApiObject> {
   const all: readonly Resource<ApiObject>[] = Object.values(resources);
   const found = all.find((each) => each.kind === kind && groupVersion(each) === apiVersion);
-  if (found === undefined) throw new Error(`An add-on has the unknown kind ${kind} of ${apiVersion}`);
+  if (found === undefined) {
+    throw new Error(`An add-on has the unknown kind ${kind} of ${apiVersion}`);
+  }
   return found;
 }

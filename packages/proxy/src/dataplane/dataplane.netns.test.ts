@@ -458,7 +458,9 @@ describe.each(DATAPLANES)('%s', (mode) => {
       // A change takes iptables as long as many connections do.
       const probing = (async () => {
         const all: string[] = [];
-        while (all.length < 1500 || changes <= 20) all.push(...(await world.probe('pod1', 'tcp', clusterIp, 80, 500)));
+        while (all.length < 1500 || changes <= 20) {
+          all.push(...(await world.probe('pod1', 'tcp', clusterIp, 80, 500)));
+        }
         return all;
       })();
       void probing.then(() => {
@@ -503,6 +505,8 @@ describe.each(DATAPLANES)('%s', (mode) => {
       expect(world.run('node', ...list.split(' '))).not.toMatch(/wherry|KUBE-S/i);
     }
     expect(world.run('node', 'ip', 'addr')).not.toMatch(/10[.:]96|kube-ipvs0/);
-    if (mode === 'ipvs') expect(world.run('node', 'ipvsadm', '--save', '--numeric')).toBe('');
+    if (mode === 'ipvs') {
+      expect(world.run('node', 'ipvsadm', '--save', '--numeric')).toBe('');
+    }
   });
 });

@@ -37,16 +37,22 @@ describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
 
   it('creates rules for the second IP family only once it has a Service', async () => {
     await world.call('resync', [first]);
-    if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy']);
+    if (mode === 'nftables') {
+      expect(tables()).toEqual(['table ip wherry-proxy']);
+    }
     await world.call('apply', ruleChanges([first], [first, second]));
     expect(await answers()).toEqual(['pod1', 'pod1']);
-    if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy', 'table ip6 wherry-proxy']);
+    if (mode === 'nftables') {
+      expect(tables()).toEqual(['table ip wherry-proxy', 'table ip6 wherry-proxy']);
+    }
   });
 
   it('removes an earlier run’s rules for an IP family that no longer has Services', async () => {
     await world.call('resync', [second]);
     await world.call('resync', [first]);
-    if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy']);
+    if (mode === 'nftables') {
+      expect(tables()).toEqual(['table ip wherry-proxy']);
+    }
     expect((await answers())[0]).toBe('pod1');
   });
 
@@ -56,6 +62,8 @@ describe.each(['nftables', 'iptables', 'userspace'] as const)('%s', (mode) => {
     expect((await answers())[0]).toBe('pod1');
     await world.call('apply', ruleChanges([first, second], [first]));
     expect((await answers())[0]).toBe('pod1');
-    if (mode === 'nftables') expect(tables()).toEqual(['table ip wherry-proxy']);
+    if (mode === 'nftables') {
+      expect(tables()).toEqual(['table ip wherry-proxy']);
+    }
   });
 });

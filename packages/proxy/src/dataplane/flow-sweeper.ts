@@ -44,9 +44,13 @@ export class FlowSweeper {
     const selector = ['-f', family.toLowerCase(), '-p', protocol];
     try {
       const { code, stdout, stderr } = await run(['conntrack', '-L', ...selector]);
-      if (code !== 0) throw new Error(`conntrack -L: ${stderr.trim()}`);
+      if (code !== 0) {
+        throw new Error(`conntrack -L: ${stderr.trim()}`);
+      }
       this.problem = undefined;
-      if (stdout === '') return;
+      if (stdout === '') {
+        return;
+      }
       // Removed rules go first, because another Service may have taken over their address.
       const rules = [...removed, ...this.#rules.values()].filter((rule) => rule.protocol === protocol);
       for (const flow of staleFlows(parseFlows(stdout), rules, localAddresses())) {
@@ -58,7 +62,9 @@ export class FlowSweeper {
     } catch (error) {
       // The rules are programmed, so they are not retried. Only clients that keep or reuse a source port are affected.
       const problem = messageOf(error);
-      if (problem !== this.problem) logger.warn({ err: error }, 'cannot list conntrack entries');
+      if (problem !== this.problem) {
+        logger.warn({ err: error }, 'cannot list conntrack entries');
+      }
       this.problem = problem;
     }
   }

@@ -57,7 +57,9 @@ export class KernelDataplane implements Dataplane {
     this.#rules.clear();
     this.#noteMissingFamilies(familiesOf([...rules.map(({ clusterIp }) => clusterIp), ...ranges.serviceCidrs]));
     const served = rules.filter(({ clusterIp }) => this.#serves(familyOf(clusterIp)));
-    for (const rule of served) this.#rules.set(rule.key, rule);
+    for (const rule of served) {
+      this.#rules.set(rule.key, rule);
+    }
     const used = familiesOf([...ranges.serviceCidrs, ...served.map(({ clusterIp }) => clusterIp)]);
     const families = [...used].filter((family) => this.#serves(family));
     await this.#kernel.resync(served, families);
@@ -68,8 +70,11 @@ export class KernelDataplane implements Dataplane {
     this.#noteMissingFamilies(familiesOf(all.map((change) => ruleOf(change).clusterIp)));
     const changes = all.filter((change) => this.#serves(familyOf(ruleOf(change).clusterIp)));
     for (const change of changes) {
-      if (change.kind === 'remove') this.#rules.delete(change.previous.key);
-      else this.#rules.set(change.rule.key, change.rule);
+      if (change.kind === 'remove') {
+        this.#rules.delete(change.previous.key);
+      } else {
+        this.#rules.set(change.rule.key, change.rule);
+      }
     }
     await this.#kernel.apply(changes);
     await this.#sweeper.after(changes.map(ruleOf), removedRules(changes));
@@ -106,7 +111,9 @@ export class KernelDataplane implements Dataplane {
 
   #noteMissingFamilies(wanted: Iterable<IpFamily>): void {
     for (const family of wanted) {
-      if (!this.#serves(family)) this.#missingFamilies.add(family);
+      if (!this.#serves(family)) {
+        this.#missingFamilies.add(family);
+      }
     }
   }
 }

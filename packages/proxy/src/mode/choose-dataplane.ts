@@ -27,7 +27,9 @@ export async function chooseDataplane(wanted: ProxyMode | 'auto', options: Datap
   const { dataplane, iptables, passedOver } = await probe(wanted, options);
   const fields = { mode: dataplane.mode, program: iptables, passedOver };
   logger[passedOver.length === 0 ? 'info' : 'warn'](fields, `using proxy mode ${dataplane.mode}`);
-  if (dataplane.mode === 'ipvs') logger.warn({ scheduler: options.ipvsScheduler }, IPVS_DEPRECATION);
+  if (dataplane.mode === 'ipvs') {
+    logger.warn({ scheduler: options.ipvsScheduler }, IPVS_DEPRECATION);
+  }
   for (const error of await removeRules(options, dataplane.mode, iptables)) {
     logger.warn({ err: error }, 'cannot remove the rules of another proxy mode');
   }
@@ -86,7 +88,9 @@ async function probe(wanted: ProxyMode | 'auto', options: DataplaneOptions): Pro
     }
     passedOver.push(found.reason);
   }
-  if (wanted === 'auto' || wanted === 'userspace') return { dataplane: new UserspaceDataplane(options), passedOver };
+  if (wanted === 'auto' || wanted === 'userspace') {
+    return { dataplane: new UserspaceDataplane(options), passedOver };
+  }
   throw new Error(`Cannot use --proxy-mode=${wanted}: ${passedOver.join()}. --proxy-mode=auto chooses one that works`);
 }
 
@@ -101,10 +105,16 @@ export async function removeRules(
 ): Promise<Error[]> {
   const removals: Promise<unknown>[] = [];
   // IPVS mode uses the nftables table too.
-  if (inUse !== 'nftables' && inUse !== 'ipvs') removals.push(removeNftablesRules(run));
-  if (inUse !== 'ipvs') removals.push(removeIpvsRules(run));
+  if (inUse !== 'nftables' && inUse !== 'ipvs') {
+    removals.push(removeNftablesRules(run));
+  }
+  if (inUse !== 'ipvs') {
+    removals.push(removeIpvsRules(run));
+  }
   removals.push(removeIptablesChains(run, layout.prefixes, iptables));
-  if (inUse !== 'userspace') removals.push(new LoopbackAddresses(run).removeAll());
+  if (inUse !== 'userspace') {
+    removals.push(new LoopbackAddresses(run).removeAll());
+  }
   const outcomes = await Promise.allSettled(removals);
   return outcomes.flatMap((outcome) => (outcome.status === 'rejected' ? [outcome.reason] : []));
 }

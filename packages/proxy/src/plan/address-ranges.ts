@@ -10,7 +10,9 @@ interface Range {
 export function blockElements(cidr: string, except: readonly string[] = []): readonly string[] {
   const family = familyOf(cidr);
   const block = rangeOf(cidr);
-  if (block === undefined) return [];
+  if (block === undefined) {
+    return [];
+  }
   const holes = except
     .filter((hole) => familyOf(hole) === family)
     .map(rangeOf)
@@ -25,15 +27,21 @@ export function blockElements(cidr: string, except: readonly string[] = []): rea
  * @param address in canonical form
  */
 export function blockContains(address: string, cidr: string, except: readonly string[] = []): boolean {
-  if (familyOf(address) !== familyOf(cidr)) return false;
+  if (familyOf(address) !== familyOf(cidr)) {
+    return false;
+  }
   const range = rangeOf(cidr);
   const value = parseIpNumber(address)?.value;
-  if (range === undefined || value === undefined || value < range.first || range.last < value) return false;
+  if (range === undefined || value === undefined || value < range.first || range.last < value) {
+    return false;
+  }
   return !except.some((hole) => blockContains(address, hole));
 }
 
 function without(range: Range, hole: Range): readonly Range[] {
-  if (hole.last < range.first || range.last < hole.first) return [range];
+  if (hole.last < range.first || range.last < hole.first) {
+    return [range];
+  }
   const left = { first: range.first, last: hole.first - 1n };
   const right = { first: hole.last + 1n, last: range.last };
   return [left, right].filter(({ first, last }) => first <= last);

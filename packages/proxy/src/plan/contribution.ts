@@ -61,9 +61,17 @@ export function contributionOf(
   };
   const builder = new Builder(rule, options, slots);
   builder.clusterIp();
-  for (const ip of externalAddresses(rule)) builder.externalIp(ip);
-  if (rule.sourceRanges.length > 0) for (const ip of rule.loadBalancerIps) builder.firewall(ip);
-  if (rule.nodePort !== 0) builder.nodePort();
+  for (const ip of externalAddresses(rule)) {
+    builder.externalIp(ip);
+  }
+  if (rule.sourceRanges.length > 0) {
+    for (const ip of rule.loadBalancerIps) {
+      builder.firewall(ip);
+    }
+  }
+  if (rule.nodePort !== 0) {
+    builder.nodePort();
+  }
   const { elements, chains, keptChains, sets } = builder;
   return { elements, chains, keptChains, sets, slots };
 }
@@ -94,16 +102,23 @@ class Builder {
     for (const { ip } of [...slots.internal, ...slots.external, ...slots.shortcut]) {
       this.#element('hairpins', `${ip} . ${ip}`, '');
     }
-    if (options.ipvs === undefined) return;
-    for (const ip of boundAddresses(rule, options.ipvs.nodeAddresses)) this.#element('ipvs-ips', ip, '');
+    if (options.ipvs === undefined) {
+      return;
+    }
+    for (const ip of boundAddresses(rule, options.ipvs.nodeAddresses)) {
+      this.#element('ipvs-ips', ip, '');
+    }
   }
 
   clusterIp(): void {
     const rule = this.#rule;
     const frontend = this.#serviceFrontend(rule.clusterIp);
     this.#element('cluster-ips', rule.clusterIp, '');
-    if (rule.internal.kind !== 'forward') this.#refuse(frontend, rule.internal);
-    else this.#element('services', frontend.key, `goto ${this.#frontendChain('service', frontend, [], 'internal', 0)}`);
+    if (rule.internal.kind !== 'forward') {
+      this.#refuse(frontend, rule.internal);
+    } else {
+      this.#element('services', frontend.key, `goto ${this.#frontendChain('service', frontend, [], 'internal', 0)}`);
+    }
   }
 
   /** Under externalTrafficPolicy Cluster all traffic is masqueraded; under Local only traffic from this node. */
@@ -132,9 +147,13 @@ class Builder {
   #externalFrontend(frontend: Frontend): void {
     const { external, shortcut, keepsClientAddress } = this.#rule;
     const { kind, key } = frontend;
-    if (external.kind !== 'forward') this.#refuse(frontend, external);
+    if (external.kind !== 'forward') {
+      this.#refuse(frontend, external);
+    }
     if (keepsClientAddress) {
-      if (shortcut.kind !== 'forward') return;
+      if (shortcut.kind !== 'forward') {
+        return;
+      }
       const bypass = this.#frontendChain(`${kind}-shortcut`, frontend, [], 'shortcut', SHORTCUT_SLOT_FIRST);
       this.#element(`${kind}-shortcuts`, key, `goto ${bypass}`);
       const chain = this.#frontendChain(`${kind}-local`, frontend, shortcutRules(kind, this.#options), 'external', 0);
@@ -159,18 +178,25 @@ class Builder {
     const { affinitySeconds, protocol } = this.#rule;
     const isLeftToIpvs = this.#options.ipvs !== undefined && slots !== 'shortcut';
     const endpoints = isLeftToIpvs ? [] : this.#slots[slots];
-    if (affinitySeconds > 0 && !isLeftToIpvs) return this.#affinityChain(name, before, endpoints);
+    if (affinitySeconds > 0 && !isLeftToIpvs) {
+      return this.#affinityChain(name, before, endpoints);
+    }
     endpoints.forEach(({ ip, port }, index) => {
       this.#element(endpointMap(frontend.kind, protocol), `${frontend.slotKey} . ${first + index}`, `${ip} . ${port}`);
     });
     const rules = [...before];
-    if (endpoints.length > 0)
+    if (endpoints.length > 0) {
       rules.push(...slotLookup(this.#options, frontend.kind, protocol, endpoints.length, first));
+    }
     // A packet that read its verdict just before a commit and its slot just after may find the last slot deleted.
-    if (endpoints.length > 1) rules.push(...slotLookup(this.#options, frontend.kind, protocol, 1, first));
+    if (endpoints.length > 1) {
+      rules.push(...slotLookup(this.#options, frontend.kind, protocol, 1, first));
+    }
     const chain = `${name}-${protocol}-${endpoints.length}`;
     this.chains.set(chain, rules);
-    if (endpoints.length <= KEPT_ENDPOINTS_MAX) this.keptChains.add(chain);
+    if (endpoints.length <= KEPT_ENDPOINTS_MAX) {
+      this.keptChains.add(chain);
+    }
     return chain;
   }
 

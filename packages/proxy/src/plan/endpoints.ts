@@ -40,17 +40,23 @@ export function endpointsOfPort(
 ): readonly Candidate[] {
   const found = new Map<string, Candidate>();
   for (const slice of slices) {
-    if (slice.addressType !== family) continue;
+    if (slice.addressType !== family) {
+      continue;
+    }
     const port = slice.ports?.find(
       (entry) =>
         (entry.name ?? '') === (servicePort.name ?? '') &&
         (entry.protocol ?? 'TCP') === (servicePort.protocol ?? 'TCP') &&
         entry.port !== undefined,
     )?.port;
-    if (port === undefined) continue;
+    if (port === undefined) {
+      continue;
+    }
     for (const endpoint of slice.endpoints ?? []) {
       const ip = addressOf(family, endpoint.addresses[0] ?? '');
-      if (ip === undefined) continue;
+      if (ip === undefined) {
+        continue;
+      }
       const ready = endpoint.conditions?.ready ?? true;
       const candidate: Candidate = {
         ip,
@@ -65,7 +71,9 @@ export function endpointsOfPort(
       // An endpoint that moves between slices is briefly in both. The ready copy wins.
       const key = `${ip}:${port}`;
       const known = found.get(key);
-      if (known === undefined || (!known.ready && candidate.ready)) found.set(key, candidate);
+      if (known === undefined || (!known.ready && candidate.ready)) {
+        found.set(key, candidate);
+      }
     }
   }
   return [...found.values()].sort((a, b) => compareAddresses(a, b));
@@ -90,11 +98,15 @@ export function categorizeEndpoints(candidates: readonly Candidate[], node: Node
 function applyHints(candidates: readonly Candidate[], { nodeName, zone }: NodeView): readonly Candidate[] {
   const ready = candidates.filter((entry) => entry.ready);
   const hintedFor = (here: string | undefined, hints: (entry: Candidate) => readonly string[] | undefined) => {
-    if (here === undefined || ready.some((entry) => hints(entry) === undefined)) return [];
+    if (here === undefined || ready.some((entry) => hints(entry) === undefined)) {
+      return [];
+    }
     return ready.filter((entry) => hints(entry)?.includes(here));
   };
   for (const chosen of [hintedFor(nodeName, (entry) => entry.forNodes), hintedFor(zone, (entry) => entry.forZones)]) {
-    if (chosen.length > 0) return chosen;
+    if (chosen.length > 0) {
+      return chosen;
+    }
   }
   return candidates;
 }
@@ -125,14 +137,20 @@ export function placeEndpoints(previous: readonly Endpoint[], wanted: readonly E
   const unplaced = new Map(wanted.map((endpoint) => [endpointKey(endpoint), endpoint]));
   const slots: (Endpoint | undefined)[] = wanted.map((_, index) => {
     const kept = previous[index];
-    if (kept === undefined || !unplaced.delete(endpointKey(kept))) return undefined;
+    if (kept === undefined || !unplaced.delete(endpointKey(kept))) {
+      return undefined;
+    }
     return kept;
   });
   const rest = unplaced.values();
   return slots.map((slot) => {
-    if (slot !== undefined) return slot;
+    if (slot !== undefined) {
+      return slot;
+    }
     const next = rest.next().value;
-    if (next === undefined) throw new Error(`Cannot place ${wanted.length} endpoints: an address is listed twice`);
+    if (next === undefined) {
+      throw new Error(`Cannot place ${wanted.length} endpoints: an address is listed twice`);
+    }
     return next;
   });
 }

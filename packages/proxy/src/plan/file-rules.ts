@@ -7,7 +7,9 @@ const SYNC_PERIOD_MS = 30_000;
 const minSyncPeriodsMs: Readonly<Record<string, number>> = { iptables: 1_000, nftables: 1_000, ipvs: 0 };
 
 function isBindAddress(text: string): boolean {
-  if (parseIp(text) !== undefined) return true;
+  if (parseIp(text) !== undefined) {
+    return true;
+  }
   const address = parseHostPort(text, 0);
   return address !== undefined && address.port > 0 && parseIp(address.host) !== undefined;
 }

@@ -19,7 +19,9 @@ export function parseFlows(text: string): readonly Flow[] {
     const match = /^(?:udp|tcp)\s.*? src=\S+ dst=(\S+) sport=\d+ dport=(\d+) .*?src=(\S+) dst=\S+ sport=(\d+) /.exec(
       line,
     );
-    if (match === null) continue;
+    if (match === null) {
+      continue;
+    }
     const [, address = '', port = '', ip = '', answerPort = ''] = match;
     const answeredBy = { ip, port: Number(answerPort) };
     flows.set(`${address} ${port} ${endpointKey(answeredBy)}`, { address, port: Number(port), answeredBy });
@@ -44,10 +46,16 @@ export function staleFlows(
     const inside = validEndpoints(rule, ['internal']);
     const outside = validEndpoints(rule, rule.keepsClientAddress ? ['external', 'shortcut'] : ['external']);
     frontends.set(`${rule.clusterIp} ${rule.port}`, inside);
-    for (const ip of externalAddresses(rule)) frontends.set(`${ip} ${rule.port}`, outside);
-    if (rule.nodePort === 0) continue;
+    for (const ip of externalAddresses(rule)) {
+      frontends.set(`${ip} ${rule.port}`, outside);
+    }
+    if (rule.nodePort === 0) {
+      continue;
+    }
     for (const ip of localAddresses) {
-      if (familyOf(ip) === familyOf(rule.clusterIp)) frontends.set(`${ip} ${rule.nodePort}`, outside);
+      if (familyOf(ip) === familyOf(rule.clusterIp)) {
+        frontends.set(`${ip} ${rule.nodePort}`, outside);
+      }
     }
   }
   return flows.filter((flow) => {

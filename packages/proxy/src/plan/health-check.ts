@@ -20,9 +20,13 @@ export function planHealthCheck(
   slices: readonly EndpointSlice[],
   nodeName: string,
 ): HealthCheck | undefined {
-  if (service === undefined) return undefined;
+  if (service === undefined) {
+    return undefined;
+  }
   const { type, externalTrafficPolicy, healthCheckNodePort = 0, ports = [] } = service.spec ?? {};
-  if (type !== 'LoadBalancer' || externalTrafficPolicy !== 'Local' || healthCheckNodePort === 0) return undefined;
+  if (type !== 'LoadBalancer' || externalTrafficPolicy !== 'Local' || healthCheckNodePort === 0) {
+    return undefined;
+  }
   const countReady = (family: IpFamily): number => {
     const endpoints = ports.flatMap((port) => endpointsOfPort(slices, port, nodeName, family));
     return new Set(endpoints.filter(({ local, ready }) => local && ready).map(({ ip }) => ip)).size;

@@ -86,7 +86,9 @@ function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions): Servi
   if (internal.kind === 'forward') {
     const fromElsewhere = clusterCidrs.map((cidr) => `! -s ${cidr} ${MARK}`);
     services.push(`${at(clusterIp)} ${jumpTo('C', [...fromElsewhere, ...balance(internal)])}`);
-  } else refusedServices.push(`${at(clusterIp)} ${refusal(internal)}`);
+  } else {
+    refusedServices.push(`${at(clusterIp)} ${refusal(internal)}`);
+  }
 
   const externalIps = externalAddresses(rule);
   let enter: string | undefined;
@@ -101,16 +103,26 @@ function serviceChains(rule: ServiceRule, { clusterCidrs }: TableOptions): Servi
     enter = jumpTo('X', [...before, ...balance(external)]);
   }
   const admit = (match: string, translated: string[], refused: string[]): void => {
-    if (enter !== undefined) translated.push(`${match} ${enter}`);
-    if (external.kind !== 'forward') refused.push(`${match} ${refusal(external)}`);
+    if (enter !== undefined) {
+      translated.push(`${match} ${enter}`);
+    }
+    if (external.kind !== 'forward') {
+      refused.push(`${match} ${refusal(external)}`);
+    }
   };
   for (const ip of externalIps) {
     if (sourceRanges.length > 0 && rule.loadBalancerIps.includes(ip)) {
-      for (const range of sourceRanges) admit(`-s ${range} ${at(ip)}`, services, refusedServices);
+      for (const range of sourceRanges) {
+        admit(`-s ${range} ${at(ip)}`, services, refusedServices);
+      }
       refusedServices.push(`${at(ip)} -j DROP`);
-    } else admit(at(ip), services, refusedServices);
+    } else {
+      admit(at(ip), services, refusedServices);
+    }
   }
-  if (nodePort !== 0) admit(`-p ${protocol} --dport ${nodePort}`, nodePorts, refusedNodePorts);
+  if (nodePort !== 0) {
+    admit(`-p ${protocol} --dport ${nodePort}`, nodePorts, refusedNodePorts);
+  }
   return { clusterIp, chains, services, nodePorts, refusedServices, refusedNodePorts };
 }
 

@@ -57,18 +57,28 @@ export function virtualServers(
     const { protocol, affinitySeconds, serving = [] } = rule;
     const add = (ip: string, port: number, target: Target): void => {
       const weights = new Map(serving.map((endpoint) => [endpointKey(endpoint), 0]));
-      for (const endpoint of endpointsOf(target)) weights.set(endpointKey(endpoint), 1);
+      for (const endpoint of endpointsOf(target)) {
+        weights.set(endpointKey(endpoint), 1);
+      }
       const name = `--${protocol}-service ${formatHostPort(ip, port)}`;
-      if (!servers.has(name)) servers.set(name, { scheduler, affinitySeconds, weights });
+      if (!servers.has(name)) {
+        servers.set(name, { scheduler, affinitySeconds, weights });
+      }
     };
     add(rule.clusterIp, rule.port, rule.internal);
-    for (const ip of externalAddresses(rule)) add(ip, rule.port, rule.external);
-    if (rule.nodePort === 0) continue;
+    for (const ip of externalAddresses(rule)) {
+      add(ip, rule.port, rule.external);
+    }
+    if (rule.nodePort === 0) {
+      continue;
+    }
     const family = familyOf(rule.clusterIp);
     const chosen = cidrsOf(family, nodePortCidrs);
     for (const ip of nodeAddresses) {
       const isChosen = chosen.length === 0 || chosen.some((cidr) => isInCidr(ip, cidr));
-      if (familyOf(ip) === family && isChosen) add(ip, rule.nodePort, rule.external);
+      if (familyOf(ip) === family && isChosen) {
+        add(ip, rule.nodePort, rule.external);
+      }
     }
   }
   return servers;
@@ -86,7 +96,9 @@ export function parseIpvs(text: string): IpvsTable<PresentServer> {
       continue;
     }
     endpoints = new Map();
-    if (!['TCP', 'UDP', 'SCTP'].includes(kind)) continue;
+    if (!['TCP', 'UDP', 'SCTP'].includes(kind)) {
+      continue;
+    }
     const affinitySeconds = Number(/ persistent (\d+)/.exec(line)?.[1] ?? 0);
     const [scheduler = '', flags] = rest;
     const server = { scheduler, affinitySeconds, isOwn: flags === `(${ownFlag(scheduler)})`, endpoints };
@@ -98,7 +110,9 @@ export function parseIpvs(text: string): IpvsTable<PresentServer> {
 /** The options of ipvsadm for a virtual server. */
 export function serverOptions({ scheduler, affinitySeconds }: Settings): readonly string[] {
   const options = ['-s', scheduler, '-b', ownFlag(scheduler)];
-  if (affinitySeconds > 0) options.push('-p', String(affinitySeconds));
+  if (affinitySeconds > 0) {
+    options.push('-p', String(affinitySeconds));
+  }
   return options;
 }
 
@@ -115,27 +129,41 @@ export function ipvsChanges(
   const removals: string[] = [];
   const drained: string[] = [];
   for (const [name, { isOwn }] of present) {
-    if (isOwn && !wanted.has(name)) removals.push(`-D ${name}`);
+    if (isOwn && !wanted.has(name)) {
+      removals.push(`-D ${name}`);
+    }
   }
   for (const [name, server] of wanted) {
     const old = present.get(name);
     const options = serverOptions(server).join(' ');
-    if (old === undefined) additions.push(`-A ${name} ${options}`);
-    else if (!old.isOwn || !hasSameSettings(old, server)) additions.push(`-E ${name} ${options}`);
+    if (old === undefined) {
+      additions.push(`-A ${name} ${options}`);
+    } else if (!old.isOwn || !hasSameSettings(old, server)) {
+      additions.push(`-E ${name} ${options}`);
+    }
 
     for (const [endpoint, weight] of server.weights) {
       const before = old?.endpoints.get(endpoint)?.weight;
-      if (before === weight) continue;
+      if (before === weight) {
+        continue;
+      }
       const command = `${before === undefined ? '-a' : '-e'} ${name} -r ${endpoint} -m -w ${weight}`;
-      if (weight === 0) removals.push(command);
-      else additions.push(command);
+      if (weight === 0) {
+        removals.push(command);
+      } else {
+        additions.push(command);
+      }
     }
 
     for (const [endpoint, { weight, connections }] of old?.endpoints ?? []) {
-      if (server.weights.has(endpoint)) continue;
+      if (server.weights.has(endpoint)) {
+        continue;
+      }
       const mustStay = connections !== 0 && name.startsWith('--tcp');
       if (mustStay) {
-        if (weight > 0) removals.push(`-e ${name} -r ${endpoint} -m -w 0`);
+        if (weight > 0) {
+          removals.push(`-e ${name} -r ${endpoint} -m -w 0`);
+        }
       } else if (weight === 0) {
         drained.push(`-d ${name} -r ${endpoint}`);
       } else {

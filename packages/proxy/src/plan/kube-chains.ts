@@ -79,26 +79,40 @@ function portRules(rule: ServiceRule, { family, clusterCidrs }: TableOptions): P
     const fromElsewhere = clusterCidrs.map((cidr) => `${match} ! -s ${cidr} -j ${MARK_MASQ}`);
     chains.set(chain, [...fromElsewhere, ...(chains.get(chain) ?? [])]);
     nat[SERVICES].push(`${match} -j ${chain}`);
-  } else filter[SERVICES].push(refusal(internal, at(clusterIp)));
+  } else {
+    filter[SERVICES].push(refusal(internal, at(clusterIp)));
+  }
 
   const atNodePort = `-p ${protocol} --dport ${nodePort}`;
   const frontends = externalAddresses(rule).map(at);
-  if (nodePort !== 0) frontends.push(`-m addrtype --dst-type LOCAL ${atNodePort}`);
-  if (external.kind !== 'forward') filter[EXTERNAL_SERVICES] = frontends.map((match) => refusal(external, match));
-  if (frontends.length === 0 || rule.shortcut.kind !== 'forward') return { chains, nat, filter };
+  if (nodePort !== 0) {
+    frontends.push(`-m addrtype --dst-type LOCAL ${atNodePort}`);
+  }
+  if (external.kind !== 'forward') {
+    filter[EXTERNAL_SERVICES] = frontends.map((match) => refusal(external, match));
+  }
+  if (frontends.length === 0 || rule.shortcut.kind !== 'forward') {
+    return { chains, nat, filter };
+  }
 
   const entry = addExternal(rule, clusterCidrs, chains);
-  for (const ip of rule.externalIps) nat[SERVICES].push(`${comment(`${name} external IP`)} ${at(ip)} -j ${entry}`);
+  for (const ip of rule.externalIps) {
+    nat[SERVICES].push(`${comment(`${name} external IP`)} ${at(ip)} -j ${entry}`);
+  }
   for (const ip of rule.loadBalancerIps) {
     const about = comment(`${name} loadbalancer IP`);
     const firewall = sourceRanges.length === 0 ? undefined : chainName('FW', rule);
     nat[SERVICES].push(`${about} ${at(ip)} -j ${firewall ?? entry}`);
-    if (firewall === undefined) continue;
+    if (firewall === undefined) {
+      continue;
+    }
     const allowed = sourceRanges.map((range) => `${about} -s ${range} -j ${entry}`);
     chains.set(firewall, allowed);
     filter[PROXY_FIREWALL].push(`${comment(`${name} traffic not accepted by ${firewall}`)} ${at(ip)} -j DROP`);
   }
-  if (nodePort !== 0) nat[NODE_PORTS].push(`${comment(name)} ${atNodePort} -j ${entry}`);
+  if (nodePort !== 0) {
+    nat[NODE_PORTS].push(`${comment(name)} ${atNodePort} -j ${entry}`);
+  }
   return { chains, nat, filter };
 }
 
@@ -126,7 +140,9 @@ function addBalancing(kind: 'SVC' | 'SVL', rule: ServiceRule, target: Target, ch
   const { protocol, affinitySeconds } = rule;
   const name = portName(rule);
   const chain = chainName(kind, rule);
-  if (chains.has(chain)) return chain;
+  if (chains.has(chain)) {
+    return chain;
+  }
   const endpoints = endpointsOf(target);
   const remembered: string[] = [];
   const chosen: string[] = [];
@@ -139,7 +155,9 @@ function addBalancing(kind: 'SVC' | 'SVL', rule: ServiceRule, target: Target, ch
       `${comment(name)}${remember} -p ${protocol} -m ${protocol} -j DNAT --to-destination ${address}`,
     ]);
     const about = comment(`${name} -> ${address}`);
-    if (affinitySeconds > 0) remembered.push(`${about} ${isRemembered(own, affinitySeconds)} -j ${own}`);
+    if (affinitySeconds > 0) {
+      remembered.push(`${about} ${isRemembered(own, affinitySeconds)} -j ${own}`);
+    }
     chosen.push(`${about} ${chanceAmong(endpoints.length - index)}-j ${own}`);
   }
   chains.set(chain, [...remembered, ...chosen]);
@@ -205,6 +223,8 @@ function toNodePorts({ family, nodePortCidrs }: TableOptions, servesLocalhost: b
   const about = comment('kubernetes service nodeports; NOTE: this must be the last rule in this chain');
   const places = nodePortCidrs.length === 0 ? [''] : nodePortCidrs.map((cidr) => `-d ${cidr} `);
   const jumps = places.map((place) => `${place}${about} -m addrtype --dst-type LOCAL -j ${NODE_PORTS}`);
-  if (family === 'IPv6') return ['-d ::1 -j RETURN', ...jumps];
+  if (family === 'IPv6') {
+    return ['-d ::1 -j RETURN', ...jumps];
+  }
   return servesLocalhost ? jumps : ['-d 127.0.0.0/8 -j RETURN', ...jumps];
 }

@@ -42,26 +42,43 @@ export class RuleTable {
     const previous = this.#owners.get(owner);
     // Claim before releasing, so that an entry in both contributions is never deleted.
     const elements = new Map((next?.elements ?? []).map((element) => [elementId(element), element]));
-    for (const [id, element] of elements) this.#elements.claim(id, owner, element);
+    for (const [id, element] of elements) {
+      this.#elements.claim(id, owner, element);
+    }
     for (const [name, rules] of next?.chains ?? []) {
       this.#chains.claim(name, owner, rules);
-      if (next?.keptChains.has(name) === true) this.#chains.claim(name, KEPT, rules);
+      if (next?.keptChains.has(name) === true) {
+        this.#chains.claim(name, KEPT, rules);
+      }
     }
-    for (const [name, declaration] of next?.sets ?? []) this.#sets.claim(name, owner, declaration);
+    for (const [name, declaration] of next?.sets ?? []) {
+      this.#sets.claim(name, owner, declaration);
+    }
     for (const element of previous?.elements ?? []) {
       const id = elementId(element);
-      if (elements.has(id)) continue;
-      if (element.set === 'hairpins') this.#keepHairpin(id, element);
+      if (elements.has(id)) {
+        continue;
+      }
+      if (element.set === 'hairpins') {
+        this.#keepHairpin(id, element);
+      }
       this.#elements.release(id, owner);
     }
     for (const name of previous?.chains.keys() ?? []) {
-      if (next?.chains.has(name) !== true) this.#chains.release(name, owner);
+      if (next?.chains.has(name) !== true) {
+        this.#chains.release(name, owner);
+      }
     }
     for (const name of previous?.sets.keys() ?? []) {
-      if (next?.sets.has(name) !== true) this.#sets.release(name, owner);
+      if (next?.sets.has(name) !== true) {
+        this.#sets.release(name, owner);
+      }
     }
-    if (next === undefined) this.#owners.delete(owner);
-    else this.#owners.set(owner, next);
+    if (next === undefined) {
+      this.#owners.delete(owner);
+    } else {
+      this.#owners.set(owner, next);
+    }
   }
 
   /**
@@ -77,7 +94,9 @@ export class RuleTable {
 
   #releaseOldHairpins(): void {
     for (const [id, leftMs] of this.#leftHairpins) {
-      if (this.#clock.monotonicMs() - leftMs < HAIRPIN_STAYS_MS) return;
+      if (this.#clock.monotonicMs() - leftMs < HAIRPIN_STAYS_MS) {
+        return;
+      }
       this.#elements.release(id, KEPT);
       this.#leftHairpins.delete(id);
     }
@@ -89,7 +108,9 @@ export class RuleTable {
    */
   take(): readonly string[] {
     this.#releaseOldHairpins();
-    if (this.#isNew) return this.#takeEverything();
+    if (this.#isNew) {
+      return this.#takeEverything();
+    }
     const t = tableName(this.options.family);
     const chains = this.#chains.take();
     const sets = this.#sets.take();
@@ -186,25 +207,36 @@ class Claims<T> {
 
   claim(id: string, owner: string, value: T): void {
     const owners = this.#claims.get(id);
-    if (owners?.has(owner) === true && this.#identity(owners.get(owner) as T) === this.#identity(value)) return;
+    if (owners?.has(owner) === true && this.#identity(owners.get(owner) as T) === this.#identity(value)) {
+      return;
+    }
     this.#touch(id);
-    if (owners === undefined) this.#claims.set(id, new Map([[owner, value]]));
-    else owners.set(owner, value);
+    if (owners === undefined) {
+      this.#claims.set(id, new Map([[owner, value]]));
+    } else {
+      owners.set(owner, value);
+    }
   }
 
   release(id: string, owner: string): void {
     this.#touch(id);
     const owners = this.#claims.get(id);
     owners?.delete(owner);
-    if (owners?.size === 0) this.#claims.delete(id);
+    if (owners?.size === 0) {
+      this.#claims.delete(id);
+    }
   }
 
   take(): readonly ClaimChange<T>[] {
     const changes: ClaimChange<T>[] = [];
     for (const [id, before] of this.#touched) {
       const after = this.#value(id);
-      if (before !== undefined && after !== undefined && this.#identity(before) === this.#identity(after)) continue;
-      if (before !== undefined || after !== undefined) changes.push({ id, before, after });
+      if (before !== undefined && after !== undefined && this.#identity(before) === this.#identity(after)) {
+        continue;
+      }
+      if (before !== undefined || after !== undefined) {
+        changes.push({ id, before, after });
+      }
     }
     this.#touched.clear();
     return changes;
@@ -213,7 +245,9 @@ class Claims<T> {
   *entries(): Generator<readonly [string, T]> {
     for (const id of this.#claims.keys()) {
       const value = this.#value(id);
-      if (value !== undefined) yield [id, value];
+      if (value !== undefined) {
+        yield [id, value];
+      }
     }
   }
 
@@ -222,14 +256,22 @@ class Claims<T> {
   }
 
   #touch(id: string): void {
-    if (!this.#touched.has(id)) this.#touched.set(id, this.#value(id));
+    if (!this.#touched.has(id)) {
+      this.#touched.set(id, this.#value(id));
+    }
   }
 
   #value(id: string): T | undefined {
     const owners = this.#claims.get(id);
-    if (owners === undefined) return undefined;
+    if (owners === undefined) {
+      return undefined;
+    }
     let first: string | undefined;
-    for (const owner of owners.keys()) if (first === undefined || owner < first) first = owner;
+    for (const owner of owners.keys()) {
+      if (first === undefined || owner < first) {
+        first = owner;
+      }
+    }
     return first === undefined ? undefined : owners.get(first);
   }
 }

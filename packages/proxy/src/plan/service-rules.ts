@@ -63,18 +63,26 @@ export function planService(
   slices: readonly EndpointSlice[],
   node: NodeView,
 ): readonly ServiceRule[] {
-  if (service === undefined) return [];
+  if (service === undefined) {
+    return [];
+  }
   const addresses = clusterIps(service);
   return IP_FAMILIES.flatMap((family) => {
     const [clusterIp] = addressesOf(family, addresses);
-    if (clusterIp === undefined) return [];
+    if (clusterIp === undefined) {
+      return [];
+    }
     return (service.spec?.ports ?? []).map((port) => ruleOfPort(service, family, clusterIp, port, slices, node));
   });
 }
 
 function clusterIps({ spec, metadata }: Service): readonly string[] {
-  if (spec === undefined || spec.type === 'ExternalName') return [];
-  if (FOREIGN_LABELS.some((label) => metadata?.labels?.[label] !== undefined)) return [];
+  if (spec === undefined || spec.type === 'ExternalName') {
+    return [];
+  }
+  if (FOREIGN_LABELS.some((label) => metadata?.labels?.[label] !== undefined)) {
+    return [];
+  }
   return spec.clusterIPs ?? (spec.clusterIP === undefined ? [] : [spec.clusterIP]);
 }
 
@@ -91,8 +99,12 @@ function ruleOfPort(
   const candidates = endpointsOfPort(slices, port, node.nodeName, family);
   const { cluster, local } = categorizeEndpoints(candidates, node);
   const target = (localOnly: boolean): Target => {
-    if (cluster.length === 0) return { kind: 'reject' };
-    if (!localOnly) return { kind: 'forward', endpoints: cluster };
+    if (cluster.length === 0) {
+      return { kind: 'reject' };
+    }
+    if (!localOnly) {
+      return { kind: 'forward', endpoints: cluster };
+    }
     return local.length === 0 ? { kind: 'drop' } : { kind: 'forward', endpoints: local };
   };
   const keepsClientAddress = spec.externalTrafficPolicy === 'Local';
@@ -118,7 +130,9 @@ function ruleOfPort(
 
 /** A load balancer with ipMode Proxy terminates connections itself, so traffic to its address is not intercepted. */
 function loadBalancerIps(service: Service, family: IpFamily): readonly string[] {
-  if (service.spec?.type !== 'LoadBalancer') return [];
+  if (service.spec?.type !== 'LoadBalancer') {
+    return [];
+  }
   const ingress = service.status?.loadBalancer?.ingress ?? [];
   return addressesOf(
     family,
@@ -130,14 +144,18 @@ const SOURCE_RANGES_ANNOTATION = 'service.beta.kubernetes.io/load-balancer-sourc
 
 /** If only ranges of the other family are given, no source of this family is allowed, unless they include a /0. */
 function sourceRanges(service: Service, family: IpFamily): readonly string[] {
-  if (service.spec?.type !== 'LoadBalancer') return [];
+  if (service.spec?.type !== 'LoadBalancer') {
+    return [];
+  }
   const annotation = service.metadata?.annotations?.[SOURCE_RANGES_ANNOTATION]?.trim() ?? '';
   const { loadBalancerSourceRanges: named = [] } = service.spec;
   const given = named.length > 0 || annotation === '' ? named : annotation.split(',');
   const ranges = given.map((range) => range.trim());
   const usable = cidrsOf(family, ranges);
   const decisive = usable.length > 0 ? usable : IP_FAMILIES.flatMap((other) => cidrsOf(other, ranges));
-  if (decisive.some((range) => range.endsWith('/0'))) return [];
+  if (decisive.some((range) => range.endsWith('/0'))) {
+    return [];
+  }
   return ranges.length > 0 && usable.length === 0 ? [NO_SOURCE[family]] : [...new Set(usable)].sort();
 }
 
@@ -145,7 +163,9 @@ function sourceRanges(service: Service, family: IpFamily): readonly string[] {
 const NO_SOURCE = { IPv4: '255.255.255.255/32', IPv6: 'ff00::/128' } as const;
 
 function affinitySeconds(service: Service): number {
-  if (service.spec?.sessionAffinity !== 'ClientIP') return 0;
+  if (service.spec?.sessionAffinity !== 'ClientIP') {
+    return 0;
+  }
   return service.spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? AFFINITY_SECONDS_DEFAULT;
 }
 

@@ -36,14 +36,20 @@ export async function startEnforcement(
 ): Promise<Enforcement> {
   const { clock, logger } = options;
   // The tables are left alone, since they may be those of a proxy with --services=false.
-  if (!isWanted && !isAwaited) return { status: { enforced: false, reason: NOT_WANTED }, problem: () => undefined };
+  if (!isWanted && !isAwaited) {
+    return { status: { enforced: false, reason: NOT_WANTED }, problem: () => undefined };
+  }
   const session = new NftSession({ prefix: [], run, clock, logger });
   scope.onClose(() => session.close());
   const tables = new KernelTables(Object.values(POLICY_TABLES), run, session);
   const refusal = await nftRefusal(run, replaceTable(`${POLICY_TABLES.IPv4}-probe`, SAMPLE_TABLE));
   let reason = refusal?.reason;
-  if (mode === 'userspace') reason = "in userspace mode endpoints see the node's address instead of the client's";
-  if (!isWanted) reason = NOT_WANTED;
+  if (mode === 'userspace') {
+    reason = "in userspace mode endpoints see the node's address instead of the client's";
+  }
+  if (!isWanted) {
+    reason = NOT_WANTED;
+  }
   if (reason === undefined) {
     const policies = new NetworkPolicies({ ...options, tables, hasIpvs: mode === 'ipvs' });
     policies.run(scope);
@@ -58,6 +64,8 @@ export async function startEnforcement(
   );
   // Removes an earlier run's rules and creates the empty table that the kubelet waits for. Without nft it does not
   // wait.
-  if (refusal === undefined) await tables.apply(NO_POLICIES);
+  if (refusal === undefined) {
+    await tables.apply(NO_POLICIES);
+  }
   return { status: { enforced: false, reason }, problem: () => undefined };
 }

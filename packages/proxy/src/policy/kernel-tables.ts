@@ -33,8 +33,11 @@ export class KernelTables {
       .map((name) => stepTo(name, before?.get(name), wanted.get(name) ?? NO_TABLE));
     const commands = steps.flatMap((step) => step.commands);
     // Whole tables go through `nft -f`, so that a node without policies keeps no idle `nft -i` process.
-    if (steps.some(({ isWhole }) => isWhole)) await loadNft(this.#run, commands);
-    else await this.#session.transaction(commands);
+    if (steps.some(({ isWhole }) => isWhole)) {
+      await loadNft(this.#run, commands);
+    } else {
+      await this.#session.transaction(commands);
+    }
     this.#tables = wanted;
     return commands.length;
   }
@@ -42,10 +45,14 @@ export class KernelTables {
   /** Whether the tables are unchanged. If they are not, the next `apply` rewrites them. */
   async isIntact(): Promise<boolean> {
     const tables = this.#tables;
-    if (tables === undefined) return false;
+    if (tables === undefined) {
+      return false;
+    }
     this.#tables = undefined;
     for (const [name, content] of tables) {
-      if (!(await isNftTableIntact(this.#run, name, expectationOf(content)))) return false;
+      if (!(await isNftTableIntact(this.#run, name, expectationOf(content)))) {
+        return false;
+      }
     }
     this.#tables = tables;
     return true;
@@ -59,7 +66,9 @@ interface Step {
 
 function stepTo(name: string, before: TableContent | undefined, after: TableContent): Step {
   const isIdle = before !== undefined && hasNoHooks(before);
-  if (isIdle && hasNoHooks(after) && before.chains.size === after.chains.size) return { commands: [], isWhole: false };
+  if (isIdle && hasNoHooks(after) && before.chains.size === after.chains.size) {
+    return { commands: [], isWhole: false };
+  }
   // The kernel cannot delete the last rules and the maps that they use in one incremental transaction.
   const isWhole = before === undefined || isIdle || hasNoHooks(after);
   return { commands: isWhole ? replaceTable(name, after) : difference(name, before, after), isWhole };

@@ -48,7 +48,9 @@ beforeEach(async () => {
     nodeName: 'n1',
     tables: {
       apply: async (wanted) => {
-        if (failures-- > 0) throw new Error('nft says no');
+        if (failures-- > 0) {
+          throw new Error('nft says no');
+        }
         return applied.push(wanted.get(POLICY_TABLES.IPv4) ?? NO_TABLE);
       },
       isIntact: async () => true,

@@ -79,10 +79,14 @@ export class NetworkPolicies {
       this.#touch(`policy ${key} ${kind}`);
     });
     slices.onChange(({ object }) => {
-      if (serviceKeyOf(object) === DNS_SERVICE) this.#touch('DNS servers changed');
+      if (serviceKeyOf(object) === DNS_SERVICE) {
+        this.#touch('DNS servers changed');
+      }
     });
     nodes.onChange(({ object, previous }) => {
-      if (podCidrsOf(object).join() !== podCidrsOf(previous).join()) this.#touch('pod CIDR changed');
+      if (podCidrsOf(object).join() !== podCidrsOf(previous).join()) {
+        this.#touch('pod CIDR changed');
+      }
     });
     scope.run('network policies', (signal) => this.#loop(signal));
     scope.run('check policies', async (signal) => {
@@ -98,19 +102,25 @@ export class NetworkPolicies {
     const pods = informers.informer(resources.pods, { project: projectPod });
     const namespaces = informers.informer(resources.namespaces);
     pods.onChange((change) => {
-      if (this.#concerns(change)) this.#touch(`pod ${change.key} ${change.kind}`);
+      if (this.#concerns(change)) {
+        this.#touch(`pod ${change.key} ${change.kind}`);
+      }
     });
     namespaces.onChange(({ key, kind, object, previous }) => {
       const now = JSON.stringify(object.metadata?.labels);
       const before = JSON.stringify(previous?.metadata?.labels);
-      if (kind !== 'updated' || now !== before) this.#touch(`namespace ${key} ${kind}`);
+      if (kind !== 'updated' || now !== before) {
+        this.#touch(`namespace ${key} ${kind}`);
+      }
     });
     return { pods, namespaces };
   }
 
   /** Whether the change matters to policies. Most updates of a pod's status do not. */
   #concerns({ kind, object, previous }: Change<Pod>): boolean {
-    if (kind !== 'updated' || previous === undefined) return this.#podOf(object) !== undefined;
+    if (kind !== 'updated' || previous === undefined) {
+      return this.#podOf(object) !== undefined;
+    }
     return JSON.stringify(this.#podOf(object)) !== JSON.stringify(this.#podOf(previous));
   }
 
@@ -133,10 +143,18 @@ export class NetworkPolicies {
     this.#reasons.add('start');
     let retryMs = RETRY_MS_MIN;
     while (!signal.aborted) {
-      if (this.#reasons.size === 0 && !this.#isCheckDue) await this.#changed();
-      if (signal.aborted) return;
-      if (this.#isCheckDue) await this.#check();
-      if (this.#reasons.size === 0) continue;
+      if (this.#reasons.size === 0 && !this.#isCheckDue) {
+        await this.#changed();
+      }
+      if (signal.aborted) {
+        return;
+      }
+      if (this.#isCheckDue) {
+        await this.#check();
+      }
+      if (this.#reasons.size === 0) {
+        continue;
+      }
       const reasons = [...this.#reasons];
       this.#reasons.clear();
       try {
@@ -144,10 +162,16 @@ export class NetworkPolicies {
         retryMs = RETRY_MS_MIN;
         this.#problem = undefined;
       } catch (error) {
-        if (signal.aborted) return;
-        for (const reason of reasons) this.#reasons.add(reason);
+        if (signal.aborted) {
+          return;
+        }
+        for (const reason of reasons) {
+          this.#reasons.add(reason);
+        }
         // The first failure is not reported: the table may have been flushed, and the retry rewrites it.
-        if (retryMs > RETRY_MS_MIN) this.#problem = messageOf(error);
+        if (retryMs > RETRY_MS_MIN) {
+          this.#problem = messageOf(error);
+        }
         logger[this.#problem === undefined ? 'warn' : 'error'](
           { err: error, retryMs },
           'cannot program network policies',
@@ -163,7 +187,9 @@ export class NetworkPolicies {
     const { tables, logger } = this.#options;
     this.#isCheckDue = false;
     try {
-      if (await tables.isIntact()) return;
+      if (await tables.isIntact()) {
+        return;
+      }
       logger.warn({}, 'rules of network policies were flushed, restoring them');
     } catch (error) {
       logger.warn({ err: error }, 'cannot check the rules of network policies, restoring them');
@@ -181,7 +207,9 @@ export class NetworkPolicies {
   async #apply(reasons: readonly string[], signal: AbortSignal): Promise<void> {
     const { nodes, services, slices, nodeName, tables, families, logger } = this.#options;
     const peers = this.#peers;
-    if (peers !== undefined) await Promise.all([peers.pods.synced(signal), peers.namespaces.synced(signal)]);
+    if (peers !== undefined) {
+      await Promise.all([peers.pods.synced(signal), peers.namespaces.synced(signal)]);
+    }
     const policies = this.#policies.list();
     const pods = (peers?.pods.list() ?? []).map((pod) => this.#podOf(pod)).filter((pod) => pod !== undefined);
     const dns = dnsServers(services.get(DNS_SERVICE), slices.byIndex(BY_SERVICE, DNS_SERVICE));
@@ -195,7 +223,9 @@ export class NetworkPolicies {
       hasIpvs: this.#options.hasIpvs,
     });
     const commands = await tables.apply(wanted);
-    if (commands === 0 || policies.length === 0) return;
+    if (commands === 0 || policies.length === 0) {
+      return;
+    }
     logPlan(logger, {
       controller: 'network-policy',
       key: nodeName,

@@ -35,7 +35,9 @@ async function reached(from: Place, waitMs: number, ...targets: string[]): Promi
   let prober = probers.get(from);
   if (prober === undefined) {
     const child = world.spawn(from, PROBER);
-    if (child.stdout === null) throw new Error('A prober has no output');
+    if (child.stdout === null) {
+      throw new Error('A prober has no output');
+    }
     prober = { child, lines: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
     probers.set(from, prober);
   }

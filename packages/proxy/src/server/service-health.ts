@@ -36,11 +36,15 @@ export class ServiceHealth {
       this.#served.delete(key);
       void served.close();
     }
-    if (check !== undefined) this.#open(key, check);
+    if (check !== undefined) {
+      this.#open(key, check);
+    }
   }
 
   close(): void {
-    for (const { close } of this.#served.values()) void close();
+    for (const { close } of this.#served.values()) {
+      void close();
+    }
     this.#served.clear();
   }
 

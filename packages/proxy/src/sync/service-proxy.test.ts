@@ -70,7 +70,9 @@ describe('ServiceProxy', () => {
       during();
       during = () => undefined;
       await (writeMs > 0 ? clock.sleep(writeMs) : Promise.resolve());
-      if (failures-- > 0) throw new Error('nft says no');
+      if (failures-- > 0) {
+        throw new Error('nft says no');
+      }
     };
     const dataplane: Dataplane = {
       mode: 'nftables',

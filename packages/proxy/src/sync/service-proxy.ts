@@ -139,12 +139,18 @@ export class ServiceProxy {
     const { services, slices, nodes, checkPeriodMs, clock } = this.#options;
     services.onChange((change) => this.#touch(change.key));
     nodes.onChange(({ object, previous }) => {
-      if (zoneOf(object) !== zoneOf(previous)) for (const key of this.#rules.keys()) this.#touch(key);
+      if (zoneOf(object) !== zoneOf(previous)) {
+        for (const key of this.#rules.keys()) {
+          this.#touch(key);
+        }
+      }
     });
     slices.onChange((change) => {
       for (const slice of [change.previous, change.object]) {
         const key = slice === undefined ? undefined : serviceKeyOf(slice);
-        if (key !== undefined) this.#touch(key);
+        if (key !== undefined) {
+          this.#touch(key);
+        }
       }
     });
     scope.run('sync', (signal) => this.#loop(signal));
@@ -157,7 +163,9 @@ export class ServiceProxy {
   }
 
   #touch(key: string): void {
-    if (!this.#dirty.has(key)) this.#dirty.set(key, { sinceMs: this.#options.clock.monotonicMs() });
+    if (!this.#dirty.has(key)) {
+      this.#dirty.set(key, { sinceMs: this.#options.clock.monotonicMs() });
+    }
     this.#wake();
   }
 
@@ -169,19 +177,27 @@ export class ServiceProxy {
     let retryMs: number = SYNC_RETRY.ms;
     while (!signal.aborted) {
       try {
-        if (this.#isCheckDue) await this.#check();
+        if (this.#isCheckDue) {
+          await this.#check();
+        }
         const isDue = this.#dirty.size > 0 || this.#needsResync;
-        if (isDue) await this.#sync();
+        if (isDue) {
+          await this.#sync();
+        }
         retryMs = SYNC_RETRY.ms;
         this.#problem = undefined;
         if (isDue && minSyncMs > 0) {
           await pause(clock, minSyncMs, signal);
-          if (this.#dirty.size > 0) logWait(logger, { ...NEXT_SYNC, ms: minSyncMs });
+          if (this.#dirty.size > 0) {
+            logWait(logger, { ...NEXT_SYNC, ms: minSyncMs });
+          }
         }
       } catch (error) {
         // A failed incremental change is not reported: the rules may have been flushed, and the next resync restores
         // them.
-        if (this.#needsResync) this.#problem = messageOf(error);
+        if (this.#needsResync) {
+          this.#problem = messageOf(error);
+        }
         this.#needsResync = true;
         metrics.failed();
         const message = failureMessages[this.#options.dataplane.mode] ?? 'cannot program service rules';
@@ -196,7 +212,9 @@ export class ServiceProxy {
   }
 
   async #changed(signal: AbortSignal): Promise<void> {
-    if (this.#dirty.size > 0 || this.#needsResync || this.#isCheckDue || signal.aborted) return;
+    if (this.#dirty.size > 0 || this.#needsResync || this.#isCheckDue || signal.aborted) {
+      return;
+    }
     await new Promise<void>((resolve) => {
       this.#wake = resolve;
     });
@@ -214,18 +232,26 @@ export class ServiceProxy {
     try {
       const changes = this.#plan(keys);
       const planned = this.#byService(changes);
-      if (full) await dataplane.resync([...this.#rules.values()].flat());
-      else if (changes.length > 0) await dataplane.apply(changes);
+      if (full) {
+        await dataplane.resync([...this.#rules.values()].flat());
+      } else if (changes.length > 0) {
+        await dataplane.apply(changes);
+      }
       this.#needsResync = this.#resyncRequests !== resyncRequests;
       this.#updateHealthChecks(keys);
       this.#syncedAtMs = clock.now();
       const durationMs = clock.monotonicMs() - startMs;
       metrics.synced(this.#syncedAtMs);
-      if (full)
+      if (full) {
         logger.info({ rules: [...this.#rules.values()].flat().length, durationMs }, 'all service rules are programmed');
+      }
       this.#report(planned);
     } catch (error) {
-      for (const [key, since] of touched) if (!this.#dirty.has(key)) this.#dirty.set(key, since);
+      for (const [key, since] of touched) {
+        if (!this.#dirty.has(key)) {
+          this.#dirty.set(key, since);
+        }
+      }
       throw error;
     } finally {
       metrics.attempted(full ? 'full' : 'partial', clock.monotonicMs() - startMs);
@@ -238,8 +264,11 @@ export class ServiceProxy {
     return keys.flatMap((key) => {
       const wanted = planService(services.get(key), slices.byIndex(BY_SERVICE, key), node);
       const changes = ruleChanges(this.#rules.get(key) ?? [], wanted);
-      if (wanted.length === 0) this.#rules.delete(key);
-      else this.#rules.set(key, wanted);
+      if (wanted.length === 0) {
+        this.#rules.delete(key);
+      } else {
+        this.#rules.set(key, wanted);
+      }
       return changes;
     });
   }
@@ -288,8 +317,16 @@ export class ServiceProxy {
   #reportUnserved(): void {
     const { dataplane, logger } = this.#options;
     const unserved = new Map(dataplane.unserved().map(({ key, why }) => [key, why]));
-    for (const [key, why] of unserved) if (this.#unserved.get(key) !== why) logger.warn({ key, why }, 'cannot serve');
-    for (const key of this.#unserved.keys()) if (!unserved.has(key)) logger.info({ key }, 'served again');
+    for (const [key, why] of unserved) {
+      if (this.#unserved.get(key) !== why) {
+        logger.warn({ key, why }, 'cannot serve');
+      }
+    }
+    for (const key of this.#unserved.keys()) {
+      if (!unserved.has(key)) {
+        logger.info({ key }, 'served again');
+      }
+    }
     this.#unserved = unserved;
   }
 
@@ -300,10 +337,16 @@ export class ServiceProxy {
   async #check(): Promise<void> {
     const { dataplane, logger } = this.#options;
     this.#isCheckDue = false;
-    if (this.#needsResync) return;
+    if (this.#needsResync) {
+      return;
+    }
     try {
-      if (dataplane.deleteDrainedEndpoints !== undefined) await dataplane.deleteDrainedEndpoints();
-      if (await dataplane.isIntact()) return;
+      if (dataplane.deleteDrainedEndpoints !== undefined) {
+        await dataplane.deleteDrainedEndpoints();
+      }
+      if (await dataplane.isIntact()) {
+        return;
+      }
       logger.warn({ mode: dataplane.mode }, 'service rules were flushed, restoring them');
     } catch (error) {
       logger.warn({ err: error }, 'cannot check the service rules, restoring them');

@@ -61,7 +61,9 @@ export function createSyncMetrics(
     attempted(kind, durationMs) {
       for (const ip_family of families()) {
         duration.observe({ ip_family }, durationMs / 1000);
-        if (kind === 'full') fullDuration.observe({ ip_family }, durationMs / 1000);
+        if (kind === 'full') {
+          fullDuration.observe({ ip_family }, durationMs / 1000);
+        }
       }
     },
     synced(atMs) {
@@ -72,7 +74,9 @@ export function createSyncMetrics(
       }
     },
     failed() {
-      for (const ip_family of families()) failures.inc({ ip_family });
+      for (const ip_family of families()) {
+        failures.inc({ ip_family });
+      }
     },
     programmed: (ip_family, latencyMs) => programming.observe({ ip_family }, Math.max(0, latencyMs) / 1000),
   };

@@ -79,7 +79,9 @@ export class NetnsWorld {
       'net.ipv4.conf.default.send_redirects=0',
     );
     ip('-n', node, 'link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', outside);
-    for (const namespace of [node, outside]) ip('-n', namespace, 'link', 'set', 'eth0', 'up');
+    for (const namespace of [node, outside]) {
+      ip('-n', namespace, 'link', 'set', 'eth0', 'up');
+    }
     for (const family of IP_FAMILIES) {
       const { link, flags } = OPTIONS[family];
       const ends = ADDRESSES[family];
@@ -88,7 +90,9 @@ export class NetnsWorld {
       ip('-n', node, 'route', 'add', 'default', 'via', ends.outside);
       ip('-n', outside, 'route', 'add', 'default', 'via', ends.node);
     }
-    for (const pod of PODS) this.#wirePod(node, pod);
+    for (const pod of PODS) {
+      this.#wirePod(node, pod);
+    }
     await Promise.all(PODS.map((pod) => this.#startServer(pod)));
   }
 
@@ -101,7 +105,9 @@ export class NetnsWorld {
     this.#runner?.child.kill('SIGKILL');
     const argv = [join(import.meta.dirname, 'netns-runner.mjs'), mode, ...serviceCidrs];
     const child = this.#spawn('node', argv, path === undefined ? [] : ['env', `PATH=${path}`]);
-    if (child.stdout === null) throw new Error('The runner has no output');
+    if (child.stdout === null) {
+      throw new Error('The runner has no output');
+    }
     const reader = createInterface({ input: child.stdout });
     this.#runner = { child, reader, lines: reader[Symbol.asyncIterator]() };
   }
@@ -136,9 +142,13 @@ export class NetnsWorld {
   async #call(call: string, argument?: unknown): Promise<{ readonly value?: unknown; readonly ms: number }> {
     this.#runner?.child.stdin?.write(`${JSON.stringify({ call, argument })}\n`);
     const line = await this.#runner?.lines.next();
-    if (line === undefined || line.done === true) throw new Error('The data plane has ended');
+    if (line === undefined || line.done === true) {
+      throw new Error('The data plane has ended');
+    }
     const answer = JSON.parse(line.value) as { error?: string; value?: unknown; ms: number };
-    if (answer.error !== undefined) throw new Error(answer.error);
+    if (answer.error !== undefined) {
+      throw new Error(answer.error);
+    }
     return answer;
   }
 
@@ -156,14 +166,18 @@ export class NetnsWorld {
     const prober = idle.pop() ?? this.#startProber(from);
     prober.child.stdin?.write(`${JSON.stringify({ protocol, host, port, count, waitMs })}\n`);
     const { value, done } = await prober.lines.next();
-    if (done === true) throw new Error(`The prober at ${from} has ended`);
+    if (done === true) {
+      throw new Error(`The prober at ${from} has ended`);
+    }
     idle.push(prober);
     return JSON.parse(value) as string[];
   }
 
   #startProber(place: Place): Prober {
     const child = this.#spawn(place, [join(import.meta.dirname, 'netns-probe.mjs')]);
-    if (child.stdout === null) throw new Error('A prober has no output');
+    if (child.stdout === null) {
+      throw new Error('A prober has no output');
+    }
     return { child, lines: createInterface({ input: child.stdout })[Symbol.asyncIterator]() };
   }
 
@@ -183,7 +197,9 @@ export class NetnsWorld {
           child.exitCode === null && child.signalCode === null ? child.once('exit', () => done()) : done(),
         ),
     );
-    for (const child of this.#children) child.kill('SIGKILL');
+    for (const child of this.#children) {
+      child.kill('SIGKILL');
+    }
     await Promise.all(ended);
     for (const place of ['pod1', 'pod2', 'pod3', 'outside', 'node'] as const) {
       try {
@@ -233,7 +249,9 @@ export class NetnsWorld {
 function removeLeftovers(): void {
   for (const name of existsSync('/run/netns') ? readdirSync('/run/netns') : []) {
     const owner = /^wp(\d+)[a-z]+-(?:node|outside|pod\d)$/.exec(name)?.[1];
-    if (owner !== undefined && !existsSync(`/proc/${owner}`)) spawnSync('ip', ['netns', 'del', name]);
+    if (owner !== undefined && !existsSync(`/proc/${owner}`)) {
+      spawnSync('ip', ['netns', 'del', name]);
+    }
   }
 }
 

@@ -98,7 +98,9 @@ export class Cluster implements ClusterView {
   /** Undoes `assume` after a failed binding. Does nothing if the API server has confirmed the binding. */
   forget(info: PodInfo): void {
     const placed = this.#placed.get(info.key);
-    if (placed === undefined || !placed.assumed || placed.info.uid !== info.uid) return;
+    if (placed === undefined || !placed.assumed || placed.info.uid !== info.uid) {
+      return;
+    }
     this.#leave(placed);
   }
 
@@ -112,7 +114,9 @@ export class Cluster implements ClusterView {
       this.onEvent({ kind: 'node-removed', node: object });
       return;
     }
-    if (previous !== undefined && isSameNode(previous, object)) return;
+    if (previous !== undefined && isSameNode(previous, object)) {
+      return;
+    }
     this.table.setNode(object);
     this.onEvent(
       previous === undefined ? { kind: 'node-added', node: object } : { kind: 'node-changed', node: object, previous },
@@ -127,7 +131,9 @@ export class Cluster implements ClusterView {
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       this.#options.onResolved(key);
-      if (placed !== undefined) this.#leave(placed, object);
+      if (placed !== undefined) {
+        this.#leave(placed, object);
+      }
       return;
     }
     const nodeName = object.spec?.nodeName ?? '';
@@ -140,12 +146,16 @@ export class Cluster implements ClusterView {
       const refusal = { plugin: 'SchedulingGates', profile: object.spec?.schedulerName ?? '' };
       if (this.#isOurs(object)) {
         this.#gated.set(key, refusal);
-        if (!wasGated) this.#options.queue.countGated();
+        if (!wasGated) {
+          this.#options.queue.countGated();
+        }
       }
       this.#options.queue.remove(key);
       this.#clearNomination(key);
       // An assumed pod that is being deleted cannot be bound any more.
-      if (placed !== undefined) this.#leave(placed);
+      if (placed !== undefined) {
+        this.#leave(placed);
+      }
     }
   }
 
@@ -153,7 +163,9 @@ export class Cluster implements ClusterView {
     const { queue, logger } = this.#options;
     if (placed !== undefined && placed.nodeName === nodeName && isSamePod(placed.info.pod, pod)) {
       placed.info.pod = pod;
-      if (!placed.assumed) return;
+      if (!placed.assumed) {
+        return;
+      }
       this.#placed.set(placed.info.key, { info: placed.info, nodeName, assumed: false });
       queue.remove(placed.info.key);
       this.onEvent({ kind: 'pod-placed', pod: placed.info });
@@ -185,10 +197,13 @@ export class Cluster implements ClusterView {
   ): void {
     const { queue, clock, wake } = this.#options;
     // A bound pod is pending again after the store was restored from a backup.
-    if (placed?.assumed === false) this.#leave(placed);
-    else if (placed !== undefined) {
+    if (placed?.assumed === false) {
+      this.#leave(placed);
+    } else if (placed !== undefined) {
       // The pod is assumed, so this update predates its binding. If that fails, the next attempt needs the update.
-      if (queue.has(placed.info.key)) queue.update(newPodInfo(pod), clock.monotonicMs());
+      if (queue.has(placed.info.key)) {
+        queue.update(newPodInfo(pod), clock.monotonicMs());
+      }
       return;
     }
     // Some updates do not affect scheduling, such as the scheduler's own PodScheduled condition.
@@ -201,8 +216,12 @@ export class Cluster implements ClusterView {
     }
     const info = newPodInfo(pod);
     const nominatedNode = pod.status?.nominatedNodeName ?? '';
-    if (nominatedNode !== this.nominations.nodeOf(info.key)) this.#clearNomination(info.key);
-    if (nominatedNode !== '') this.nominations.set(info, nominatedNode);
+    if (nominatedNode !== this.nominations.nodeOf(info.key)) {
+      this.#clearNomination(info.key);
+    }
+    if (nominatedNode !== '') {
+      this.nominations.set(info, nominatedNode);
+    }
     if (wasGated) {
       queue.add(info, clock.monotonicMs(), 'UnschedulablePodUpdatePodSchedulingGatesEliminated');
     } else {
@@ -214,7 +233,9 @@ export class Cluster implements ClusterView {
   /** Removes a pod's nomination. For other pods this frees resources, as if the pod had left the node. */
   #clearNomination(key: string): void {
     const pod = this.nominations.delete(key);
-    if (pod !== undefined) this.onEvent({ kind: 'pod-left', pod });
+    if (pod !== undefined) {
+      this.onEvent({ kind: 'pod-left', pod });
+    }
   }
 
   #isOurs(pod: Stored<Pod>): boolean {
@@ -242,7 +263,9 @@ export class Cluster implements ClusterView {
   /** Requeues the unschedulable pods that the event may make schedulable. */
   onEvent(event: ClusterEvent, changed = changedObject(event)): void {
     const { queue, clock, wake } = this.#options;
-    if (queue.onEvent(event, clock.monotonicMs(), changed?.metadata?.resourceVersion) > 0) wake();
+    if (queue.onEvent(event, clock.monotonicMs(), changed?.metadata?.resourceVersion) > 0) {
+      wake();
+    }
   }
 }
 
@@ -271,7 +294,11 @@ function isSamePod(left: Stored<Pod>, right: Stored<Pod>): boolean {
 }
 
 function changedObject(event: ClusterEvent): ApiObject | undefined {
-  if ('node' in event) return event.node;
-  if ('claim' in event) return event.claim;
+  if ('node' in event) {
+    return event.node;
+  }
+  if ('claim' in event) {
+    return event.claim;
+  }
   return 'pod' in event ? event.pod.pod : undefined;
 }

@@ -56,7 +56,9 @@ export class Devices implements DeviceView {
     this.#handler = handler;
     let isLoading = false;
     this.#claims.onChange(({ kind, key, object, previous }) => {
-      if (!isLoading) scope.run('load CEL', (signal) => this.#load(signal));
+      if (!isLoading) {
+        scope.run('load CEL', (signal) => this.#load(signal));
+      }
       isLoading = true;
       const isUnallocated = kind === 'deleted' || object.status?.allocation === undefined;
       this.#changed(
@@ -89,7 +91,9 @@ export class Devices implements DeviceView {
   assume(claim: Claim, allocation: AllocationResult): (last: Claim) => void {
     const assumed: Assumed = { key: objectKey(claim), deviceIds: exclusiveDeviceIds({ status: { allocation } }) };
     this.#assumed.set(claim.metadata.uid, assumed);
-    for (const id of assumed.deviceIds) this.#assumedDevices.add(id);
+    for (const id of assumed.deviceIds) {
+      this.#assumedDevices.add(id);
+    }
     this.revision++;
     return ({ metadata }) => {
       assumed.until = BigInt(metadata.resourceVersion);
@@ -99,9 +103,13 @@ export class Devices implements DeviceView {
 
   #expire(): void {
     for (const [uid, { key, deviceIds, until }] of this.#assumed) {
-      if (until === undefined || until > this.#claims.resourceVersion) continue;
+      if (until === undefined || until > this.#claims.resourceVersion) {
+        continue;
+      }
       this.#assumed.delete(uid);
-      for (const id of deviceIds) this.#assumedDevices.delete(id);
+      for (const id of deviceIds) {
+        this.#assumedDevices.delete(id);
+      }
       this.#changed('ResourceClaim', 'updated', deviceIds.every((id) => this.isInUse(id)) ? key : undefined);
     }
   }

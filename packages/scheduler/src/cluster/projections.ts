@@ -6,7 +6,9 @@ import { omit, pick, withoutUndefined } from '@wherry/formats';
 export function projectPod(pod: Pod): Pod {
   const { metadata, spec, status } = withEffectiveResources(pod);
   const keptMetadata = omit(metadata ?? {}, 'annotations', 'generateName');
-  if (spec === undefined) return { ...pod, metadata: keptMetadata };
+  if (spec === undefined) {
+    return { ...pod, metadata: keptMetadata };
+  }
   return {
     metadata: keptMetadata,
     spec: withoutUndefined({
@@ -33,8 +35,12 @@ export function projectPod(pod: Pod): Pod {
 /** Only volumes with a claim or an image affect scheduling. */
 function projectVolumes(volumes: readonly Volume[] = []): PodSpec['volumes'] {
   const claimed = volumes.flatMap(({ name, persistentVolumeClaim, ephemeral, image }): Volume[] => {
-    if (image !== undefined) return [{ name, image }];
-    if (persistentVolumeClaim !== undefined) return [{ name, persistentVolumeClaim }];
+    if (image !== undefined) {
+      return [{ name, image }];
+    }
+    if (persistentVolumeClaim !== undefined) {
+      return [{ name, persistentVolumeClaim }];
+    }
     return ephemeral === undefined ? [] : [{ name, ephemeral: {} }];
   });
   return claimed.length === 0 ? undefined : claimed;

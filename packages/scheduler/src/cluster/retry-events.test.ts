@@ -52,17 +52,26 @@ function setUp() {
     cluster,
     async write(...writes) {
       for (const [resource, object, isDeleted] of writes) {
-        if (isDeleted) caches.get(resource).remove(objectKey(object));
-        else caches.get(resource).upsert(object);
+        if (isDeleted) {
+          caches.get(resource).remove(objectKey(object));
+        } else {
+          caches.get(resource).upsert(object);
+        }
       }
-      if (caches.get('resourceclaims').size > 0) await expect.poll(() => devices.isReady).toBe(true);
+      if (caches.get('resourceclaims').size > 0) {
+        await expect.poll(() => devices.isReady).toBe(true);
+      }
     },
     /** `placed`, the plugins that refused the next pod, or `not tried`. */
     attempt(only) {
       const queued = queue.pop(0);
-      if (queued === undefined) return 'not tried';
+      if (queued === undefined) {
+        return 'not tried';
+      }
       const attempt = cycle.heldBack(queued.info, cluster) ?? cycle.attempt(queued.info, cluster);
-      if (attempt.kind === 'placed') return 'placed';
+      if (attempt.kind === 'placed') {
+        return 'placed';
+      }
       // The hint of another plugin that also refused the pod must not stand in for the one under test.
       queue.refused(queued, new Set([only]), 0);
       return [...attempt.plugins];

@@ -59,20 +59,28 @@ export class Storage implements StorageView {
   onEvent(handler: (event: ClusterEvent) => void): void {
     this.claims.onChange(({ kind, object }) => {
       const label = changeLabel('PersistentVolumeClaim', kind);
-      if (kind !== 'deleted') handler({ kind: 'claim-changed', claim: object, label });
+      if (kind !== 'deleted') {
+        handler({ kind: 'claim-changed', claim: object, label });
+      }
     });
     const changed = (resource: string, kind: Parameters<typeof changeLabel>[1]): void => {
-      if (kind !== 'deleted') handler({ kind: 'storage-changed', label: changeLabel(resource, kind) });
+      if (kind !== 'deleted') {
+        handler({ kind: 'storage-changed', label: changeLabel(resource, kind) });
+      }
     };
     this.volumes.onChange(({ kind }) => changed('PersistentVolume', kind));
     this.#classes.onChange(({ kind }) => changed('storage.k8s.io/StorageClass', kind));
     this.#csiNodes.onChange(({ kind, object, previous }) => {
-      if (previous === undefined || raisesLimit(previous, object)) changed('storage.k8s.io/CSINode', kind);
+      if (previous === undefined || raisesLimit(previous, object)) {
+        changed('storage.k8s.io/CSINode', kind);
+      }
     });
     this.#drivers.onChange(({ kind }) => changed('storage.k8s.io/CSIDriver', kind));
     this.#capacities.onChange(({ kind }) => changed('storage.k8s.io/CSIStorageCapacity', kind));
     this.#attachments.onChange(({ kind }) => {
-      if (kind === 'deleted') handler({ kind: 'volume-detached' });
+      if (kind === 'deleted') {
+        handler({ kind: 'volume-detached' });
+      }
     });
   }
 
@@ -102,7 +110,9 @@ export class Storage implements StorageView {
 
   hasCapacity(claim: Stored<PersistentVolumeClaim>, { provisioner }: StorageClass, node: Stored<Node>): boolean {
     const wanted = claim.spec?.resources?.requests?.['storage'];
-    if (wanted === undefined || this.#drivers.get(provisioner)?.spec.storageCapacity !== true) return true;
+    if (wanted === undefined || this.#drivers.get(provisioner)?.spec.storageCapacity !== true) {
+      return true;
+    }
     return this.#capacities.list().some(({ storageClassName, nodeTopology, maximumVolumeSize, capacity }) => {
       const available = maximumVolumeSize ?? capacity;
       return (

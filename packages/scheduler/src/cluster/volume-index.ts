@@ -17,7 +17,9 @@ const HOSTNAME = 'kubernetes.io/hostname';
 export function volumeIndexKey(volume: PersistentVolume): string {
   const { claimRef } = volume.spec ?? {};
   const storageClass = volumeClass(volume);
-  if (claimRef !== undefined) return claimedKey(storageClass, `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`);
+  if (claimRef !== undefined) {
+    return claimedKey(storageClass, `${claimRef.namespace ?? ''}/${claimRef.name ?? ''}`);
+  }
   return unclaimedKey(storageClass, onlyHost(volume));
 }
 

@@ -30,21 +30,29 @@ export function workloadSelector(pod: PodInfo, informers: WorkloadInformers): La
   const filters: LabelFilter[] = [];
   for (const service of informers.services.byIndex(BY_NAMESPACE, pod.namespace)) {
     const selector = service.spec?.selector;
-    if (selector === undefined || Object.keys(selector).length === 0) continue;
+    if (selector === undefined || Object.keys(selector).length === 0) {
+      continue;
+    }
     const filter = filterOfLabels(selector);
-    if (labelsMatch(filter, pod.labels)) filters.push(filter);
+    if (labelsMatch(filter, pod.labels)) {
+      filters.push(filter);
+    }
   }
   const owner = controllerOf(pod.pod.metadata);
   const key = `${pod.namespace}/${owner?.name ?? ''}`;
   // A custom resource may have the kind and the name of a built-in one.
   if (owner?.apiVersion === 'v1' && owner.kind === 'ReplicationController') {
     const selector = informers.replicationControllers.get(key)?.spec?.selector;
-    if (selector !== undefined) filters.push(filterOfLabels(selector));
+    if (selector !== undefined) {
+      filters.push(filterOfLabels(selector));
+    }
   } else if (owner?.apiVersion === 'apps/v1' && (owner.kind === 'ReplicaSet' || owner.kind === 'StatefulSet')) {
     const workload: Workload | undefined =
       owner.kind === 'ReplicaSet' ? informers.replicaSets.get(key) : informers.statefulSets.get(key);
     const selector = workload?.spec?.selector;
-    if (selector !== undefined) filters.push(compileLabelSelector(selector as LabelSelector));
+    if (selector !== undefined) {
+      filters.push(compileLabelSelector(selector as LabelSelector));
+    }
   }
   const requirements = filters.flatMap((filter) => filter.requirements);
   return requirements.length === 0 ? undefined : { requirements, nothing: false };

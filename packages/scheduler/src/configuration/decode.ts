@@ -66,7 +66,9 @@ export function decodeConfiguration(source: Source): SchedulerConfiguration {
 /** As upstream, this does not read the arguments of a plugin that takes none or does not exist. */
 function decodeArguments(plugin: string, value: unknown): object {
   const shape = ownValue<Readonly<Record<string, Shape>>>(argumentShapes, plugin);
-  if (shape === undefined) return {};
+  if (shape === undefined) {
+    return {};
+  }
   const form = { apiVersion: API_VERSION, kind: `${plugin}Args` };
   return decodeStrictly({ value, repeatedKeys: undefined }, { forms: [form], assumed: form, shape });
 }

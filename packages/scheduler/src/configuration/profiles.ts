@@ -37,13 +37,17 @@ const CONFIGURABLE_POINTS = ['filter', 'score', 'postFilter', 'reserve'] as cons
  */
 export function makeProfile(configuration: ProfileConfiguration = {}, common: CommonSettings = {}): Profile {
   const problems = [...validatePlugins(configuration), ...validateArguments(configuration)];
-  if (problems.length > 0) throw new ConfigurationError(problems);
+  if (problems.length > 0) {
+    throw new ConfigurationError(problems);
+  }
   const { plugins = {}, pluginConfig = [] } = configuration;
   const multiPoint = mergeDefaults(plugins.multiPoint);
   const instances = new Map<string, PluginParts>();
   const partsOf = (name: string): PluginParts => {
     const known = instances.get(name);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const given = pluginConfig.find((entry) => entry.name === name)?.args as object | undefined;
     const args = name === 'NodeResourcesFit' ? withIgnored(given, common.ignoredResources) : given;
     const isOff = name === 'DynamicResources' && !isGateOn(common, 'DynamicResourceAllocation');
@@ -93,7 +97,9 @@ function isDisabled({ disabled = [] }: PluginSet, name: string): boolean {
 function mergeDefaults(custom: PluginSet = {}): readonly Enabled[] {
   const enabled = custom.enabled ?? [];
   const defaults = [...registry].flatMap(([name, { weight }]): Enabled[] => {
-    if (isDisabled(custom, name)) return [];
+    if (isDisabled(custom, name)) {
+      return [];
+    }
     const override = enabled.find((entry) => entry.name === name);
     return [{ name, weight: override === undefined ? weight : override.weight }];
   });
@@ -124,9 +130,14 @@ function validatePlugins({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
     const seen = new Set<string>();
     for (const [index, { name, weight }] of enabled.entries()) {
       const plugin = `plugins.${point}.enabled[${index}].name: plugin "${name}"`;
-      if (!registry.has(name)) problems.push(`${plugin} does not exist`);
-      else if (!extendsPoint(name, point)) problems.push(`${plugin} does not extend ${point}`);
-      if (seen.has(name)) problems.push(`${plugin} already registered`);
+      if (!registry.has(name)) {
+        problems.push(`${plugin} does not exist`);
+      } else if (!extendsPoint(name, point)) {
+        problems.push(`${plugin} does not extend ${point}`);
+      }
+      if (seen.has(name)) {
+        problems.push(`${plugin} already registered`);
+      }
       seen.add(name);
       problems.push(...outOfRange(`plugins.${point}.enabled[${index}].weight`, weight, 0));
     }
@@ -141,12 +152,16 @@ function validatePlugins({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
     ['bind', 'bind'],
   ] as const) {
     const enabled = enabledAt(mergeDefaults(plugins.multiPoint), plugins[point]);
-    if (enabled.some(({ name }) => extendsPoint(name, point))) continue;
+    if (enabled.some(({ name }) => extendsPoint(name, point))) {
+      continue;
+    }
     problems.push(`plugins.${point}: at least one ${what} plugin is needed`);
   }
   const names = pluginConfig.map(({ name }) => name);
   names.forEach((name, index) => {
-    if (names.indexOf(name) !== index) problems.push(`pluginConfig: repeated config for plugin ${name}`);
+    if (names.indexOf(name) !== index) {
+      problems.push(`pluginConfig: repeated config for plugin ${name}`);
+    }
   });
   return problems;
 }

@@ -36,7 +36,9 @@ export function readConfiguration(source: Source, gates?: Gates): ReadConfigurat
     ...validateExtenders(configuration),
   ];
   const profiles = buildProfiles(configuration, problems, gates);
-  if (problems.length > 0) throw new ConfigurationError(problems);
+  if (problems.length > 0) {
+    throw new ConfigurationError(problems);
+  }
   const limits = { backoffMsMin: initial * 1000, backoffMsMax: max * 1000 };
   return { configuration, profiles, limits, warnings: configurationWarnings(configuration) };
 }
@@ -68,13 +70,17 @@ function buildProfiles(
     try {
       built.push(makeProfile(profile, { percentageOfNodesToScore, ignoredResources: ignored, gates }));
     } catch (error) {
-      if (!(error instanceof ConfigurationError)) throw error;
+      if (!(error instanceof ConfigurationError)) {
+        throw error;
+      }
       problems.push(...error.problems.map((problem) => `profiles[${index}].${problem}`));
     }
   });
   const names = built.map(({ schedulerName }) => schedulerName);
   names.forEach((name, index) => {
-    if (names.indexOf(name) !== index) problems.push(`profiles[${index}]: Duplicate value: "${name}"`);
+    if (names.indexOf(name) !== index) {
+      problems.push(`profiles[${index}]: Duplicate value: "${name}"`);
+    }
   });
   return built;
 }
@@ -96,8 +102,12 @@ function validateExtenders({ extenders }: SchedulerConfiguration): readonly stri
     problems.push(...negativeDuration(`extenders[${index}].httpTimeout`, httpTimeout));
     for (const { name } of managedResources) {
       const invalid = `extenders[${index}].managedResources: Invalid value: "${name}"`;
-      if (!isExtendedResourceName(name)) problems.push(`${invalid}: is an invalid extended resource name`);
-      if (managed.has(name)) problems.push(`${invalid}: duplicate extender managed resource name`);
+      if (!isExtendedResourceName(name)) {
+        problems.push(`${invalid}: is an invalid extended resource name`);
+      }
+      if (managed.has(name)) {
+        problems.push(`${invalid}: duplicate extender managed resource name`);
+      }
       managed.add(name);
     }
     if (prioritizeVerb !== '' && weight <= 0) {

@@ -86,14 +86,18 @@ const checks: { readonly [Name in keyof PluginArguments]?: (args: PluginArgument
 function curveProblems({ type, requestedToCapacityRatio }: ScoringStrategy): readonly string[] {
   const where = 'scoringStrategy.requestedToCapacityRatio';
   if (type !== 'RequestedToCapacityRatio') {
-    if (requestedToCapacityRatio === undefined) return [];
+    if (requestedToCapacityRatio === undefined) {
+      return [];
+    }
     return [`${where} must be nil when type is not RequestedToCapacityRatio`];
   }
   if (requestedToCapacityRatio === undefined) {
     return [`${where} must be specified when type is RequestedToCapacityRatio`];
   }
   const { shape } = requestedToCapacityRatio;
-  if (shape.length === 0) return [`${where}.shape: Required value`];
+  if (shape.length === 0) {
+    return [`${where}.shape: Required value`];
+  }
   const isRising = shape.every(({ utilization }, index) => utilization > (shape[index - 1]?.utilization ?? -1));
   return [
     ...shape.flatMap(({ utilization }) => outOfRange(`${where}.shape.utilization`, utilization, 0, 100)),
@@ -103,7 +107,9 @@ function curveProblems({ type, requestedToCapacityRatio }: ScoringStrategy): rea
 }
 
 export function outOfRange(field: string, value: number | undefined, min: number, max?: number): readonly string[] {
-  if (value === undefined || (value >= min && value <= (max ?? value))) return [];
+  if (value === undefined || (value >= min && value <= (max ?? value))) {
+    return [];
+  }
   const rule = max === undefined ? `must be ${min} or greater` : `not in valid range [${min}-${max}]`;
   return [`${field}: Invalid value: ${value}: ${rule}`];
 }
@@ -113,7 +119,9 @@ export function negativeDuration(field: string, text = '0'): readonly string[] {
 }
 
 function unsupported(field: string, value: string | undefined, choices: readonly string[]): readonly string[] {
-  if (value === undefined || choices.includes(value)) return [];
+  if (value === undefined || choices.includes(value)) {
+    return [];
+  }
   return [`${field}: Unsupported value: "${value}": supported values: "${choices.join('", "')}"`];
 }
 

@@ -20,12 +20,16 @@ function profileWarnings({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
   const warnings: string[] = [];
   for (const point of ['multiPoint', ...EXTENSION_POINTS] as const) {
     for (const { name } of plugins[point]?.disabled ?? []) {
-      if (name === '*' || extendsPoint(name, point)) continue;
+      if (name === '*' || extendsPoint(name, point)) {
+        continue;
+      }
       warnings.push(`plugins.${point}.disabled has no effect for "${name}": there is no such plugin at this point`);
     }
   }
   for (const [index, { name }] of pluginConfig.entries()) {
-    if (Object.hasOwn(argumentShapes, name)) continue;
+    if (Object.hasOwn(argumentShapes, name)) {
+      continue;
+    }
     const reason = registry.has(name) ? 'takes no arguments' : 'does not exist';
     warnings.push(`pluginConfig[${index}] has no effect: plugin "${name}" ${reason}`);
   }

@@ -84,17 +84,24 @@ export class Allocator {
   allocate(claims: readonly Claim[], requests: readonly Request[]): Allocated {
     try {
       this.#requests = requests.map(({ claim, alternatives }) => alternatives.map((one) => this.#begin(claim, one)));
-      for (const claim of claims) this.#chosen.set(claim, []);
+      for (const claim of claims) {
+        this.#chosen.set(claim, []);
+      }
       this.#validate(claims);
       // A request that fails by itself would otherwise be tried after every combination for the requests before it.
       const hopeless = this.#requests.find((alternatives) => !alternatives.some((one) => this.#isPossible(one)));
-      if (hopeless !== undefined) return this.#refusal(hopeless.map((one) => this.#shortage(one)).join('; '));
-      if (!this.#satisfy(0))
+      if (hopeless !== undefined) {
+        return this.#refusal(hopeless.map((one) => this.#shortage(one)).join('; '));
+      }
+      if (!this.#satisfy(0)) {
         return this.#refusal('no choice of free devices meets all requests and constraints at once');
+      }
       const allocations = new Map([...this.#chosen].map(([claim, choices]) => [claim, allocationOf(claim, choices)]));
       return { kind: 'allocated', allocations };
     } catch (error) {
-      if (error instanceof Stop) return error.result;
+      if (error instanceof Stop) {
+        return error.result;
+      }
       throw error;
     }
   }
@@ -108,7 +115,9 @@ export class Allocator {
       );
     }
     const candidates: Candidates = { ...alternative, claim, found: [], scanned: 0, count: Number(spec.count ?? 1) };
-    if (spec.allocationMode !== 'All') return candidates;
+    if (spec.allocationMode !== 'All') {
+      return candidates;
+    }
     const [pool] = this.#devices.unusable;
     if (pool !== undefined) {
       const problem = `asks for all devices, but resource pool ${pool.id} is currently ${pool.state}`;
@@ -129,22 +138,30 @@ export class Allocator {
         throw failure(claim, `: number of requested devices ${least} exceeds the claim limit of ${RESULTS_MAX}`);
       }
       total += Math.min(RESULTS_MAX, needed(Math.max));
-      if (total > POD_DEVICES_MAX) throw failure(claim, `: a pod can have at most ${POD_DEVICES_MAX} devices`);
+      if (total > POD_DEVICES_MAX) {
+        throw failure(claim, `: a pod can have at most ${POD_DEVICES_MAX} devices`);
+      }
       const index = (claim.spec.devices?.constraints ?? []).findIndex(({ matchAttribute }) => !matchAttribute);
-      if (index >= 0) throw failure(claim, `, constraint #${index}: empty constraint (unsupported constraint type?)`);
+      if (index >= 0) {
+        throw failure(claim, `, constraint #${index}: empty constraint (unsupported constraint type?)`);
+      }
     }
   }
 
   #isPossible(candidates: Candidates): boolean {
     const { count, found } = candidates;
-    if (count === 0 || this.#candidate(candidates, count - 1) === undefined) return false;
+    if (count === 0 || this.#candidate(candidates, count - 1) === undefined) {
+      return false;
+    }
     return found.every((offer) => this.#isFree(candidates, offer));
   }
 
   /** Satisfies the request at `index` and all later ones. */
   #satisfy(index: number): boolean {
     const alternatives = this.#requests[index];
-    if (alternatives === undefined) return true;
+    if (alternatives === undefined) {
+      return true;
+    }
     return alternatives.some((candidates) => {
       const { claim, count } = candidates;
       const fits = count > 0 && count + (this.#chosen.get(claim)?.length ?? 0) <= RESULTS_MAX;
@@ -154,24 +171,34 @@ export class Allocator {
 
   /** Chooses `missing` more devices from position `from` on. Their order does not matter, so each set is tried once. */
   #choose(index: number, candidates: Candidates, from: number, missing: number): boolean {
-    if (missing === 0) return this.#satisfy(index + 1);
+    if (missing === 0) {
+      return this.#satisfy(index + 1);
+    }
     const { claim, name, spec, deviceClass } = candidates;
     const adminAccess = spec.adminAccess === true;
     const choices = this.#chosen.get(claim) ?? [];
     for (let position = from; this.#candidate(candidates, position + missing - 1) !== undefined; position++) {
       const offer = candidates.found[position];
       this.#spend(1);
-      if (offer === undefined || !this.#isFree(candidates, offer)) continue;
+      if (offer === undefined || !this.#isFree(candidates, offer)) {
+        continue;
+      }
       const holders = this.#holders.get(offer.id) ?? [];
-      if (adminAccess ? holders.includes(claim) : holders.length > 0) continue;
+      if (adminAccess ? holders.includes(claim) : holders.length > 0) {
+        continue;
+      }
       if (!meetsConstraints(claim, choices, name, offer)) {
-        if (spec.allocationMode !== 'All') continue;
+        if (spec.allocationMode !== 'All') {
+          continue;
+        }
         const problem = `cannot add device ${offer.id} because a claim constraint would not be satisfied`;
         throw failure(claim, `, request ${name}: ${problem}`);
       }
       choices.push({ offer, request: name, deviceClass, adminAccess, tolerations: spec.tolerations });
       this.#holders.set(offer.id, [...holders, claim]);
-      if (this.#choose(index, candidates, position + 1, missing - 1)) return true;
+      if (this.#choose(index, candidates, position + 1, missing - 1)) {
+        return true;
+      }
       choices.pop();
       this.#holders.set(offer.id, holders);
     }
@@ -182,9 +209,13 @@ export class Allocator {
   #candidate(candidates: Candidates, position: number): Offer | undefined {
     while (candidates.found.length <= position) {
       const offer = this.#devices.offers[candidates.scanned];
-      if (offer === undefined) break;
+      if (offer === undefined) {
+        break;
+      }
       candidates.scanned++;
-      if (this.#isFree(candidates, offer) && this.#matches(candidates, offer)) candidates.found.push(offer);
+      if (this.#isFree(candidates, offer) && this.#matches(candidates, offer)) {
+        candidates.found.push(offer);
+      }
     }
     return candidates.found[position];
   }
@@ -199,7 +230,9 @@ export class Allocator {
       (owner.selectors ?? []).every(({ cel }, index) => {
         const selection = this.#view.select(cel?.expression ?? '', slice.spec.driver, device);
         this.#spend(1 + selection.cost / COST_PER_STEP);
-        if ('matches' in selection) return selection.matches;
+        if ('matches' in selection) {
+          return selection.matches;
+        }
         const subject = owner === spec ? `claim ${objectKey(claim)}` : `class ${objectKey(deviceClass)}`;
         throw new Stop({
           kind: 'error',
@@ -212,7 +245,9 @@ export class Allocator {
 
   #spend(steps: number): void {
     this.steps += steps;
-    if (this.steps <= this.#stepsMax) return;
+    if (this.steps <= this.#stepsMax) {
+      return;
+    }
     const details = `the search was stopped after ${Math.floor(this.steps)} steps`;
     throw new Stop({ kind: 'refused', message: 'timed out trying to allocate devices', details });
   }
@@ -222,7 +257,9 @@ export class Allocator {
     const { offers } = this.#devices;
     const subject = `claim ${claim.metadata.name}, request ${name}`;
     const taken = (among: readonly Offer[]) => among.filter((offer) => !this.#isFree(candidates, offer)).length;
-    if (offers.length === 0) return `${subject}: the node has no devices`;
+    if (offers.length === 0) {
+      return `${subject}: the node has no devices`;
+    }
     if (spec.allocationMode === 'All') {
       return `${subject} needs all matching devices: ${count} of ${offers.length} match, ${taken(found)} of them in use`;
     }
@@ -249,7 +286,9 @@ function toleratesDevice({ tolerations = [] }: ExactDeviceRequest, { taints }: O
 /** Each matchAttribute needs the attribute on the device, with the value that the devices chosen before have. */
 function meetsConstraints({ spec }: Claim, choices: readonly Choice[], request: string, offer: Offer): boolean {
   return (spec.devices?.constraints ?? []).every((constraint) => {
-    if (!appliesTo(constraint, request)) return true;
+    if (!appliesTo(constraint, request)) {
+      return true;
+    }
     const name = constraint.matchAttribute ?? '';
     const value = attributeOf(offer, name);
     const first = choices.find((choice) => appliesTo(constraint, choice.request));

@@ -25,14 +25,24 @@ const SUBREQUESTS_MAX = 8;
 export function claimsOf(pod: Pod, view: DeviceView): readonly Claim[] | string {
   const claims = new Set<Claim>();
   for (const { entry, key } of claimReferences(pod)) {
-    if (key === undefined) return claimNotCreatedMessage(pod);
+    if (key === undefined) {
+      return claimNotCreatedMessage(pod);
+    }
     const claim = view.claim(key);
     const { name } = splitKey(key);
-    if (claim === undefined) return `resourceclaim.resource.k8s.io "${name}" not found`;
-    if (isBeingDeleted(claim)) return `resourceclaim "${name}" is being deleted`;
-    if (view.isAllocating(claim)) return `resource claim ${key} is in the process of being allocated`;
+    if (claim === undefined) {
+      return `resourceclaim.resource.k8s.io "${name}" not found`;
+    }
+    if (isBeingDeleted(claim)) {
+      return `resourceclaim "${name}" is being deleted`;
+    }
+    if (view.isAllocating(claim)) {
+      return `resource claim ${key} is in the process of being allocated`;
+    }
     const problem = claimOwnerProblem(pod, entry, claim);
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      return problem;
+    }
     claims.add(claim);
   }
   return claims.size === 0 || view.isReady ? [...claims] : 'the scheduler is still reading the devices';
@@ -54,7 +64,9 @@ export class PodClaims {
 
   constructor(pod: Pod, view: DeviceView, nodeStepsMax: number) {
     const claims = claimsOf(pod, view);
-    if (typeof claims === 'string') this.problem = claims;
+    if (typeof claims === 'string') {
+      this.problem = claims;
+    }
     this.claims = typeof claims === 'string' ? [] : claims;
     this.#view = view;
     this.#nodeStepsMax = nodeStepsMax;
@@ -66,7 +78,9 @@ export class PodClaims {
           : firstAvailable.map((sub) => [`${name}/${sub.name}`, sub] as const);
         const alternatives = specs.flatMap(([qualified, spec]): Alternative[] => {
           const deviceClass = view.deviceClass(spec.deviceClassName);
-          if (deviceClass !== undefined) return [{ name: qualified, spec, deviceClass }];
+          if (deviceClass !== undefined) {
+            return [{ name: qualified, spec, deviceClass }];
+          }
           this.problem ??= `request ${qualified}: device class ${spec.deviceClassName} does not exist`;
           return [];
         });
@@ -86,13 +100,19 @@ export class PodClaims {
     const allocator = new Allocator(this.#view, devices, Math.min(this.#nodeStepsMax, this.#stepsLeft));
     const allocated = allocator.allocate(this.#unallocated, this.#requests);
     this.#stepsLeft -= allocator.steps;
-    if (allocated.kind !== 'allocated') return allocated;
+    if (allocated.kind !== 'allocated') {
+      return allocated;
+    }
     const elsewhere = this.claims.filter(({ status }) => {
       const selector = status?.allocation?.nodeSelector;
       return selector !== undefined && !nodeSelectorMatches(selector, node);
     });
-    if (elsewhere.length === 0) return allocated;
-    for (const claim of elsewhere) this.#unreachable.add(claim);
+    if (elsewhere.length === 0) {
+      return allocated;
+    }
+    for (const claim of elsewhere) {
+      this.#unreachable.add(claim);
+    }
     const details = `the devices of ${elsewhere.map(objectKey).join(', ')} are elsewhere`;
     return { kind: 'refused', message: 'resourceclaim not available on the node', details };
   }
@@ -104,7 +124,9 @@ export class PodClaims {
     for (const { claim, alternatives } of this.#requests) {
       const results = (fit.kind === 'allocated' && fit.allocations.get(claim)?.devices?.results) || [];
       const index = alternatives.findIndex(({ name }) => results.some(({ request }) => request === name));
-      if (alternatives[index]?.name.includes('/')) score += SUBREQUESTS_MAX - index;
+      if (alternatives[index]?.name.includes('/')) {
+        score += SUBREQUESTS_MAX - index;
+      }
     }
     return score;
   }

@@ -41,12 +41,15 @@ export function devicesOn(node: Stored<Node>, view: DeviceView): NodeDevices {
     const generation = all.reduce((newest, { spec }) => Math.max(newest, Number(spec.pool.generation)), 0);
     const current = all.filter(({ spec }) => Number(spec.pool.generation) === generation);
     const reached = current.filter(reaches).sort((a, b) => byBytes(a.metadata.name, b.metadata.name));
-    if (reached.length === 0) continue;
+    if (reached.length === 0) {
+      continue;
+    }
     const names = current.flatMap(({ spec }) => (spec.devices ?? []).map(({ name }) => name));
     if (Number(current[0]?.spec.pool.resourceSliceCount) !== current.length) {
       unusable.push({ id, state: 'being updated' });
-    } else if (new Set(names).size < names.length) unusable.push({ id, state: 'invalid' });
-    else {
+    } else if (new Set(names).size < names.length) {
+      unusable.push({ id, state: 'invalid' });
+    } else {
       for (const slice of reached) {
         for (const device of slice.spec.devices ?? []) {
           if (!needsAbsentFeature(device)) {

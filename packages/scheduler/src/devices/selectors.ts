@@ -21,7 +21,9 @@ export function cachingSelect(): Select {
       setNewest(cache, expression, entry, EXPRESSIONS_MAX);
     }
     const known = entry.results.get(device);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const result = evaluate(entry.selector, driver, device);
     entry.results.set(device, { ...result, cost: 0 });
     return result;
@@ -38,6 +40,8 @@ function evaluate(selector: DeviceSelector, driver: string, device: Device): Sel
     const advice = outcome.failure.includes('no such key:') ? MISSING_KEY_ADVICE : '';
     return { cost, error: `CEL runtime error: ${outcome.failure}${advice}` };
   }
-  if (typeof outcome.value === 'boolean') return { cost, matches: outcome.value };
+  if (typeof outcome.value === 'boolean') {
+    return { cost, matches: outcome.value };
+  }
   return { cost, error: 'CEL runtime error: CEL result could not be converted to bool' };
 }

@@ -15,7 +15,9 @@ function toJson(record: AttemptRecord): object {
     const numbers = record.refusals.numbers[index];
     return { node: record.refusals.nodes[index], plugin, reasons, numbers: numbers && numbersText(numbers) };
   });
-  if (scores === undefined) return { ...record, refusals };
+  if (scores === undefined) {
+    return { ...record, refusals };
+  }
   const plugins = scores.plugins.map((plugin) => ({ ...plugin, scores: Array.from(plugin.scores) }));
   return { ...record, refusals, scores: { ...scores, totals: Array.from(scores.totals), plugins } };
 }

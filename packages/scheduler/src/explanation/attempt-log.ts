@@ -21,7 +21,9 @@ export class AttemptLog {
     this.#nodes += nodeCount(record);
     for (const oldest of this.#records) {
       // Always keep the newest record, whatever its size.
-      if (oldest === record || (this.#records.size <= this.#recordsMax && this.#nodes <= this.#nodesMax)) return;
+      if (oldest === record || (this.#records.size <= this.#recordsMax && this.#nodes <= this.#nodesMax)) {
+        return;
+      }
       this.#records.delete(oldest);
       this.#nodes -= nodeCount(oldest);
     }

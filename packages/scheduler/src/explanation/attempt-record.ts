@@ -86,9 +86,13 @@ export function buildRecord(input: AttemptInput, { table }: ClusterView): Attemp
   }
   const { nodeName, evaluated, feasible, ranking } = attempt;
   const placed = { ...base, result: 'scheduled', nodeName, nodes: { all, evaluated, feasible } } as const;
-  if (ranking === undefined) return placed;
+  if (ranking === undefined) {
+    return placed;
+  }
   const plugins = ranking.by.map(({ plugin, weight, scores }) => ({ name: plugin, weight, scores }));
   const nodes = new Array<string>(feasible);
-  for (let index = 0; index < feasible; index++) nodes[index] = nodeOf(ranking.rows[index] ?? -1);
+  for (let index = 0; index < feasible; index++) {
+    nodes[index] = nodeOf(ranking.rows[index] ?? -1);
+  }
   return { ...placed, scores: { nodes, totals: ranking.totals, plugins } };
 }

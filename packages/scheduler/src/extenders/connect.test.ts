@@ -21,8 +21,11 @@ beforeEach(async () => {
   server = createServer({ keepAliveTimeout: 0 }, async (request, response) => {
     const path = request.url ?? '';
     asked[path] = await json(request);
-    if (answers[path] === undefined) response.writeHead(500).end();
-    else if (answers[path] !== 'silence') response.end(JSON.stringify(answers[path]));
+    if (answers[path] === undefined) {
+      response.writeHead(500).end();
+    } else if (answers[path] !== 'silence') {
+      response.end(JSON.stringify(answers[path]));
+    }
   });
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   urlPrefix = `http://127.0.0.1:${(server.address() as AddressInfo).port}/scheduler/`;

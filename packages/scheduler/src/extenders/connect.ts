@@ -38,7 +38,9 @@ export function connectExtender(
     const response = await request.catch((cause: unknown) => {
       throw new Error(`Post "${url}": ${timeout.aborted ? HEADERS_TIMEOUT : goErrorText(cause)}`);
     });
-    if (response.statusCode === 200) return response.body.json();
+    if (response.statusCode === 200) {
+      return response.body.json();
+    }
     await response.body.dump();
     throw new Error(`failed ${verb} with extender at URL ${url}, code ${response.statusCode}`);
   });
@@ -51,7 +53,9 @@ function tlsSettings({ enableHTTPS, tlsConfig = {} }: ExtenderConfiguration, hos
   if (ca !== undefined && insecure) {
     throw new Error('specifying a root certificates file with the insecure flag is not allowed');
   }
-  if (ca) explaining(caData ? 'caData' : `caFile ${caFile}`, () => parseBundle(ca));
+  if (ca) {
+    explaining(caData ? 'caData' : `caFile ${caFile}`, () => parseBundle(ca));
+  }
   const user = {
     'client-certificate': tlsConfig.certFile,
     'client-certificate-data': tlsConfig.certData,

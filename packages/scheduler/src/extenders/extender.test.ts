@@ -15,7 +15,9 @@ const base = { urlPrefix: 'http://x', filterVerb: 'filter', prioritizeVerb: 'pri
 /** Schedules a pod on three nodes with the given extender responses. */
 async function outcome(answers: Readonly<Record<string, unknown>>, more = {}): Promise<string> {
   const extender = new Extender({ ...base, ...more }, async (verb) => {
-    if (answers[verb] === undefined) throw new Error(`no ${verb} today`);
+    if (answers[verb] === undefined) {
+      throw new Error(`no ${verb} today`);
+    }
     return answers[verb];
   });
   const view = viewOf([node('a'), node('b'), node('c')]);

@@ -59,7 +59,9 @@ export class Extender {
   }
 
   isInterested({ pod }: PodInfo): boolean {
-    if (this.#managed.size === 0) return true;
+    if (this.#managed.size === 0) {
+      return true;
+    }
     return [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].some(({ resources }) =>
       [resources?.requests, resources?.limits].some((amounts) =>
         Object.keys(amounts ?? {}).some((name) => this.#managed.has(name)),
@@ -75,9 +77,13 @@ export class Extender {
   ): Promise<ReadonlyMap<string, Refusal>> {
     const { filterVerb = '' } = this.#configuration;
     const refusals = new Map<string, Refusal>();
-    if (filterVerb === '') return refusals;
+    if (filterVerb === '') {
+      return refusals;
+    }
     const result = (await this.#post(filterVerb, this.#args(pod, nodes), signal)) as FilterResult;
-    if (result.Error) throw new Error(result.Error);
+    if (result.Error) {
+      throw new Error(result.Error);
+    }
     const refuse = (failed: FilterResult['FailedNodes'], resolvable: boolean): void => {
       for (const [name, reason] of Object.entries(failed ?? {})) {
         refusals.set(name, { plugin: NAME, reasons: [reason], resolvable });
@@ -89,7 +95,9 @@ export class Extender {
     const kept = new Set(result.NodeNames ?? listed?.map(({ metadata }) => metadata.name));
     for (const { metadata } of nodes) {
       const name = metadata.name;
-      if (kept.has(name) || refusals.has(name)) continue;
+      if (kept.has(name) || refusals.has(name)) {
+        continue;
+      }
       refusals.set(name, { plugin: NAME, reasons: [`node(s) were left out by ${this.name}`], resolvable: true });
     }
     return refusals;
@@ -102,7 +110,9 @@ export class Extender {
     signal: AbortSignal,
   ): Promise<ReadonlyMap<string, number>> {
     const { prioritizeVerb = '', weight = 1 } = this.#configuration;
-    if (prioritizeVerb === '') return new Map();
+    if (prioritizeVerb === '') {
+      return new Map();
+    }
     const result = await this.#post(prioritizeVerb, this.#args(pod, nodes), signal);
     const scores = (result ?? []) as readonly { readonly Host: string; readonly Score: number }[];
     return new Map(scores.map(({ Host, Score }) => [Host, Score * weight * SCALE]));
@@ -129,7 +139,9 @@ export class Extender {
     const result = (await this.#post(preemptVerb, args, signal)) as PreemptionResult;
     return candidates.flatMap((candidate): Candidate[] => {
       const agreed = ownValue(result.NodeNameToMetaVictims ?? undefined, candidate.nodeName);
-      if (agreed === undefined) return [];
+      if (agreed === undefined) {
+        return [];
+      }
       const uids = new Set(agreed.Pods?.map(({ UID }) => UID));
       const { NumPDBViolations: budgetViolations = 0 } = agreed;
       return [{ ...candidate, victims: candidate.victims.filter(({ uid }) => uids.has(uid)), budgetViolations }];
@@ -141,7 +153,9 @@ export class Extender {
     const { bindVerb = '' } = this.#configuration;
     const result = await this.#post(bindVerb, { PodName, PodNamespace, PodUID, Node: target.name }, signal);
     const { Error: message } = (result ?? {}) as { readonly Error?: string };
-    if (message) throw new Error(message);
+    if (message) {
+      throw new Error(message);
+    }
   }
 
   #args(pod: Stored<Pod>, nodes: readonly Stored<Node>[]): object {

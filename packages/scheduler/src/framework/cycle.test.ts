@@ -41,7 +41,9 @@ describe('SchedulingCycle', () => {
     for (let index = 0; index < 9; index++) {
       const info = newPodInfo(pod(`p${index}`, { requests: { cpu: '100m', memory: '100Mi' } }));
       const attempt = cycle.attempt(info, view);
-      if (attempt.kind !== 'placed') throw new Error('refused');
+      if (attempt.kind !== 'placed') {
+        throw new Error('refused');
+      }
       view.table.addPod(info, attempt.nodeName);
       counts.set(attempt.nodeName, (counts.get(attempt.nodeName) ?? 0) + 1);
     }

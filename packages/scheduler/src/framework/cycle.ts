@@ -64,7 +64,9 @@ export type Refused = Extract<Attempt, { kind: 'refused' }>;
  * @param percent percentageOfNodesToScore; 0 chooses a percentage that falls as the cluster grows
  */
 export function feasibleNodesToFind(allNodes: number, percent = 0): number {
-  if (allNodes < FEASIBLE_MIN) return allNodes;
+  if (allNodes < FEASIBLE_MIN) {
+    return allNodes;
+  }
   const share = percent > 0 ? percent : Math.max(FEASIBLE_PERCENT_MIN, 50 - Math.floor(allNodes / 125));
   return Math.min(allNodes, Math.max(FEASIBLE_MIN, Math.floor((allNodes * share) / 100)));
 }
@@ -88,14 +90,20 @@ export function prepareFilters(pod: PodInfo, filters: readonly FilterPlugin[], v
   let nodeNames: ReadonlySet<string> | undefined;
   for (const filter of filters) {
     const prepared = filter.prepare(pod, view);
-    if (prepared.kind === 'skip') continue;
+    if (prepared.kind === 'skip') {
+      continue;
+    }
     if (prepared.kind === 'refuse') {
       const refusal: Refusal = { plugin: filter.name, reasons: [prepared.message], resolvable: false };
       return { checks: [() => refusal], explanations, nodeNames, restrictedBy, refusal };
     }
     checks.push(prepared.check);
-    if (prepared.kind === 'check' && prepared.explain !== undefined) explanations.set(filter.name, prepared.explain);
-    if (prepared.kind !== 'only') continue;
+    if (prepared.kind === 'check' && prepared.explain !== undefined) {
+      explanations.set(filter.name, prepared.explain);
+    }
+    if (prepared.kind !== 'only') {
+      continue;
+    }
     restrictedBy.push(filter.name);
     nodeNames = nodeNames === undefined ? prepared.nodeNames : intersection(nodeNames, prepared.nodeNames);
   }
@@ -109,7 +117,9 @@ function intersection(a: ReadonlySet<string>, b: ReadonlySet<string>): ReadonlyS
 export function firstRefusal(checks: readonly Check[], row: number): Refusal | undefined {
   for (const check of checks) {
     const refusal = check(row);
-    if (refusal !== undefined) return refusal;
+    if (refusal !== undefined) {
+      return refusal;
+    }
   }
   return undefined;
 }
@@ -147,7 +157,9 @@ export class SchedulingCycle {
   heldBack(pod: PodInfo, view: ClusterView): Refused | undefined {
     for (const filter of this.profile.filters) {
       const message = filter.waitsFor?.(pod, view);
-      if (message === undefined) continue;
+      if (message === undefined) {
+        continue;
+      }
       const refusal = { plugin: filter.name, reasons: [message], resolvable: false };
       const prepared = { ...prepareFilters(pod, [], view), refusal };
       return refused({ prepared, refusals: new Map(), explain: explainer(prepared) }, view);
@@ -157,9 +169,13 @@ export class SchedulingCycle {
 
   attempt(pod: PodInfo, view: ClusterView, checkAt?: CheckAt, onPoint?: OnPoint): Attempt {
     const search = this.search(pod, view, checkAt, onPoint);
-    if (search.rows.length === 0) return refused(search, view);
+    if (search.rows.length === 0) {
+      return refused(search, view);
+    }
     const placed = this.choose(pod, view, search);
-    if (placed.ranking !== undefined) onPoint?.('Score', 'Success');
+    if (placed.ranking !== undefined) {
+      onPoint?.('Score', 'Success');
+    }
     return placed;
   }
 
@@ -167,8 +183,9 @@ export class SchedulingCycle {
   search(pod: PodInfo, view: ClusterView, checkAt?: CheckAt, onPoint?: OnPoint): Search {
     const prepared = prepareFilters(pod, this.profile.filters, view);
     onPoint?.('PreFilter', prepared.refusal === undefined ? 'Success' : 'UnschedulableAndUnresolvable');
-    if (prepared.refusal !== undefined)
+    if (prepared.refusal !== undefined) {
       return { prepared, rows: NOTHING, refusals: new Map(), explain: explainer(prepared) };
+    }
     const check = (row: number): Refusal | undefined =>
       checkAt === undefined ? firstRefusal(prepared.checks, row) : checkAt(prepared, row);
     const nominated = nominatedRow(pod, view, check);
@@ -185,7 +202,9 @@ export class SchedulingCycle {
     const refusals = new Map<number, Refusal>();
     const rows = rowsOf(nodeNames, view.table).filter((row) => {
       const refusal = checkAt(prepared, row);
-      if (refusal !== undefined) refusals.set(row, refusal);
+      if (refusal !== undefined) {
+        refusals.set(row, refusal);
+      }
       return refusal === undefined;
     });
     return { prepared, rows, refusals, explain: explainer(prepared) };
@@ -225,11 +244,18 @@ export class SchedulingCycle {
     for (; visited < all.length && count < found.length; visited++) {
       const row = all[(this.#nextStart + visited) % all.length] ?? -1;
       const refusal = check(row);
-      if (refusal === undefined) found[count++] = row;
-      else refusals.set(row, refusal);
-      if (refusal?.isError) return NOTHING;
+      if (refusal === undefined) {
+        found[count++] = row;
+      } else {
+        refusals.set(row, refusal);
+      }
+      if (refusal?.isError) {
+        return NOTHING;
+      }
     }
-    if (table.order.length > 0) this.#nextStart = (this.#nextStart + visited) % table.order.length;
+    if (table.order.length > 0) {
+      this.#nextStart = (this.#nextStart + visited) % table.order.length;
+    }
     return found.subarray(0, count);
   }
 
@@ -238,7 +264,9 @@ export class SchedulingCycle {
     let ties: number[] = [];
     for (let index = 0; index < rows.length; index++) {
       const total = totals[index] ?? 0;
-      if (total < best) continue;
+      if (total < best) {
+        continue;
+      }
       if (total > best) {
         best = total;
         ties = [];

@@ -24,7 +24,9 @@ export class DomainSums {
 
   add(row: number, amount: number): void {
     const id = this.column.at(row);
-    if (id < 0) return;
+    if (id < 0) {
+      return;
+    }
     this.#sums[id] = (this.#sums[id] ?? 0) + amount;
     this.#isEmpty = false;
   }
@@ -33,7 +35,9 @@ export class DomainSums {
   addAll(counts: Int32Array, weight = 1, includes?: (row: number) => boolean): this {
     for (let row = 0; row < counts.length; row++) {
       const count = counts[row] ?? 0;
-      if (count !== 0 && (includes?.(row) ?? true)) this.add(row, count * weight);
+      if (count !== 0 && (includes?.(row) ?? true)) {
+        this.add(row, count * weight);
+      }
     }
     return this;
   }

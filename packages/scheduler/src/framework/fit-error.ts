@@ -5,13 +5,21 @@ export function fitErrorMessage(
   { allNodes, refusals, defaultRefusal, preFilterMessage }: Refused,
   preemption?: string,
 ): string {
-  if (allNodes === 0) return 'no nodes available to schedule pods';
+  if (allNodes === 0) {
+    return 'no nodes available to schedule pods';
+  }
   const counts = new Map<string, number>();
   const count = (reasons: readonly string[], nodes: number): void => {
-    for (const reason of reasons) counts.set(reason, (counts.get(reason) ?? 0) + nodes);
+    for (const reason of reasons) {
+      counts.set(reason, (counts.get(reason) ?? 0) + nodes);
+    }
   };
-  for (const { reasons } of refusals.values()) count(reasons, 1);
-  if (defaultRefusal !== undefined && allNodes > refusals.size) count(defaultRefusal.reasons, allNodes - refusals.size);
+  for (const { reasons } of refusals.values()) {
+    count(reasons, 1);
+  }
+  if (defaultRefusal !== undefined && allNodes > refusals.size) {
+    count(defaultRefusal.reasons, allNodes - refusals.size);
+  }
   const message = `0/${allNodes} nodes are available: ${preFilterMessage ?? histogram(counts)}.`;
   return preemption === undefined ? message : `${message} ${preemption}`;
 }

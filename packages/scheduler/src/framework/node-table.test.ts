@@ -53,7 +53,9 @@ describe('NodeTable', () => {
           } else if (kind === 'no-pod') {
             table.removePod(info.key, placed.get(info.key) ?? name);
             placed.delete(info.key);
-          } else if (kind === 'ask') table.counts.of('web', isWeb);
+          } else if (kind === 'ask') {
+            table.counts.of('web', isWeb);
+          }
         }
         expect([...table.order].map((row) => table.names[row]).sort()).toEqual([...nodes].sort());
         for (const name of nodes) {
@@ -73,7 +75,9 @@ describe('NodeTable', () => {
 
   it('grows beyond its first rows', () => {
     const table = new NodeTable();
-    for (let index = 0; index < 300; index++) table.setNode(node(`n${index}`));
+    for (let index = 0; index < 300; index++) {
+      table.setNode(node(`n${index}`));
+    }
     expect(table.allocatable.cpu[table.rowOf('n299') ?? -1]).toBe(4000);
     expect(table.topology('kubernetes.io/hostname').at(table.rowOf('n299') ?? -1)).toBeGreaterThanOrEqual(0);
   });

@@ -72,7 +72,9 @@ export class NodeTable {
     const row = this.#rowFor(name);
     const known = this.nodes[row];
     this.nodes[row] = node;
-    if (known === undefined || zoneKeyOf(known) !== zoneKeyOf(node)) this.#order = undefined;
+    if (known === undefined || zoneKeyOf(known) !== zoneKeyOf(node)) {
+      this.#order = undefined;
+    }
     const allocatable = amounts(node.status?.allocatable);
     this.allocatable.cpu[row] = allocatable['cpu'] ?? 0;
     this.allocatable.memory[row] = allocatable['memory'] ?? 0;
@@ -82,18 +84,24 @@ export class NodeTable {
     mark(this.tainted, row, (node.spec?.taints?.length ?? 0) > 0);
     mark(this.cordoned, row, node.spec?.unschedulable === true);
     this.#setImages(row, node);
-    for (const column of this.#topologies.values()) column.set(row, node.metadata.labels);
+    for (const column of this.#topologies.values()) {
+      column.set(row, node.metadata.labels);
+    }
   }
 
   removeNode(name: string): void {
     const row = this.#rows.get(name);
-    if (row === undefined || this.nodes[row] === undefined) return;
+    if (row === undefined || this.nodes[row] === undefined) {
+      return;
+    }
     this.nodes[row] = undefined;
     this.#order = undefined;
     this.tainted.delete(row);
     this.cordoned.delete(row);
     this.#dropImages(row);
-    for (const column of this.#topologies.values()) column.set(row, undefined);
+    for (const column of this.#topologies.values()) {
+      column.set(row, undefined);
+    }
     this.#freeIfEmpty(row);
   }
 
@@ -108,7 +116,9 @@ export class NodeTable {
   removePod(key: string, nodeName: string): PodInfo | undefined {
     const row = this.#rows.get(nodeName);
     const pod = row === undefined ? undefined : this.pods[row]?.get(key);
-    if (row === undefined || pod === undefined) return undefined;
+    if (row === undefined || pod === undefined) {
+      return undefined;
+    }
     this.pods[row]?.delete(key);
     this.#count(pod, row, -1);
     const ports = this.pods[row]?.size === 0 ? this.hostPorts[row]?.size : 0;
@@ -122,7 +132,9 @@ export class NodeTable {
     let column = this.#topologies.get(key);
     if (column === undefined) {
       column = new TopologyColumn(key);
-      for (let row = 0; row < this.rowsEnd; row++) column.set(row, this.nodes[row]?.metadata.labels);
+      for (let row = 0; row < this.rowsEnd; row++) {
+        column.set(row, this.nodes[row]?.metadata.labels);
+      }
     }
     setNewest(this.#topologies, key, column, TOPOLOGIES_MAX);
     return column;
@@ -136,8 +148,12 @@ export class NodeTable {
     add(requested.pods, row, sign);
     add(this.nonZeroCpu, row, sign * pod.nonZeroCpu);
     add(this.nonZeroMemory, row, sign * pod.nonZeroMemory);
-    for (const [name, amount] of pod.extended) addTo(this.extendedRequested[row], name, sign * amount);
-    for (const port of pod.hostPorts) addTo(this.hostPorts[row], `${port.protocol}/${port.port}/${port.ip}`, sign);
+    for (const [name, amount] of pod.extended) {
+      addTo(this.extendedRequested[row], name, sign * amount);
+    }
+    for (const port of pod.hostPorts) {
+      addTo(this.hostPorts[row], `${port.protocol}/${port.port}/${port.ip}`, sign);
+    }
     this.counts.changed(pod, row, sign);
     this.affinity.required.changed(pod.affinity.required, row, sign);
     this.affinity.preferred.changed(pod.affinity.preferred, row, sign);
@@ -147,9 +163,13 @@ export class NodeTable {
 
   #rowFor(name: string): number {
     const known = this.#rows.get(name);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const row = this.#free.pop() ?? this.names.length;
-    if (row >= this.nonZeroCpu.length) this.#grow();
+    if (row >= this.nonZeroCpu.length) {
+      this.#grow();
+    }
     this.#rows.set(name, row);
     this.names[row] = name;
     this.nodes[row] = undefined;
@@ -162,7 +182,9 @@ export class NodeTable {
   }
 
   #freeIfEmpty(row: number): void {
-    if (this.nodes[row] !== undefined || (this.pods[row]?.size ?? 0) > 0) return;
+    if (this.nodes[row] !== undefined || (this.pods[row]?.size ?? 0) > 0) {
+      return;
+    }
     this.#rows.delete(this.names[row] ?? '');
     this.#free.push(row);
   }
@@ -179,7 +201,9 @@ export class NodeTable {
     this.#dropImages(row);
     const images = new Map<string, number>();
     for (const { names, sizeBytes = 0 } of node.status?.images ?? []) {
-      for (const name of names ?? []) images.set(imageName(name), Number(sizeBytes));
+      for (const name of names ?? []) {
+        images.set(imageName(name), Number(sizeBytes));
+      }
     }
     this.#imagesOf[row] = [...images.keys()];
     for (const [name, sizeBytes] of images) {
@@ -191,7 +215,9 @@ export class NodeTable {
     for (const name of this.#imagesOf[row] ?? []) {
       const rows = this.images.get(name)?.rows;
       rows?.delete(row);
-      if (rows?.size === 0) this.images.delete(name);
+      if (rows?.size === 0) {
+        this.images.delete(name);
+      }
     }
     this.#imagesOf[row] = [];
   }
@@ -200,18 +226,25 @@ export class NodeTable {
     const zones = new Map<string, number[]>();
     for (const row of this.#rows.values()) {
       const node = this.nodes[row];
-      if (node === undefined) continue;
+      if (node === undefined) {
+        continue;
+      }
       const zone = zoneKeyOf(node);
       const rows = zones.get(zone);
-      if (rows === undefined) zones.set(zone, [row]);
-      else rows.push(row);
+      if (rows === undefined) {
+        zones.set(zone, [row]);
+      } else {
+        rows.push(row);
+      }
     }
     const order: number[] = [];
     const longest = Math.max(0, ...[...zones.values()].map((rows) => rows.length));
     for (let position = 0; position < longest; position++) {
       for (const rows of zones.values()) {
         const row = rows[position];
-        if (row !== undefined) order.push(row);
+        if (row !== undefined) {
+          order.push(row);
+        }
       }
     }
     return Int32Array.from(order);
@@ -219,8 +252,11 @@ export class NodeTable {
 }
 
 function mark(rows: Set<number>, row: number, isMember: boolean): void {
-  if (isMember) rows.add(row);
-  else rows.delete(row);
+  if (isMember) {
+    rows.add(row);
+  } else {
+    rows.delete(row);
+  }
 }
 
 function newColumns(size: number): Record<Column, Float64Array<ArrayBuffer>> {
@@ -253,6 +289,9 @@ function add(column: Float64Array, row: number, amount: number): void {
 
 function addTo(amountsByName: Map<string, number> | undefined, name: string, amount: number): void {
   const sum = (amountsByName?.get(name) ?? 0) + amount;
-  if (sum === 0) amountsByName?.delete(name);
-  else amountsByName?.set(name, sum);
+  if (sum === 0) {
+    amountsByName?.delete(name);
+  } else {
+    amountsByName?.set(name, sum);
+  }
 }

@@ -25,12 +25,16 @@ export class Nominations {
   /** @returns the pod, if it was nominated */
   delete(key: string): PodInfo | undefined {
     const nodeName = this.#nodeOf.get(key);
-    if (nodeName === undefined) return undefined;
+    if (nodeName === undefined) {
+      return undefined;
+    }
     this.#nodeOf.delete(key);
     const pods = this.#byNode.get(nodeName);
     const pod = pods?.get(key);
     pods?.delete(key);
-    if (pods?.size === 0) this.#byNode.delete(nodeName);
+    if (pods?.size === 0) {
+      this.#byNode.delete(nodeName);
+    }
     return pod;
   }
 
@@ -51,17 +55,27 @@ export class Nominations {
     view: ClusterView,
   ): Refusal | undefined {
     const plain = firstRefusal(prepared.checks, row);
-    if (plain !== undefined || this.#byNode.size === 0) return plain;
+    if (plain !== undefined || this.#byNode.size === 0) {
+      return plain;
+    }
     const name = view.table.names[row] ?? '';
     const nominated = this.#byNode.get(name);
-    if (nominated === undefined) return undefined;
+    if (nominated === undefined) {
+      return undefined;
+    }
     const competing = [...nominated.values()].filter(
       ({ key, priority }) => key !== pod.key && priority >= pod.priority,
     );
-    if (competing.length === 0) return undefined;
-    for (const other of competing) view.table.addPod(other, name);
+    if (competing.length === 0) {
+      return undefined;
+    }
+    for (const other of competing) {
+      view.table.addPod(other, name);
+    }
     const refusal = firstRefusal(prepareFilters(pod, filters, view).checks, row);
-    for (const other of competing) view.table.removePod(other.key, name);
+    for (const other of competing) {
+      view.table.removePod(other.key, name);
+    }
     return refusal;
   }
 }

@@ -19,10 +19,16 @@ export class PlacedTerms implements Iterable<PlacedTerm> {
       const key = `${term.weight} ${term.topologyKey} ${term.selectionKey}`;
       const placed = this.#byKey.get(key) ?? { term, podsByRow: new Map<number, number>() };
       const pods = (placed.podsByRow.get(row) ?? 0) + sign;
-      if (pods > 0) placed.podsByRow.set(row, pods);
-      else placed.podsByRow.delete(row);
-      if (placed.podsByRow.size > 0) this.#byKey.set(key, placed);
-      else this.#byKey.delete(key);
+      if (pods > 0) {
+        placed.podsByRow.set(row, pods);
+      } else {
+        placed.podsByRow.delete(row);
+      }
+      if (placed.podsByRow.size > 0) {
+        this.#byKey.set(key, placed);
+      } else {
+        this.#byKey.delete(key);
+      }
     }
   }
 

@@ -145,7 +145,9 @@ export const SCORE_MAX = 100;
 /** Scales scores to 0…100 by the largest one (upstream's DefaultNormalizeScore). Set `reverse` if lower is better. */
 export function scaleByLargest(scores: Float64Array, reverse: boolean): void {
   let largest = 0;
-  for (const score of scores) largest = Math.max(largest, score);
+  for (const score of scores) {
+    largest = Math.max(largest, score);
+  }
   for (let index = 0; index < scores.length; index++) {
     const score = largest === 0 ? 0 : Math.floor((SCORE_MAX * (scores[index] ?? 0)) / largest);
     scores[index] = reverse ? SCORE_MAX - score : score;
@@ -154,7 +156,9 @@ export function scaleByLargest(scores: Float64Array, reverse: boolean): void {
 
 /** Whether the event is of a new node that passes the test, or of one that has begun to. */
 export function nodeBeginsTo(event: ClusterEvent, passes: (node: Node) => boolean): boolean {
-  if (event.kind === 'node-changed') return passes(event.node) && !passes(event.previous);
+  if (event.kind === 'node-changed') {
+    return passes(event.node) && !passes(event.previous);
+  }
   return event.kind === 'node-added' && passes(event.node);
 }
 

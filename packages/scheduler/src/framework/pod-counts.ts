@@ -39,17 +39,25 @@ export class PodCounts {
     if (known !== undefined) {
       this.#queries.delete(key);
       this.#queries.set(key, known);
-      if (known.counts.length < this.#table.rowsEnd) known.counts = grown(known.counts, this.#table.rowsEnd);
+      if (known.counts.length < this.#table.rowsEnd) {
+        known.counts = grown(known.counts, this.#table.rowsEnd);
+      }
       return known.counts;
     }
     const query = { matches, dependsOnNamespaces, counts: new Int32Array(Math.max(64, this.#table.rowsEnd)) };
     for (const group of this.#groups.values()) {
-      if (!matches(group)) continue;
+      if (!matches(group)) {
+        continue;
+      }
       group.queries.push(query);
-      for (const [row, count] of group.countsByRow) add(query, row, count);
+      for (const [row, count] of group.countsByRow) {
+        add(query, row, count);
+      }
     }
     const [oldest] = this.#queries;
-    if (oldest !== undefined && this.#queries.size >= QUERIES_MAX) this.#forget(...oldest);
+    if (oldest !== undefined && this.#queries.size >= QUERIES_MAX) {
+      this.#forget(...oldest);
+    }
     this.#queries.set(key, query);
     return query.counts;
   }
@@ -62,28 +70,43 @@ export class PodCounts {
       group.queries = [...this.#queries.values()].filter(({ matches }) => matches(group));
       return group;
     });
-    for (const query of queries) add(query, row, sign);
+    for (const query of queries) {
+      add(query, row, sign);
+    }
     const count = (countsByRow.get(row) ?? 0) + sign;
-    if (count === 0) countsByRow.delete(row);
-    else countsByRow.set(row, count);
-    if (countsByRow.size === 0) this.#groups.delete(key);
+    if (count === 0) {
+      countsByRow.delete(row);
+    } else {
+      countsByRow.set(row, count);
+    }
+    if (countsByRow.size === 0) {
+      this.#groups.delete(key);
+    }
   }
 
   /** Drops the queries that depend on namespace labels. Call it when those change. */
   forgetNamespaces(): void {
-    for (const [key, query] of this.#queries) if (query.dependsOnNamespaces) this.#forget(key, query);
+    for (const [key, query] of this.#queries) {
+      if (query.dependsOnNamespaces) {
+        this.#forget(key, query);
+      }
+    }
   }
 
   #forget(key: string, query: Query): void {
     this.#queries.delete(key);
     for (const group of this.#groups.values()) {
-      if (group.queries.includes(query)) group.queries = group.queries.filter((other) => other !== query);
+      if (group.queries.includes(query)) {
+        group.queries = group.queries.filter((other) => other !== query);
+      }
     }
   }
 }
 
 function add(query: Query, row: number, count: number): void {
-  if (row >= query.counts.length) query.counts = grown(query.counts, row + 1);
+  if (row >= query.counts.length) {
+    query.counts = grown(query.counts, row + 1);
+  }
   query.counts[row] = (query.counts[row] ?? 0) + count;
 }
 

@@ -124,7 +124,9 @@ function hostPortsOf(pod: Stored<Pod>): readonly HostPort[] {
 }
 
 function compileAffinities(affinity: PodAffinity | undefined, namespace: string): PodAffinities {
-  if (affinity === undefined) return NO_AFFINITY;
+  if (affinity === undefined) {
+    return NO_AFFINITY;
+  }
   return {
     required: (affinity.requiredDuringSchedulingIgnoredDuringExecution ?? []).map((term) =>
       compileTerm(term, namespace, 0),

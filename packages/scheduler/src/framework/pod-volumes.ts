@@ -36,15 +36,23 @@ export function claimsOfPod(pod: Stored<Pod>, storage: StorageView): PodClaims {
   const claims: Stored<PersistentVolumeClaim>[] = [];
   for (const volume of pod.spec?.volumes ?? []) {
     const name = claimNameOf(pod, volume);
-    if (name === undefined) continue;
+    if (name === undefined) {
+      continue;
+    }
     const claim = storage.claim(pod.metadata.namespace ?? '', name);
     const isEphemeral = volume.ephemeral !== undefined;
     const message =
       claim === undefined ? missingClaimMessage(name, isEphemeral) : claimProblem(pod, claim, isEphemeral);
-    if (message !== undefined) return { kind: 'problem', message };
-    if (claim !== undefined) claims.push(claim);
+    if (message !== undefined) {
+      return { kind: 'problem', message };
+    }
+    if (claim !== undefined) {
+      claims.push(claim);
+    }
   }
-  if (claims.length === 0) return { kind: 'none' };
+  if (claims.length === 0) {
+    return { kind: 'none' };
+  }
   const unbound = claims.filter((claim) => !isClaimBound(claim));
   const isDelayed = (claim: Stored<PersistentVolumeClaim>): boolean =>
     !claim.spec?.volumeName && bindsLate(storage.storageClass(claimClass(claim)));
@@ -69,7 +77,9 @@ function claimProblem(
   if (claim.status?.phase === 'Lost') {
     return `persistentvolumeclaim "${name}" bound to non-existent persistentvolume "${claim.spec?.volumeName ?? ''}"`;
   }
-  if (deletionTimestamp !== undefined) return `persistentvolumeclaim "${name}" is being deleted`;
+  if (deletionTimestamp !== undefined) {
+    return `persistentvolumeclaim "${name}" is being deleted`;
+  }
   return isEphemeral ? foreignClaimProblem(pod, claim) : undefined;
 }
 
@@ -99,7 +109,9 @@ export function volumesAt(
 ): VolumeFit {
   const unreachable = whyUnreachable(bound, node, storage);
   const choice = chooseVolumes(delayed, node, storage);
-  if (unreachable === undefined && typeof choice !== 'string') return { fits: true, choice };
+  if (unreachable === undefined && typeof choice !== 'string') {
+    return { fits: true, choice };
+  }
   return { fits: false, reasons: [unreachable, choice].filter((reason) => typeof reason === 'string') };
 }
 
@@ -110,8 +122,12 @@ function whyUnreachable(
 ): string | undefined {
   for (const claim of bound) {
     const volume = storage.volume(claim.spec?.volumeName ?? '');
-    if (volume === undefined) return NO_VOLUME;
-    if (!volumeSuitsNode(volume, node)) return NODE_CONFLICT;
+    if (volume === undefined) {
+      return NO_VOLUME;
+    }
+    if (!volumeSuitsNode(volume, node)) {
+      return NODE_CONFLICT;
+    }
   }
   return undefined;
 }
@@ -128,7 +144,9 @@ function chooseVolumes(
   // Smallest claims first, as upstream, so that each gets the smallest volume that fits.
   for (const claim of [...delayed].sort((a, b) => compareQuantities(sizeOf(a), sizeOf(b)))) {
     const selected = storage.reserved.nodeFor(claim) ?? claim.metadata.annotations?.[SELECTED_NODE];
-    if (selected !== undefined && selected !== node.metadata.name) return NOTHING_TO_BIND;
+    if (selected !== undefined && selected !== node.metadata.name) {
+      return NOTHING_TO_BIND;
+    }
     const volume = selected === undefined ? suitableVolume(claim, node, storage, taken) : undefined;
     if (volume !== undefined) {
       taken.add(volume.metadata.name);
@@ -136,8 +154,12 @@ function chooseVolumes(
       continue;
     }
     const storageClass = storage.storageClass(claimClass(claim));
-    if (storageClass === undefined || !canProvisionOn(storageClass, node)) return NOTHING_TO_BIND;
-    if (!storage.hasCapacity(claim, storageClass, node)) return NO_SPACE;
+    if (storageClass === undefined || !canProvisionOn(storageClass, node)) {
+      return NOTHING_TO_BIND;
+    }
+    if (!storage.hasCapacity(claim, storageClass, node)) {
+      return NO_SPACE;
+    }
     provisions.push(claim);
   }
   return { bindings, provisions };
@@ -150,7 +172,9 @@ function suitableVolume(
   taken: ReadonlySet<string>,
 ): Stored<PersistentVolume> | undefined {
   const reserved = storage.volume(storage.reserved.volumeFor(claim) ?? '');
-  if (reserved !== undefined) return volumeSuitsNode(reserved, node) ? reserved : undefined;
+  if (reserved !== undefined) {
+    return volumeSuitsNode(reserved, node) ? reserved : undefined;
+  }
   return findVolume(claim, storage.volumesFor(claim, node), { node, taken, late: true });
 }
 
@@ -159,13 +183,17 @@ function sizeOf({ spec }: Stored<PersistentVolumeClaim>): string {
 }
 
 function canProvisionOn({ provisioner, allowedTopologies = [] }: StorageClass, node: Stored<Node>): boolean {
-  if (provisioner === '' || provisioner === NO_PROVISIONER) return false;
+  if (provisioner === '' || provisioner === NO_PROVISIONER) {
+    return false;
+  }
   return allowedTopologies.length === 0 || allowedTopologies.some((term) => matchesTopology(term, node));
 }
 
 function matchesTopology({ matchLabelExpressions = [] }: TopologySelectorTerm, node: Stored<Node>): boolean {
   const labels = node.metadata.labels ?? {};
   // An empty term matches no node.
-  if (matchLabelExpressions.length === 0) return false;
+  if (matchLabelExpressions.length === 0) {
+    return false;
+  }
   return matchLabelExpressions.every(({ key, values }) => values.some((value) => value === labels[key]));
 }

@@ -30,12 +30,16 @@ function plan(
   );
   const before = JSON.stringify([...view.table.requested.cpu]);
   const refused = new SchedulingCycle(defaultProfile, () => 0).attempt(newPodInfo(subject), view);
-  if (refused.kind !== 'refused') throw new Error('the pod fits');
+  if (refused.kind !== 'refused') {
+    throw new Error('the pod fits');
+  }
   const info = newPodInfo(subject);
   const result = planPreemption({ pod: info, refused, view, filters, budgets, limits, startOf: () => 0 });
   // The dry run must leave the table unchanged.
   expect(JSON.stringify([...view.table.requested.cpu])).toBe(before);
-  if (result.kind === 'none') return result.message;
+  if (result.kind === 'none') {
+    return result.message;
+  }
   return `${result.nodeName}: ${result.victims.map((victim) => victim.pod.metadata?.name).join(' ')}`;
 }
 
@@ -137,7 +141,9 @@ describe('Nominations', () => {
     expect(attempt(50, '500m')).toMatchObject({ nodeName: 'n' });
     expect(attempt(200, '3')).toMatchObject({ nodeName: 'n' });
     const refused = attempt(50, '3');
-    if (refused.kind !== 'refused') throw new Error('the pod fits');
+    if (refused.kind !== 'refused') {
+      throw new Error('the pod fits');
+    }
     const pod = newPodInfo(sized('p', 50, '3'));
     const checkAt: CheckAt = (prepared, row) => nominations.check(pod, row, prepared, filters, view);
     const request = { pod, refused, view, filters, budgets: [], limits, checkAt, startOf: () => 0 };

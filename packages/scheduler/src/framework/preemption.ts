@@ -56,12 +56,16 @@ export function planPreemption(request: PreemptionRequest): Preemption {
 /** Finds nodes on which evictions would let the pod fit, up to the profile's limits. */
 export function findCandidates(request: PreemptionRequest): readonly Candidate[] | NoPreemption {
   const ineligible = whyIneligible(request);
-  if (ineligible !== undefined) return { kind: 'none', isEligible: false, message: `preemption: ${ineligible}` };
+  if (ineligible !== undefined) {
+    return { kind: 'none', isEligible: false, message: `preemption: ${ineligible}` };
+  }
   const { refused } = request;
   const rows = [...refused.refusals].filter(([, refusal]) => refusal.resolvable).map(([row]) => row);
   const counts = new Map<string, number>();
   const count = (reason: string, nodes = 1): void => {
-    if (nodes > 0) counts.set(reason, (counts.get(reason) ?? 0) + nodes);
+    if (nodes > 0) {
+      counts.set(reason, (counts.get(reason) ?? 0) + nodes);
+    }
   };
   count(NOT_HELPFUL, refused.allNodes - rows.length);
   const { minCandidateNodesPercentage, minCandidateNodesAbsolute } = request.limits;
@@ -70,12 +74,21 @@ export function findCandidates(request: PreemptionRequest): readonly Candidate[]
   const start = rows.length === 0 ? 0 : request.startOf(rows.length);
   for (let index = 0; index < rows.length; index++) {
     // Stop at the limit, unless every candidate so far violates a PodDisruptionBudget.
-    if (candidates.length >= wanted && candidates.some(({ budgetViolations }) => budgetViolations === 0)) break;
+    if (candidates.length >= wanted && candidates.some(({ budgetViolations }) => budgetViolations === 0)) {
+      break;
+    }
     const tried = selectVictims(request, rows[(start + index) % rows.length] ?? -1);
-    if ('victims' in tried) candidates.push(tried);
-    else for (const reason of tried.reasons) count(reason);
+    if ('victims' in tried) {
+      candidates.push(tried);
+    } else {
+      for (const reason of tried.reasons) {
+        count(reason);
+      }
+    }
   }
-  if (candidates.length > 0) return candidates;
+  if (candidates.length > 0) {
+    return candidates;
+  }
   const nodes = `preemption: 0/${refused.allNodes} nodes are available: ${histogram(counts)}.`;
   return { kind: 'none', isEligible: true, message: nodes };
 }
@@ -93,10 +106,14 @@ export function chooseCandidate(candidates: readonly Candidate[]): Preemption {
 }
 
 function whyIneligible({ pod, refused, view }: PreemptionRequest): string | undefined {
-  if (pod.pod.spec?.preemptionPolicy === 'Never') return 'not eligible due to preemptionPolicy=Never.';
+  if (pod.pod.spec?.preemptionPolicy === 'Never') {
+    return 'not eligible due to preemptionPolicy=Never.';
+  }
   const nominated = pod.pod.status?.nominatedNodeName ?? '';
   const row = nominated === '' ? undefined : view.table.rowOf(nominated);
-  if (row === undefined || refused.refusals.get(row)?.resolvable === false) return undefined;
+  if (row === undefined || refused.refusals.get(row)?.resolvable === false) {
+    return undefined;
+  }
   for (const other of view.table.pods[row]?.values() ?? []) {
     if (other.priority < pod.priority && other.terminating && isPreempted(other)) {
       return 'not eligible due to a terminating pod on the nominated node.';
@@ -116,27 +133,37 @@ function selectVictims(request: PreemptionRequest, row: number): Candidate | { r
   const { table } = view;
   const name = table.names[row] ?? '';
   const lowerPriority = [...(table.pods[row]?.values() ?? [])].filter(({ priority }) => priority < pod.priority);
-  if (lowerPriority.length === 0) return { reasons: [NO_VICTIMS] };
+  if (lowerPriority.length === 0) {
+    return { reasons: [NO_VICTIMS] };
+  }
   const check = (): Refusal | undefined => checkAt(prepareFilters(pod, filters, view), row);
-  for (const victim of lowerPriority) table.removePod(victim.key, name);
+  for (const victim of lowerPriority) {
+    table.removePod(victim.key, name);
+  }
   const gone = new Set(lowerPriority);
   try {
     const refusal = check();
-    if (refusal !== undefined) return { reasons: refusal.reasons };
+    if (refusal !== undefined) {
+      return { reasons: refusal.reasons };
+    }
     lowerPriority.sort(moreImportantFirst);
     const { violating, nonViolating } = splitByBudgets(lowerPriority, budgets);
     // Reprieve as many pods as possible, starting with those whose eviction would violate a budget.
     for (const victim of [...violating, ...nonViolating]) {
       table.addPod(victim, name);
       gone.delete(victim);
-      if (check() === undefined) continue;
+      if (check() === undefined) {
+        continue;
+      }
       table.removePod(victim.key, name);
       gone.add(victim);
     }
     const budgetViolations = violating.filter((victim) => gone.has(victim)).length;
     return { nodeName: name, victims: lowerPriority.filter((victim) => gone.has(victim)), budgetViolations };
   } finally {
-    for (const victim of gone) table.addPod(victim, name);
+    for (const victim of gone) {
+      table.addPod(victim, name);
+    }
   }
 }
 
@@ -150,11 +177,17 @@ function splitByBudgets(
   // As upstream, no budget covers a pod without labels, and an empty selector covers no pod.
   for (const pod of pods.filter(({ labels }) => Object.keys(labels ?? {}).length > 0)) {
     budgets.forEach((budget, index) => {
-      if (budget.filter.requirements.length === 0) return;
+      if (budget.filter.requirements.length === 0) {
+        return;
+      }
       const covers = budget.namespace === pod.namespace && labelsMatch(budget.filter, pod.labels);
-      if (!covers || budget.disrupted.has(pod.pod.metadata.name)) return;
+      if (!covers || budget.disrupted.has(pod.pod.metadata.name)) {
+        return;
+      }
       left[index] = (left[index] ?? 0) - 1;
-      if ((left[index] ?? 0) < 0) violating.add(pod);
+      if ((left[index] ?? 0) < 0) {
+        violating.add(pod);
+      }
     });
   }
   return { violating: [...violating], nonViolating: pods.filter((pod) => !violating.has(pod)) };

@@ -30,15 +30,23 @@ export function rank(
   // Allocating a typed array's memory costs more than filling it, so the results share one buffer.
   const buffer = new ArrayBuffer(rows.length * (Float64Array.BYTES_PER_ELEMENT + scores.length));
   const totals = new Float64Array(buffer, 0, rows.length);
-  if (scratch.length < rows.length) scratch = new Float64Array(rows.length);
+  if (scratch.length < rows.length) {
+    scratch = new Float64Array(rows.length);
+  }
   const own = scratch.subarray(0, rows.length);
   const by: RankedBy[] = [];
   for (const { plugin, weight } of scores) {
     const scorer = plugin.prepare(pod, view, rows);
-    if (scorer === undefined) continue;
-    for (let index = 0; index < rows.length; index++) own[index] = scorer.score(rows[index] ?? -1);
+    if (scorer === undefined) {
+      continue;
+    }
+    for (let index = 0; index < rows.length; index++) {
+      own[index] = scorer.score(rows[index] ?? -1);
+    }
     scorer.normalize?.(own);
-    for (let index = 0; index < rows.length; index++) totals[index] = (totals[index] ?? 0) + weight * (own[index] ?? 0);
+    for (let index = 0; index < rows.length; index++) {
+      totals[index] = (totals[index] ?? 0) + weight * (own[index] ?? 0);
+    }
     const kept = new Uint8Array(buffer, totals.byteLength + by.length * rows.length, rows.length);
     kept.set(own);
     by.push({ plugin: plugin.name, weight, scores: kept });

@@ -49,9 +49,13 @@ export class TopologyColumn {
 
   #leave(id: number): void {
     const domain = this.#domains[id];
-    if (domain === undefined) return;
+    if (domain === undefined) {
+      return;
+    }
     domain.nodes--;
-    if (domain.nodes > 0) return;
+    if (domain.nodes > 0) {
+      return;
+    }
     this.#ids.delete(domain.value);
     this.#freeIds.push(id);
   }

@@ -16,14 +16,20 @@ const NAME = 'DynamicResources';
 export const dynamicResources = ({ nodeStepsMax }: DeviceLimits): FilterPlugin => ({
   name: NAME,
   waitsFor({ pod }, view) {
-    if (pod.spec?.resourceClaims === undefined) return undefined;
+    if (pod.spec?.resourceClaims === undefined) {
+      return undefined;
+    }
     const claims = claimsOf(pod, view.devices.view);
     return typeof claims === 'string' ? claims : undefined;
   },
   prepare({ pod }, view) {
-    if (pod.spec?.resourceClaims === undefined) return SKIP;
+    if (pod.spec?.resourceClaims === undefined) {
+      return SKIP;
+    }
     const claims = view.devices.of(pod, nodeStepsMax);
-    if (claims.problem !== undefined) return { kind: 'refuse', message: claims.problem };
+    if (claims.problem !== undefined) {
+      return { kind: 'refuse', message: claims.problem };
+    }
     const fitAt = (row: number) => {
       const node = view.table.nodes[row];
       return node && claims.fit(node);
@@ -32,7 +38,9 @@ export const dynamicResources = ({ nodeStepsMax }: DeviceLimits): FilterPlugin =
       kind: 'check',
       check(row) {
         const fit = fitAt(row);
-        if (fit === undefined || fit.kind === 'allocated') return undefined;
+        if (fit === undefined || fit.kind === 'allocated') {
+          return undefined;
+        }
         return { plugin: NAME, reasons: [fit.message], resolvable: false, isError: fit.kind === 'error' };
       },
       explain(row) {
@@ -42,8 +50,12 @@ export const dynamicResources = ({ nodeStepsMax }: DeviceLimits): FilterPlugin =
     };
   },
   mayHelp(event, { pod }) {
-    if (event.kind === 'node-changed') return labelsChanged(event.node, event.previous);
-    if (event.kind !== 'devices-changed') return event.kind === 'node-added';
+    if (event.kind === 'node-changed') {
+      return labelsChanged(event.node, event.previous);
+    }
+    if (event.kind !== 'devices-changed') {
+      return event.kind === 'node-added';
+    }
     return event.claimKey === undefined || claimReferences(pod).some(({ key }) => key === event.claimKey);
   },
 });
@@ -53,7 +65,9 @@ export const dynamicResourcesScore = ({ nodeStepsMax }: DeviceLimits): ScorePlug
   name: NAME,
   prepare({ pod }, view) {
     const claims = pod.spec?.resourceClaims && view.devices.of(pod, nodeStepsMax);
-    if (!claims?.hasAlternatives) return undefined;
+    if (!claims?.hasAlternatives) {
+      return undefined;
+    }
     return {
       score(row) {
         const node = view.table.nodes[row];

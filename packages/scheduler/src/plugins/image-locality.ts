@@ -19,7 +19,9 @@ export const imageLocality: ScorePlugin = {
     const ofVolumes = (spec?.volumes ?? []).flatMap(({ image }) => image?.reference ?? []);
     const wanted = [...allContainers(spec).map(({ image }) => image), ...ofVolumes].map(imageName);
     const known = wanted.flatMap((image) => table.images.get(image) ?? []);
-    if (known.length === 0) return undefined;
+    if (known.length === 0) {
+      return undefined;
+    }
     const totalNodes = table.order.length;
     const values = known.map(({ sizeBytes, rows }) => ({
       rows,
@@ -29,7 +31,11 @@ export const imageLocality: ScorePlugin = {
     return {
       score(row) {
         let sum = 0;
-        for (const { rows, value } of values) if (rows.has(row)) sum += value;
+        for (const { rows, value } of values) {
+          if (rows.has(row)) {
+            sum += value;
+          }
+        }
         const bounded = Math.min(Math.max(sum, SIZE_BYTES_MIN), bytesMax);
         return Math.floor((SCORE_MAX * (bounded - SIZE_BYTES_MIN)) / (bytesMax - SIZE_BYTES_MIN));
       },

@@ -31,7 +31,9 @@ export const interPodAffinity: FilterPlugin = {
     const checks = [affinityCheck(pod, view), antiAffinityCheck(pod, view), existingCheck(pod, view)].filter(
       (check) => check !== undefined,
     );
-    if (checks.length === 0) return SKIP;
+    if (checks.length === 0) {
+      return SKIP;
+    }
     return { kind: 'check', check: (row) => firstRefusal(checks, row) };
   },
   mayHelp,
@@ -84,7 +86,9 @@ function matchesAll(terms: readonly AffinityTerm[], pod: PodTraits): boolean {
 /** For each required term, the node's domain must have a pod that matches all terms. */
 function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   const terms = pod.affinity.required;
-  if (terms.length === 0) return undefined;
+  if (terms.length === 0) {
+    return undefined;
+  }
   const labelsOf = (namespace: string): Labels | undefined => view.namespaceLabels(namespace);
   const matchesAll = (other: PodTraits): boolean => terms.every((term) => termMatches(term, other, labelsOf));
   const counts = view.table.counts.of(
@@ -96,7 +100,11 @@ function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   // The first pod of a group with affinity to itself is allowed, or the group could never start.
   const isFirst = domains.every(({ isEmpty }) => isEmpty) && matchesAll(pod);
   return (row) => {
-    for (const pods of domains) if (isFirst ? pods.column.at(row) < 0 : pods.at(row) === 0) return AFFINITY;
+    for (const pods of domains) {
+      if (isFirst ? pods.column.at(row) < 0 : pods.at(row) === 0) {
+        return AFFINITY;
+      }
+    }
     return undefined;
   };
 }
@@ -104,7 +112,9 @@ function affinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
 /** No required anti-affinity term may match a pod in the node's domain. */
 function antiAffinityCheck(pod: PodInfo, view: ClusterView): Check | undefined {
   const avoided = new Weights(view);
-  for (const term of pod.antiAffinity.required) avoided.addIncoming(term, 1);
+  for (const term of pod.antiAffinity.required) {
+    avoided.addIncoming(term, 1);
+  }
   return avoided.isEmpty ? undefined : (row) => (avoided.at(row) > 0 ? ANTI_AFFINITY : undefined);
 }
 
@@ -124,15 +134,25 @@ export function interPodAffinityScore({
     name: NAME,
     prepare(pod, view, _rows) {
       const hasOwn = pod.affinity.preferred.length + pod.antiAffinity.preferred.length > 0;
-      if (ignorePreferredTermsOfExistingPods && !hasOwn) return undefined;
+      if (ignorePreferredTermsOfExistingPods && !hasOwn) {
+        return undefined;
+      }
       const weights = new Weights(view);
       const { affinity, antiAffinity } = view.table;
-      for (const term of pod.affinity.preferred) weights.addIncoming(term, term.weight);
-      for (const term of pod.antiAffinity.preferred) weights.addIncoming(term, -term.weight);
-      if (hardPodAffinityWeight > 0) weights.addExisting(affinity.required, pod, () => hardPodAffinityWeight);
+      for (const term of pod.affinity.preferred) {
+        weights.addIncoming(term, term.weight);
+      }
+      for (const term of pod.antiAffinity.preferred) {
+        weights.addIncoming(term, -term.weight);
+      }
+      if (hardPodAffinityWeight > 0) {
+        weights.addExisting(affinity.required, pod, () => hardPodAffinityWeight);
+      }
       weights.addExisting(affinity.preferred, pod, ({ weight }) => weight);
       weights.addExisting(antiAffinity.preferred, pod, ({ weight }) => -weight);
-      if (weights.isEmpty) return undefined;
+      if (weights.isEmpty) {
+        return undefined;
+      }
       return { score: (row) => weights.at(row), normalize };
     },
   };
@@ -159,7 +179,9 @@ class Weights {
   /** Adds the existing pods' terms that match the incoming pod, once for each pod that has them. */
   addExisting(terms: PlacedTerms, pod: PodInfo, weightOf: (term: AffinityTerm) => number): void {
     for (const { term, podsByRow } of terms) {
-      if (!termMatches(term, pod, (namespace) => this.#view.namespaceLabels(namespace))) continue;
+      if (!termMatches(term, pod, (namespace) => this.#view.namespaceLabels(namespace))) {
+        continue;
+      }
       const sums = this.#sumsOf(term);
       const weight = weightOf(term);
       podsByRow.forEach((pods, row) => {
@@ -170,7 +192,9 @@ class Weights {
 
   at(row: number): number {
     let sum = 0;
-    for (const sums of this.#topologies) sum += sums.at(row);
+    for (const sums of this.#topologies) {
+      sum += sums.at(row);
+    }
     return sum;
   }
 

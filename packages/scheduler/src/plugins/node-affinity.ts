@@ -39,14 +39,20 @@ export function nodeAffinity({ addedAffinity }: Arguments = {}): FilterPlugin {
       const { nodeSelector, affinity } = pod.pod.spec ?? {};
       const required = affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
       const isUnconstrained = required === undefined && Object.keys(nodeSelector ?? {}).length === 0;
-      if (isUnconstrained && enforced === undefined) return SKIP;
+      if (isUnconstrained && enforced === undefined) {
+        return SKIP;
+      }
       const check = (row: number): Refusal | undefined => {
         const node = table.nodes[row];
-        if (node === undefined || !isAllowed(node)) return ENFORCED;
+        if (node === undefined || !isAllowed(node)) {
+          return ENFORCED;
+        }
         return isUnconstrained || nodeSuitsPod(pod.pod, node) ? undefined : REFUSAL;
       };
       const nodeNames = required === undefined ? undefined : namedNodes(required);
-      if (nodeNames?.size === 0) return { kind: 'refuse', message: 'pod affinity terms conflict' };
+      if (nodeNames?.size === 0) {
+        return { kind: 'refuse', message: 'pod affinity terms conflict' };
+      }
       return nodeNames === undefined ? { kind: 'check', check } : { kind: 'only', nodeNames, check };
     },
     mayHelp: (event, pod) =>
@@ -59,8 +65,14 @@ function namedNodes(selector: NodeSelector): ReadonlySet<string> | undefined {
   const names = new Set<string>();
   for (const { matchFields = [] } of selector.nodeSelectorTerms) {
     const [first, ...others] = matchFields.filter(({ key, operator }) => key === 'metadata.name' && operator === 'In');
-    if (first === undefined) return undefined;
-    for (const name of first.values ?? []) if (others.every(({ values }) => values?.includes(name))) names.add(name);
+    if (first === undefined) {
+      return undefined;
+    }
+    for (const name of first.values ?? []) {
+      if (others.every(({ values }) => values?.includes(name))) {
+        names.add(name);
+      }
+    }
   }
   return names;
 }
@@ -73,13 +85,21 @@ export function nodeAffinityScore({ addedAffinity }: Arguments = {}): ScorePlugi
     prepare(pod: PodInfo, { table }) {
       const own = pod.pod.spec?.affinity?.nodeAffinity?.preferredDuringSchedulingIgnoredDuringExecution ?? [];
       const preferred = [...own, ...added];
-      if (preferred.length === 0) return undefined;
+      if (preferred.length === 0) {
+        return undefined;
+      }
       return {
         score(row) {
           const node = table.nodes[row];
-          if (node === undefined) return 0;
+          if (node === undefined) {
+            return 0;
+          }
           let sum = 0;
-          for (const { weight, preference } of preferred) if (nodeSelectorTermMatches(preference, node)) sum += weight;
+          for (const { weight, preference } of preferred) {
+            if (nodeSelectorTermMatches(preference, node)) {
+              sum += weight;
+            }
+          }
           return sum;
         },
         normalize: (scores) => scaleByLargest(scores, false),

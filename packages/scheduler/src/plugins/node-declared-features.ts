@@ -17,7 +17,9 @@ export const nodeDeclaredFeatures: FilterPlugin = {
   name: 'NodeDeclaredFeatures',
   prepare({ pod }, { table }) {
     const features = featuresForScheduling(pod.spec);
-    if (features.length === 0) return SKIP;
+    if (features.length === 0) {
+      return SKIP;
+    }
     return {
       kind: 'check',
       check: (row) => (declares(table.nodes[row], features) ? undefined : REFUSAL),

@@ -12,7 +12,9 @@ export const nodeName: FilterPlugin = {
   name: 'NodeName',
   prepare(pod, { table }) {
     const wanted = pod.pod.spec?.nodeName ?? '';
-    if (wanted === '') return SKIP;
+    if (wanted === '') {
+      return SKIP;
+    }
     return { kind: 'check', check: (row) => (table.names[row] === wanted ? undefined : REFUSAL) };
   },
   mayHelp: (event, pod) => event.kind === 'node-added' && event.node.metadata?.name === pod.pod.spec?.nodeName,

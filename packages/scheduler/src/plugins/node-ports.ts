@@ -13,12 +13,16 @@ const ANY = '0.0.0.0';
 export const nodePorts: FilterPlugin = {
   name: 'NodePorts',
   prepare(pod, { table }) {
-    if (pod.hostPorts.length === 0) return SKIP;
+    if (pod.hostPorts.length === 0) {
+      return SKIP;
+    }
     return {
       kind: 'check',
       check(row) {
         const used = table.hostPorts[row];
-        if (used === undefined || used.size === 0) return undefined;
+        if (used === undefined || used.size === 0) {
+          return undefined;
+        }
         return pod.hostPorts.some((port) => isTaken(port, used)) ? REFUSAL : undefined;
       },
       explain(row) {
@@ -30,7 +34,9 @@ export const nodePorts: FilterPlugin = {
     };
   },
   mayHelp(event, pod) {
-    if (event.kind === 'node-added') return true;
+    if (event.kind === 'node-added') {
+      return true;
+    }
     return (
       event.kind === 'pod-left' && event.pod.hostPorts.some((left) => pod.hostPorts.some((own) => conflicts(left, own)))
     );
@@ -40,8 +46,14 @@ export const nodePorts: FilterPlugin = {
 /** Whether the port is in use on the same address; 0.0.0.0 conflicts with every address. */
 function isTaken({ protocol, port, ip }: HostPort, used: ReadonlyMap<string, number>): boolean {
   const prefix = `${protocol}/${port}/`;
-  if (ip !== ANY) return used.has(prefix + ip) || used.has(prefix + ANY);
-  for (const key of used.keys()) if (key.startsWith(prefix)) return true;
+  if (ip !== ANY) {
+    return used.has(prefix + ip) || used.has(prefix + ANY);
+  }
+  for (const key of used.keys()) {
+    if (key.startsWith(prefix)) {
+      return true;
+    }
+  }
   return false;
 }
 

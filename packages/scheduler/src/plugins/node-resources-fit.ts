@@ -71,7 +71,9 @@ export function nodeResourcesFit(args: PluginArguments['NodeResourcesFit'] = {})
           let resolvable = true;
           eachShortage(pod, extended, table, row, (name, needed, _used, total) => {
             insufficiency = insufficiency.and(name);
-            if (name !== 'pods' && needed > total) resolvable = false;
+            if (name !== 'pods' && needed > total) {
+              resolvable = false;
+            }
           });
           return resolvable ? insufficiency.resolvable : insufficiency.unresolvable;
         },
@@ -97,7 +99,9 @@ type Visit = (...shortage: Shortage) => void;
 function eachShortage(pod: PodInfo, extended: Extended, table: NodeTable, row: number, visit: Visit): void {
   const { allocatable, requested } = table;
   const compare = (name: string, needed: number, used: number, total: number): void => {
-    if (needed > 0 && needed > total - used) visit(name, needed, used, total);
+    if (needed > 0 && needed > total - used) {
+      visit(name, needed, used, total);
+    }
   };
   compare('pods', 1, at(requested.pods, row), at(allocatable.pods, row));
   compare('cpu', pod.cpu, at(requested.cpu, row), at(allocatable.cpu, row));

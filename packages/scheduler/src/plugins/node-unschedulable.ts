@@ -10,7 +10,9 @@ const REFUSAL: Refusal = { plugin: 'NodeUnschedulable', reasons: ['node(s) were 
 export const nodeUnschedulable: FilterPlugin = {
   name: 'NodeUnschedulable',
   prepare(pod, { table }) {
-    if (table.cordoned.size === 0 || toleratesTaint(pod.tolerations, CORDONED)) return SKIP;
+    if (table.cordoned.size === 0 || toleratesTaint(pod.tolerations, CORDONED)) {
+      return SKIP;
+    }
     return { kind: 'check', check: (row) => (table.cordoned.has(row) ? REFUSAL : undefined) };
   },
   mayHelp: (event) => nodeBeginsTo(event, (node) => node.spec?.unschedulable !== true),

@@ -13,19 +13,27 @@ export const nodeVolumeLimits: FilterPlugin = {
   name: NAME,
   prepare(pod, view) {
     const wanted = csiVolumes(pod, view);
-    if (wanted.size === 0) return SKIP;
+    if (wanted.size === 0) {
+      return SKIP;
+    }
     const check = (row: number): Refusal | undefined => {
       const nodeName = view.table.names[row] ?? '';
       for (const { name, allocatable } of view.storage.csiNode(nodeName)?.spec.drivers ?? []) {
         const limit = allocatable?.count;
-        if (limit === undefined || ![...wanted.values()].includes(name)) continue;
+        if (limit === undefined || ![...wanted.values()].includes(name)) {
+          continue;
+        }
         const pods = [...(view.table.pods[row]?.values() ?? [])];
         const used = new Map(pods.flatMap((other) => [...csiVolumes(other, view)]));
         // A pod that needs no further volume fits even on a node that is above its limit.
         const needsAnother = [...wanted].some(([volume, driver]) => driver === name && !used.has(volume));
-        if (!needsAnother) continue;
+        if (!needsAnother) {
+          continue;
+        }
         const all = new Map([...used, ...wanted, ...attachedVolumes(nodeName, view)]);
-        if ([...all.values()].filter((driver) => driver === name).length > limit) return TOO_MANY;
+        if ([...all.values()].filter((driver) => driver === name).length > limit) {
+          return TOO_MANY;
+        }
       }
       return undefined;
     };
@@ -45,13 +53,18 @@ function csiVolumes({ pod, namespace }: PodInfo, { storage }: ClusterView): Read
   for (const volume of pod.spec?.volumes ?? []) {
     const name = claimNameOf(pod, volume);
     const claim = name === undefined ? undefined : storage.claim(namespace, name);
-    if (claim === undefined) continue;
+    if (claim === undefined) {
+      continue;
+    }
     const csi = storage.volume(claim.spec?.volumeName ?? '')?.spec?.csi;
-    if (csi !== undefined) found.set(`${csi.driver}/${csi.volumeHandle}`, csi.driver);
-    else if (!claim.spec?.volumeName) {
+    if (csi !== undefined) {
+      found.set(`${csi.driver}/${csi.volumeHandle}`, csi.driver);
+    } else if (!claim.spec?.volumeName) {
       // An unbound claim counts for the provisioner of its class.
       const provisioner = storage.storageClass(claimClass(claim))?.provisioner;
-      if (provisioner !== undefined) found.set(`${namespace}/${name}`, provisioner);
+      if (provisioner !== undefined) {
+        found.set(`${namespace}/${name}`, provisioner);
+      }
     }
   }
   return found;

@@ -77,7 +77,9 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
     own.length > 0
       ? own.filter(isHard).map((constraint) => compile(constraint, pod, view, constraintFilter(constraint, pod)))
       : defaultConstraints(defaults, pod, view);
-  if (constraints.length === 0) return SKIP;
+  if (constraints.length === 0) {
+    return SKIP;
+  }
   const domains = constraints.map((constraint) => {
     const isEligible = (row: number): boolean => hasLabels(constraints, row) && constraint.includes(row);
     const counts = new DomainSums(constraint.column).addAll(constraint.counts, 1, isEligible);
@@ -90,8 +92,12 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
     check(row) {
       for (const { constraint, counts, limit } of domains) {
         const id = constraint.column.at(row);
-        if (id < 0) return NO_LABEL;
-        if (counts.at(row) > limit) return TOO_SKEWED;
+        if (id < 0) {
+          return NO_LABEL;
+        }
+        if (counts.at(row) > limit) {
+          return TOO_SKEWED;
+        }
       }
       return undefined;
     },
@@ -99,9 +105,13 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
       for (const { constraint, counts, fewest, limit } of domains) {
         const { column, topologyKey, maxSkew } = constraint;
         const id = column.at(row);
-        if (id < 0) return `no label ${topologyKey}`;
+        if (id < 0) {
+          return `no label ${topologyKey}`;
+        }
         const here = counts.at(row);
-        if (here > limit) return `${topologyKey}: ${here} matching pods here, ${fewest} elsewhere, maxSkew ${maxSkew}`;
+        if (here > limit) {
+          return `${topologyKey}: ${here} matching pods here, ${fewest} elsewhere, maxSkew ${maxSkew}`;
+        }
       }
       return undefined;
     },
@@ -109,7 +119,11 @@ function prepareFilter(pod: PodInfo, view: ClusterView, defaults: readonly Topol
 }
 
 function hasLabels(constraints: readonly Constraint[], row: number): boolean {
-  for (const { column } of constraints) if (column.at(row) < 0) return false;
+  for (const { column } of constraints) {
+    if (column.at(row) < 0) {
+      return false;
+    }
+  }
   return true;
 }
 
@@ -125,7 +139,9 @@ function globalMinimum(
   let fewest = Number.POSITIVE_INFINITY;
   for (let index = 0; index < rows.length && fewest > 0 && seen.size < column.size; index++) {
     const row = rows[index] ?? -1;
-    if (!isEligible(row)) continue;
+    if (!isEligible(row)) {
+      continue;
+    }
     seen.add(column.at(row));
     fewest = Math.min(fewest, counts.at(row));
   }
@@ -157,7 +173,9 @@ function mayHelp(event: ClusterEvent, pod: PodInfo, defaults: readonly TopologyS
     case 'devices-changed':
       return false;
     case 'pod-changed':
-      if (event.pod.namespace !== pod.namespace || jsonEqual(event.pod.labels, event.previous.labels)) return false;
+      if (event.pod.namespace !== pod.namespace || jsonEqual(event.pod.labels, event.previous.labels)) {
+        return false;
+      }
       return own.length === 0 || !jsonEqual(matches(event.pod), matches(event.previous));
     case 'pod-placed':
     case 'pod-left':
@@ -174,7 +192,9 @@ export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
     prepare(pod, view, rows) {
       const own = pod.pod.spec?.topologySpreadConstraints ?? [];
       const constraints = own.length > 0 ? softConstraints(own, pod, view) : defaultConstraints(defaults, pod, view);
-      if (constraints.length === 0) return undefined;
+      if (constraints.length === 0) {
+        return undefined;
+      }
       // Nodes that lack a topology label are ignored, except under the system defaults, which use the labels that
       // exist.
       const needsAll = own.length > 0 || !isSystem;
@@ -182,9 +202,13 @@ export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
       const candidates = needsAll ? rows.filter((row) => !isIgnored(row)) : rows;
       const parts = constraints.map((constraint) => domainScores(constraint, candidates, isIgnored));
       const score = (row: number): number => {
-        if (isIgnored(row)) return -1;
+        if (isIgnored(row)) {
+          return -1;
+        }
         let sum = 0;
-        for (const part of parts) sum += part(row);
+        for (const part of parts) {
+          sum += part(row);
+        }
         // JavaScript engines and Go differ in the last digit of a logarithm. That cannot change the rounding: with up to
         // 5,000 domains and 10,000 pods, a constraint's score is at least a thousand times that error away from a half.
         return Math.round(sum);
@@ -210,7 +234,9 @@ function defaultConstraints(
   pod: PodInfo,
   view: ClusterView,
 ): readonly Constraint[] {
-  if (defaults.length === 0) return [];
+  if (defaults.length === 0) {
+    return [];
+  }
   const selector = view.workloadSelector(pod);
   return selector === undefined ? [] : defaults.map((constraint) => compile(constraint, pod, view, selector));
 }
@@ -230,9 +256,13 @@ function domainScores(
     return (row) => (column.at(row) < 0 ? 0 : (counts[row] ?? 0) * weight + maxSkew - 1);
   }
   // No node has the label, so there are no domains.
-  if (column.size === 0) return () => 0;
+  if (column.size === 0) {
+    return () => 0;
+  }
   const domains = new Set<number>();
-  for (const row of candidates) domains.add(column.at(row));
+  for (const row of candidates) {
+    domains.add(column.at(row));
+  }
   const weight = Math.log(domains.size + 2);
   const sums = new DomainSums(column).addAll(counts, 1, (row) => !isIgnored(row) && includes(row));
   return (row) => (column.at(row) < 0 ? 0 : sums.at(row) * weight + maxSkew - 1);
@@ -243,14 +273,19 @@ function normalize(scores: Float64Array): void {
   let min = Number.POSITIVE_INFINITY;
   let max = 0;
   for (const score of scores) {
-    if (score < 0) continue;
+    if (score < 0) {
+      continue;
+    }
     min = Math.min(min, score);
     max = Math.max(max, score);
   }
   for (let index = 0; index < scores.length; index++) {
     const score = scores[index] ?? 0;
-    if (score < 0) scores[index] = 0;
-    else scores[index] = max === 0 ? SCORE_MAX : Math.floor((SCORE_MAX * (max + min - score)) / max);
+    if (score < 0) {
+      scores[index] = 0;
+    } else {
+      scores[index] = max === 0 ? SCORE_MAX : Math.floor((SCORE_MAX * (max + min - score)) / max);
+    }
   }
 }
 
@@ -280,8 +315,12 @@ function compile(
     counts,
     includes(row) {
       const node = table.nodes[row];
-      if (node === undefined) return false;
-      if (honorAffinity && !nodeSuitsPod(pod.pod, node)) return false;
+      if (node === undefined) {
+        return false;
+      }
+      if (honorAffinity && !nodeSuitsPod(pod.pod, node)) {
+        return false;
+      }
       return (
         !honorTaints || untoleratedTaint(node.spec?.taints, pod.tolerations, ['NoSchedule', 'NoExecute']) === undefined
       );
@@ -302,8 +341,12 @@ function constraintFilter(constraint: TopologySpreadConstraint, pod: PodInfo): L
   const shared: Record<string, string> = {};
   for (const key of constraint.matchLabelKeys ?? []) {
     const value = ownValue(pod.labels, key);
-    if (value !== undefined) shared[key] = value;
+    if (value !== undefined) {
+      shared[key] = value;
+    }
   }
-  if (Object.keys(shared).length === 0) return filter;
+  if (Object.keys(shared).length === 0) {
+    return filter;
+  }
   return { nothing: filter.nothing, requirements: [...filter.requirements, ...labelFilterOf(shared).requirements] };
 }

@@ -36,14 +36,20 @@ export function resourceScore(strategy: ScoringStrategy = {}): ScorePlugin {
           let weights = 0;
           for (const { weight, total, used } of columns) {
             const all = total(row);
-            if (all === 0) continue;
+            if (all === 0) {
+              continue;
+            }
             const score = scoreResource(used(row), all);
             // RequestedToCapacityRatio omits resources that score 0, as upstream.
-            if (isShape && score === 0) continue;
+            if (isShape && score === 0) {
+              continue;
+            }
             sum += score * weight;
             weights += weight;
           }
-          if (weights === 0) return 0;
+          if (weights === 0) {
+            return 0;
+          }
           return isShape ? Math.round(sum / weights) : Math.floor(sum / weights);
         },
       };
@@ -71,9 +77,13 @@ function resourceScorer({ type = 'LeastAllocated', requestedToCapacityRatio }: S
 function interpolate(shape: readonly UtilizationPoint[], utilization: number): number {
   const next = shape.findIndex((point) => utilization <= point.utilization);
   const right = shape[next];
-  if (right === undefined) return shape.at(-1)?.score ?? 0;
+  if (right === undefined) {
+    return shape.at(-1)?.score ?? 0;
+  }
   const left = shape[next - 1];
-  if (left === undefined) return right.score;
+  if (left === undefined) {
+    return right.score;
+  }
   const rise = (right.score - left.score) * (utilization - left.utilization);
   return left.score + Math.trunc(rise / (right.utilization - left.utilization));
 }
@@ -88,14 +98,18 @@ export function balancedAllocation({
   return {
     name: 'NodeResourcesBalancedAllocation',
     prepare(pod, { table }) {
-      if (resources.every(({ name }) => requestOf(pod, name) === 0)) return undefined;
+      if (resources.every(({ name }) => requestOf(pod, name) === 0)) {
+        return undefined;
+      }
       const columns = columnsOf(pod, table, resources, false);
       const shares = new Float64Array(columns.length);
       const balance = (row: number, hasPod: boolean): number => {
         let count = 0;
         for (const { total, used, own } of columns) {
           const all = total(row);
-          if (all > 0) shares[count++] = Math.min(1, (used(row) - (hasPod ? 0 : own)) / all);
+          if (all > 0) {
+            shares[count++] = Math.min(1, (used(row) - (hasPod ? 0 : own)) / all);
+          }
         }
         return Math.floor((1 - deviation(shares, count)) * SCORE_MAX);
       };
@@ -107,8 +121,12 @@ export function balancedAllocation({
 
 /** Standard deviation of the first `count`; with one resource there is nothing to balance. */
 function deviation(shares: Float64Array, count: number): number {
-  if (count < 2) return 0;
-  if (count === 2) return Math.abs(((shares[0] ?? 0) - (shares[1] ?? 0)) / 2);
+  if (count < 2) {
+    return 0;
+  }
+  if (count === 2) {
+    return Math.abs(((shares[0] ?? 0) - (shares[1] ?? 0)) / 2);
+  }
   const some = shares.subarray(0, count);
   const mean = some.reduce((sum, share) => sum + share, 0) / count;
   return Math.sqrt(some.reduce((sum, share) => sum + (share - mean) ** 2, 0) / count);
@@ -148,7 +166,9 @@ function columnsOf(
       default: {
         const own = requestOf(pod, name);
         // Skip an extended resource that the pod does not request.
-        if (own === 0) return [];
+        if (own === 0) {
+          return [];
+        }
         return [
           {
             weight,

@@ -19,7 +19,9 @@ export const taintToleration: FilterPlugin = {
   prepare: (pod, { table }) => ({
     kind: 'check',
     check(row) {
-      if (!table.tainted.has(row)) return undefined;
+      if (!table.tainted.has(row)) {
+        return undefined;
+      }
       const taints = table.nodes[row]?.spec?.taints;
       return untoleratedTaint(taints, pod.tolerations, REFUSING) === undefined ? undefined : REFUSAL;
     },
@@ -39,12 +41,16 @@ export const taintTolerationScore: ScorePlugin = {
     const avoided = (row: number): number => {
       let count = 0;
       for (const taint of table.nodes[row]?.spec?.taints ?? []) {
-        if (taint.effect === 'PreferNoSchedule' && !toleratesTaint(pod.tolerations, taint)) count++;
+        if (taint.effect === 'PreferNoSchedule' && !toleratesTaint(pod.tolerations, taint)) {
+          count++;
+        }
       }
       return count;
     };
     // Without such taints all nodes would score the same, so skip the plugin.
-    if (table.tainted.size === 0 || !rows.some((row) => table.tainted.has(row) && avoided(row) > 0)) return undefined;
+    if (table.tainted.size === 0 || !rows.some((row) => table.tainted.has(row) && avoided(row) > 0)) {
+      return undefined;
+    }
     return { score: avoided, normalize: (scores) => scaleByLargest(scores, true) };
   },
 };

@@ -14,8 +14,12 @@ export const volumeBinding: FilterPlugin = {
   name: NAME,
   prepare({ pod }, { table, storage }) {
     const claims = claimsOfPod(pod, storage);
-    if (claims.kind === 'none') return SKIP;
-    if (claims.kind === 'problem') return { kind: 'refuse', message: claims.message };
+    if (claims.kind === 'none') {
+      return SKIP;
+    }
+    if (claims.kind === 'problem') {
+      return { kind: 'refuse', message: claims.message };
+    }
     return {
       kind: 'check',
       check(row): Refusal | undefined {

@@ -19,7 +19,9 @@ export const volumeRestrictions: FilterPlugin = {
   name: NAME,
   prepare(pod, view) {
     const exclusive = exclusiveClaims(pod, view);
-    if (exclusive.length === 0) return SKIP;
+    if (exclusive.length === 0) {
+      return SKIP;
+    }
     const isUsed = (other: PodInfo): boolean =>
       other.key !== pod.key && exclusive.some((name) => usesClaim(other, pod.namespace, name));
     // A full scan is acceptable, because few pods have such claims.
@@ -37,7 +39,9 @@ export const volumeRestrictions: FilterPlugin = {
 function exclusiveClaims({ pod, namespace }: PodInfo, { storage }: ClusterView): readonly string[] {
   return (pod.spec?.volumes ?? []).flatMap((volume) => {
     const name = claimNameOf(pod, volume);
-    if (name === undefined) return [];
+    if (name === undefined) {
+      return [];
+    }
     const modes = storage.claim(namespace, name)?.spec?.accessModes ?? [];
     return modes.includes('ReadWriteOncePod') ? [name] : [];
   });

@@ -26,21 +26,29 @@ export const volumeZone: FilterPlugin = {
   name: NAME,
   prepare({ pod }, { table, storage }) {
     const claims = claimsOfPod(pod, storage);
-    if (claims.kind !== 'claims') return SKIP;
+    if (claims.kind !== 'claims') {
+      return SKIP;
+    }
     // The claims of ephemeral volumes are not checked, as upstream.
     const named = new Set(pod.spec?.volumes?.map(({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName));
     const topologies: VolumeTopology[] = [];
     for (const claim of claims.bound.filter(({ metadata }) => named.has(metadata.name))) {
       const name = claim.spec?.volumeName ?? '';
       const volume = storage.volume(name);
-      if (volume === undefined) return { kind: 'refuse', message: `persistentvolume "${name}" not found` };
+      if (volume === undefined) {
+        return { kind: 'refuse', message: `persistentvolume "${name}" not found` };
+      }
       topologies.push(...topologiesOf(volume.metadata.labels));
     }
-    if (topologies.length === 0) return SKIP;
+    if (topologies.length === 0) {
+      return SKIP;
+    }
     const check = (row: number): Refusal | undefined => {
       const labels = table.nodes[row]?.metadata.labels ?? {};
       // A node without any topology label matches every volume.
-      if (!Object.keys(TOPOLOGY).some((key) => labels[key] !== undefined)) return undefined;
+      if (!Object.keys(TOPOLOGY).some((key) => labels[key] !== undefined)) {
+        return undefined;
+      }
       return topologies.every((topology) => matchesNode(topology, labels)) ? undefined : ZONE_CONFLICT;
     };
     return { kind: 'check', check };
@@ -49,7 +57,9 @@ export const volumeZone: FilterPlugin = {
     if (event.kind === 'claim-changed') {
       return usesClaim(pod, event.claim.metadata?.namespace, event.claim.metadata?.name);
     }
-    if (event.kind === 'node-changed') return labelsChanged(event.node, event.previous);
+    if (event.kind === 'node-changed') {
+      return labelsChanged(event.node, event.previous);
+    }
     return event.kind === 'node-added' || event.kind === 'storage-changed';
   },
 };

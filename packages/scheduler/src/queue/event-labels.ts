@@ -33,7 +33,11 @@ const actions = { added: 'Add', updated: 'Update', deleted: 'Delete' } as const;
 export const changeLabel = (resource: string, change: keyof typeof actions): string => resource + actions[change];
 
 function changedPart(node: Node, previous: Node): string {
-  if (!jsonEqual(node.spec, previous.spec)) return 'Taint';
-  if (!jsonEqual(node.status?.allocatable, previous.status?.allocatable)) return 'Allocatable';
+  if (!jsonEqual(node.spec, previous.spec)) {
+    return 'Taint';
+  }
+  if (!jsonEqual(node.status?.allocatable, previous.status?.allocatable)) {
+    return 'Allocatable';
+  }
   return jsonEqual(node.metadata?.labels, previous.metadata?.labels) ? 'Condition' : 'Label';
 }

@@ -12,7 +12,9 @@ function newQueue(): SchedulingQueue {
 }
 function popped(queue: SchedulingQueue, nowMs: number): QueuedPod {
   const queued = queue.pop(nowMs);
-  if (queued === undefined) throw new Error('nothing to pop');
+  if (queued === undefined) {
+    throw new Error('nothing to pop');
+  }
   return queued;
 }
 const fit = new Set(['NodeResourcesFit']);
@@ -40,7 +42,9 @@ describe('SchedulingQueue', () => {
   it('counts errors apart from the attempts in which a pod did not fit', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
-    for (const nowMs of [0, 330_000, 660_000]) queue.refused(popped(queue, nowMs), fit, nowMs);
+    for (const nowMs of [0, 330_000, 660_000]) {
+      queue.refused(popped(queue, nowMs), fit, nowMs);
+    }
     queue.failed(popped(queue, 990_000), 990_000);
     expect(queue.nextMoveMs).toBe(992_000);
   });

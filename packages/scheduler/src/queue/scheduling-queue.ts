@@ -114,14 +114,19 @@ export class SchedulingQueue {
     // Reinsert the pod, because its heap position depends on its priority.
     const isActive = this.#active.delete(queued);
     queued.info = info;
-    if (isActive) this.#active.push(queued);
-    else if (hasChanged) this.#requeue(queued, nowMs, 'UnschedulablePodUpdate');
+    if (isActive) {
+      this.#active.push(queued);
+    } else if (hasChanged) {
+      this.#requeue(queued, nowMs, 'UnschedulablePodUpdate');
+    }
   }
 
   /** Takes a newer version of a pod that differs in nothing that affects scheduling. */
   refresh(key: string, pod: PodInfo['pod']): void {
     const queued = this.#pods.get(key);
-    if (queued !== undefined) queued.info.pod = pod;
+    if (queued !== undefined) {
+      queued.info.pod = pod;
+    }
   }
 
   has(key: string): boolean {
@@ -130,7 +135,9 @@ export class SchedulingQueue {
 
   remove(key: string): void {
     const queued = this.#pods.get(key);
-    if (queued === undefined) return;
+    if (queued === undefined) {
+      return;
+    }
     this.#dequeue(queued);
     this.#pods.delete(key);
   }
@@ -142,8 +149,12 @@ export class SchedulingQueue {
   pop(nowMs: number): QueuedPod | undefined {
     this.tick(nowMs);
     const queued = this.#active.pop() ?? this.#backoff.pop();
-    if (queued === undefined) return undefined;
-    if (queued.state === 'backoff') this.#onIncoming('active', 'PopFromBackoffQ');
+    if (queued === undefined) {
+      return undefined;
+    }
+    if (queued.state === 'backoff') {
+      this.#onIncoming('active', 'PopFromBackoffQ');
+    }
     queued.state = 'in-flight';
     queued.attempts++;
     return queued;
@@ -161,7 +172,9 @@ export class SchedulingQueue {
 
   /** Removes a pod that was bound. */
   placed(queued: QueuedPod): void {
-    if (this.isQueued(queued)) this.#pods.delete(queued.info.key);
+    if (this.isQueued(queued)) {
+      this.#pods.delete(queued.info.key);
+    }
   }
 
   /**
@@ -169,7 +182,9 @@ export class SchedulingQueue {
    * @param plugins the plugins that rejected it
    */
   refused(queued: QueuedPod, plugins: ReadonlySet<string>, nowMs: number): void {
-    if (!this.isQueued(queued)) return;
+    if (!this.isQueued(queued)) {
+      return;
+    }
     queued.refusals++;
     queued.errors = 0;
     this.#backOff(queued, queued.refusals, nowMs);
@@ -189,7 +204,9 @@ export class SchedulingQueue {
 
   /** Backs off after an error, for example a failed binding. */
   failed(queued: QueuedPod, nowMs: number): void {
-    if (!this.isQueued(queued)) return;
+    if (!this.isQueued(queued)) {
+      return;
+    }
     queued.errors++;
     this.#backOff(queued, queued.errors, nowMs);
     queued.refusedBy = new Set();
@@ -206,7 +223,9 @@ export class SchedulingQueue {
     this.#eventCount++;
     let moved = 0;
     for (const queued of this.#unschedulable) {
-      if (!this.#mayHelp(event, queued)) continue;
+      if (!this.#mayHelp(event, queued)) {
+        continue;
+      }
       queued.wokenBy = resourceVersion;
       this.#requeue(queued, nowMs, labelOf(event));
       moved++;
@@ -217,7 +236,9 @@ export class SchedulingQueue {
   /** Requeues an unschedulable pod without waiting for an event. */
   retry(key: string, nowMs: number): void {
     const queued = this.#pods.get(key);
-    if (queued !== undefined) this.#requeue(queued, nowMs, 'ForceActivate');
+    if (queued !== undefined) {
+      this.#requeue(queued, nowMs, 'ForceActivate');
+    }
   }
 
   /** Moves the pods whose back-off or unschedulable timeout has ended. */
@@ -230,7 +251,9 @@ export class SchedulingQueue {
     }
     // The set is in order of insertion, so stop at the first pod that has not timed out.
     for (const queued of this.#unschedulable) {
-      if (nowMs < this.#timeoutMs(queued)) break;
+      if (nowMs < this.#timeoutMs(queued)) {
+        break;
+      }
       queued.timedOutAfterMs = nowMs - queued.sinceMs;
       this.#requeue(queued, nowMs, 'UnschedulableTimeout');
     }
@@ -274,21 +297,29 @@ export class SchedulingQueue {
 
   #mayHelp(event: ClusterEvent, queued: QueuedPod): boolean {
     // No plugin rejected the pod (there were no nodes), so any event may help.
-    if (queued.refusedBy.size === 0) return true;
+    if (queued.refusedBy.size === 0) {
+      return true;
+    }
     const filters = this.#filters.get(queued.info.schedulerName);
     for (const name of queued.refusedBy) {
       const filter = filters?.get(name);
       // An extender has no queueing hint, so any event may help.
-      if (filter === undefined || filter.mayHelp(event, queued.info)) return true;
+      if (filter === undefined || filter.mayHelp(event, queued.info)) {
+        return true;
+      }
     }
     return false;
   }
 
   #requeue(queued: QueuedPod, nowMs: number, event: string): void {
-    if (queued.state !== 'unschedulable') return;
+    if (queued.state !== 'unschedulable') {
+      return;
+    }
     this.#unschedulable.delete(queued);
     const wasHeldBack = this.#gated.delete(queued);
-    if (wasHeldBack && queued.failures === 0) queued.addedMs = nowMs;
+    if (wasHeldBack && queued.failures === 0) {
+      queued.addedMs = nowMs;
+    }
     if (queued.backoffUntilMs <= nowMs) {
       this.#activate(queued, nowMs, event);
       return;

@@ -94,10 +94,16 @@ export class Binder {
     const onPoint = metrics.timePoints(info.schedulerName);
     try {
       const reporting = failures.withdraw(info.key);
-      if (reporting !== undefined) await reporting;
-      if (reservations.length > 0) await this.#nominate(info, nodeName, signal);
+      if (reporting !== undefined) {
+        await reporting;
+      }
+      if (reservations.length > 0) {
+        await this.#nominate(info, nodeName, signal);
+      }
       const reservedMs = clock.monotonicMs();
-      for (const reservation of reservations) await runPreBind(reservation, metrics, signal);
+      for (const reservation of reservations) {
+        await runPreBind(reservation, metrics, signal);
+      }
       logWait(logger, { ...VOLUME_POLL, ms: clock.monotonicMs() - reservedMs, controller: 'scheduler', key: info.key });
       onPoint(point, 'Success');
       point = 'Bind';
@@ -108,18 +114,24 @@ export class Binder {
       onPoint(point, 'Error');
       cluster.forget(info);
       onPoint('Unreserve', 'Success');
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       // A pod that was deleted or bound meanwhile is routine.
       const level = isNotFound(error) || isConflict(error) ? 'debug' : 'warn';
       logger[level]({ err: error, pod: info.key, node: nodeName }, 'Error scheduling pod; retrying');
       queue.failed(queued, clock.monotonicMs());
-      if (queue.isQueued(queued)) logBackoff(logger, queued, awaitedAfter(error));
+      if (queue.isQueued(queued)) {
+        logBackoff(logger, queued, awaitedAfter(error));
+      }
       metrics.attempted(info.schedulerName, 'error', clock.monotonicMs() - attempt.startMs);
       // A nomination that stayed would send the pod to the same node again.
       failures.report(info, 'SchedulerError', messageOf(error), [], '');
       return;
     } finally {
-      for (const reservation of reservations) reservation.release();
+      for (const reservation of reservations) {
+        reservation.release();
+      }
     }
     queue.placed(queued);
     metrics.attempted(info.schedulerName, 'scheduled', clock.monotonicMs() - attempt.startMs);
@@ -144,7 +156,9 @@ export class Binder {
     try {
       await client.patch(resources.pods, pod.metadata.name, patch, options);
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       logger.warn({ err: error, pod: key }, 'Failed to update the nominated node name in the binding cycle');
     }
   }
@@ -158,7 +172,9 @@ export class Binder {
       metadata: { name, namespace, uid },
       target: { kind: 'Node', name: nodeName },
     };
-    if (await this.#bindByExtender(queued.info, binding, signal)) return {};
+    if (await this.#bindByExtender(queued.info, binding, signal)) {
+      return {};
+    }
     return this.#post(queued, binding, signal).catch((cause: unknown) => {
       throw new Error(`running Bind plugin "DefaultBinder": ${messageOf(cause)}`, { cause });
     });
@@ -168,12 +184,16 @@ export class Binder {
   async #bindByExtender(info: PodInfo, binding: Binding, signal: AbortSignal): Promise<boolean> {
     const { extenders, logger } = this.#options;
     const extender = extenders.find((each) => each.binds && each.isInterested(info));
-    if (extender === undefined) return false;
+    if (extender === undefined) {
+      return false;
+    }
     try {
       await extender.bind(binding, signal);
       return true;
     } catch (error) {
-      if (!extender.isIgnorable || signal.aborted) throw error;
+      if (!extender.isIgnorable || signal.aborted) {
+        throw error;
+      }
       logger.warn(
         { err: error, extender: extender.name },
         'Skipping extender in bind as it returned error and has ignorable flag set',
@@ -193,18 +213,24 @@ export class Binder {
         try {
           return await client.create(pods, binding, options);
         } catch (error) {
-          if (!isRetriable(error)) throw error;
+          if (!isRetriable(error)) {
+            throw error;
+          }
           mayBeBound = true;
           await clock.sleep(pauseMs, signal);
         }
       }
       return await client.create(pods, binding, options);
     } catch (error) {
-      if (isRejection(error) && !mayBeBound) throw error;
+      if (isRejection(error) && !mayBeBound) {
+        throw error;
+      }
       logDifference(logger, LOOK_UP_RETRY, { controller: 'scheduler', key: queued.info.key });
       // The outcome is unknown. If the pod was bound, its resources must not be given to another pod.
       const found = await this.#lookUp(queued, signal);
-      if (found?.metadata.uid !== uid || found.spec?.nodeName !== binding.target.name) throw error;
+      if (found?.metadata.uid !== uid || found.spec?.nodeName !== binding.target.name) {
+        throw error;
+      }
       return found;
     }
   }
@@ -217,8 +243,12 @@ export class Binder {
       try {
         return await client.get(resources.pods, pod.metadata.name, { namespace, signal });
       } catch (error) {
-        if (isNotFound(error)) return undefined;
-        if (isRejection(error)) throw error;
+        if (isNotFound(error)) {
+          return undefined;
+        }
+        if (isRejection(error)) {
+          throw error;
+        }
         await clock.sleep(LOOK_UP_RETRY.ms, signal);
       }
     }
@@ -256,7 +286,9 @@ async function runPreBind(reservation: Reservation, metrics: SchedulerMetrics, s
   try {
     await reservation.preBind(signal);
   } catch (error) {
-    if (reservation.plugin === 'VolumeBinding') metrics.volumeBindingFailed();
+    if (reservation.plugin === 'VolumeBinding') {
+      metrics.volumeBindingFailed();
+    }
     throw new Error(`running PreBind plugin "${reservation.plugin}": ${messageOf(error)}`, { cause: error });
   }
 }

@@ -47,8 +47,9 @@ async function setUp(afterWrite = (_claim) => undefined, beforeWrite = (_claim) 
     async update(_, claim) {
       const { name, resourceVersion } = claim.metadata;
       beforeWrite(claim);
-      if (stored.get(name).metadata.resourceVersion !== resourceVersion)
+      if (stored.get(name).metadata.resourceVersion !== resourceVersion) {
         throw conflict({ group: '', resource: '' }, name, '');
+      }
       stored.set(name, { ...claim, metadata: { ...claim.metadata, resourceVersion: String(++version) } });
       afterWrite(claim);
       return stored.get(name);
@@ -92,7 +93,9 @@ it('keeps a device from other claims until the cache shows its allocation', asyn
 
 it('keeps the device if the response to the write is lost', async () => {
   const { bind, clock, devices, stored } = await setUp(({ status }) => {
-    if (status !== undefined) throw new Error('connection reset');
+    if (status !== undefined) {
+      throw new Error('connection reset');
+    }
   });
   await Promise.all([bind('p', 'a'), clock.advance(5_000)]);
   expect([devices.isInUse(DEVICE), stored.get('a').status.reservedFor.length]).toEqual([true, 1]);

@@ -58,7 +58,9 @@ export class ClaimReserver {
   /** Takes the devices that the filter found on the node. Undefined if the pod has no claims. */
   reserve(info: PodInfo, node: Stored<Node> | undefined, { nodeStepsMax }: DeviceLimits): Reservation | undefined {
     const { cache, devices } = this.#options;
-    if (info.pod.spec?.resourceClaims === undefined) return undefined;
+    if (info.pod.spec?.resourceClaims === undefined) {
+      return undefined;
+    }
     const claims = cache.of(info.pod, nodeStepsMax);
     const fit = node === undefined || claims.problem !== undefined ? undefined : claims.fit(node);
     const allocations = fit?.kind === 'allocated' ? fit.allocations : undefined;
@@ -71,11 +73,17 @@ export class ClaimReserver {
       isQuick: true,
       preBind: async (signal) => {
         // A profile may have this plugin at Reserve but not at Filter.
-        if (allocations === undefined) throw new Error('claim allocation not found for node');
-        for (const pending of all) await this.#inTurn(pending.claim, () => this.#bind(pending, info, signal));
+        if (allocations === undefined) {
+          throw new Error('claim allocation not found for node');
+        }
+        for (const pending of all) {
+          await this.#inTurn(pending.claim, () => this.#bind(pending, info, signal));
+        }
       },
       release: () => {
-        for (const { finish, claim } of all) finish?.(claim);
+        for (const { finish, claim } of all) {
+          finish?.(claim);
+        }
       },
     };
   }
@@ -86,9 +94,13 @@ export class ClaimReserver {
    */
   deallocate({ pod, key }: PodInfo, { nodeStepsMax }: DeviceLimits): string | undefined {
     const { cache, client, logger, scope } = this.#options;
-    if (pod.spec?.resourceClaims === undefined) return undefined;
+    if (pod.spec?.resourceClaims === undefined) {
+      return undefined;
+    }
     const claim = cache.of(pod, nodeStepsMax).deallocatable(pod);
-    if (claim === undefined) return undefined;
+    if (claim === undefined) {
+      return undefined;
+    }
     scope.run('deallocate', async (signal) => {
       try {
         const options = { subresource: 'status', signal };
@@ -96,7 +108,9 @@ export class ClaimReserver {
         this.#log(key, claim, written, 'no node that reaches its devices can take the pod');
       } catch (error) {
         // A change of the claim queues the pod again.
-        if (isConflict(error) || isNotFound(error) || signal.aborted) return;
+        if (isConflict(error) || isNotFound(error) || signal.aborted) {
+          return;
+        }
         logger.warn({ err: error, claim: objectKey(claim) }, 'cannot deallocate a claim');
       }
     });
@@ -109,7 +123,9 @@ export class ClaimReserver {
     try {
       await turn;
     } finally {
-      if (this.#writes.get(uid) === turn) this.#writes.delete(uid);
+      if (this.#writes.get(uid) === turn) {
+        this.#writes.delete(uid);
+      }
     }
   }
 
@@ -121,16 +137,24 @@ export class ClaimReserver {
     let problem: unknown;
     for (let writes = 0; ; writes++) {
       const claim = await this.#read(cached, signal);
-      if (claim?.metadata.uid !== cached.metadata.uid) throw new Error(`claim ${key} got deleted in the meantime`);
+      if (claim?.metadata.uid !== cached.metadata.uid) {
+        throw new Error(`claim ${key} got deleted in the meantime`);
+      }
       pending.claim = claim;
       const present = claim.status?.allocation;
       const isAsPlanned = jsonEqual(present?.nodeSelector, (allocation ?? cached.status?.allocation)?.nodeSelector);
-      if (present !== undefined && isAsPlanned && isReservedFor(claim, pod)) return;
-      if (isBeingDeleted(claim)) throw new Error(`claim ${key} got deleted in the meantime`);
+      if (present !== undefined && isAsPlanned && isReservedFor(claim, pod)) {
+        return;
+      }
+      if (isBeingDeleted(claim)) {
+        throw new Error(`claim ${key} got deleted in the meantime`);
+      }
       if (allocation === undefined ? !isAsPlanned : present !== undefined) {
         throw new Error(`claim ${key} got allocated elsewhere in the meantime`);
       }
-      if (writes === WRITES_MAX) throw problem;
+      if (writes === WRITES_MAX) {
+        throw problem;
+      }
       try {
         if (allocation !== undefined && !hasFinalizer(claim, RESOURCE_CLAIM_FINALIZER)) {
           const finalizers = [...(claim.metadata.finalizers ?? []), RESOURCE_CLAIM_FINALIZER];
@@ -147,8 +171,12 @@ export class ClaimReserver {
       } catch (error) {
         const what = allocation === undefined ? 'reservation' : 'allocation and reservation';
         problem = new Error(`add ${what} to claim ${key}: ${messageOf(error)}`, { cause: error });
-        if (isConflict(error)) continue;
-        if (isRejection(error)) throw problem;
+        if (isConflict(error)) {
+          continue;
+        }
+        if (isRejection(error)) {
+          throw problem;
+        }
         await clock.sleep(RETRY_MS, signal);
       }
     }
@@ -161,7 +189,9 @@ export class ClaimReserver {
       try {
         return await client.get(resources.resourceclaims, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
       } catch (error) {
-        if (isRejection(error)) throw error;
+        if (isRejection(error)) {
+          throw error;
+        }
         await clock.sleep(RETRY_MS, signal);
       }
     }

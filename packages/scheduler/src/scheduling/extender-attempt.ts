@@ -35,11 +35,17 @@ export async function attemptWithExtenders(
   const extenderRefusals = new Map<string, Refusal>();
   let nodes = nodesOf(first, view);
   for (const extender of extenders) {
-    if (nodes.length === 0) break;
+    if (nodes.length === 0) {
+      break;
+    }
     try {
-      for (const [name, refusal] of await extender.filter(info.pod, nodes, signal)) extenderRefusals.set(name, refusal);
+      for (const [name, refusal] of await extender.filter(info.pod, nodes, signal)) {
+        extenderRefusals.set(name, refusal);
+      }
     } catch (error) {
-      if (!extender.isIgnorable) throw error;
+      if (!extender.isIgnorable) {
+        throw error;
+      }
       const fields = { err: error, extender: extender.name, pod: info.key };
       logger.warn(fields, 'Skipping extender as it returned error and has ignorable flag set');
     }
@@ -60,13 +66,17 @@ export async function attemptWithExtenders(
       );
     }
   };
-  if (nodes.length > 1) await Promise.all(extenders.map(addScores));
+  if (nodes.length > 1) {
+    await Promise.all(extenders.map(addScores));
+  }
   const names = new Set(nodes.map(({ metadata }) => metadata.name));
   const search = cycle.recheck(info, view, names, checkAt);
   const refusals = new Map([...first.refusals, ...search.refusals]);
   for (const [name, refusal] of extenderRefusals) {
     const row = view.table.rowOf(name);
-    if (row !== undefined) refusals.set(row, refusal);
+    if (row !== undefined) {
+      refusals.set(row, refusal);
+    }
   }
   const all: Search = { ...search, refusals };
   return search.rows.length === 0 ? refused(all, view) : cycle.choose(info, view, all, (name) => scores.get(name) ?? 0);

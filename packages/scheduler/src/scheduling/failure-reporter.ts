@@ -66,7 +66,9 @@ export class FailureReporter {
       ...(info.pod.metadata.generation === undefined ? {} : { observedGeneration: info.pod.metadata.generation }),
     };
     this.#waiting.set(info.key, { info, condition, plugins, nominatedNodeName });
-    if (this.#writers >= WRITERS) return;
+    if (this.#writers >= WRITERS) {
+      return;
+    }
     this.#writers++;
     scope.run('write pod conditions', (signal) => this.#write(signal));
   }
@@ -95,7 +97,9 @@ export class FailureReporter {
   async #write(signal: AbortSignal): Promise<void> {
     for (;;) {
       const report = this.#waiting.shift();
-      if (report === undefined || signal.aborted) break;
+      if (report === undefined || signal.aborted) {
+        break;
+      }
       const { key } = report.info;
       const patch = () => this.#patchStatus(report, signal);
       // The writes for one pod must not overtake each other.
@@ -103,7 +107,9 @@ export class FailureReporter {
       const writing = earlier === undefined ? patch() : earlier.then(patch);
       this.#writing.set(key, writing);
       await writing;
-      if (this.#writing.get(key) === writing) this.#writing.delete(key);
+      if (this.#writing.get(key) === writing) {
+        this.#writing.delete(key);
+      }
     }
     this.#writers--;
   }
@@ -114,8 +120,12 @@ export class FailureReporter {
     const text = `${info.uid} ${condition.observedGeneration} ${condition.reason} ${condition.message} ${nominatedNodeName ?? ''}`;
     // The cached pod may lag behind this process's own writes.
     const written = this.#written.get(info.key);
-    if (written === text) return;
-    if (written === undefined && nominatedNodeName === undefined && hasCondition(info.pod, condition)) return;
+    if (written === text) {
+      return;
+    }
+    if (written === undefined && nominatedNodeName === undefined && hasCondition(info.pod, condition)) {
+      return;
+    }
     const status = { conditions: [condition], ...(nominatedNodeName === undefined ? {} : { nominatedNodeName }) };
     const { name, resourceVersion } = info.pod.metadata;
     try {
@@ -135,7 +145,9 @@ export class FailureReporter {
       });
     } catch (error) {
       // The next attempt reports again, and a deleted pod needs no report.
-      if (!isNotFound(error) && !signal.aborted) logger.warn({ err: error, pod: info.key }, 'Error updating pod');
+      if (!isNotFound(error) && !signal.aborted) {
+        logger.warn({ err: error, pod: info.key }, 'Error updating pod');
+      }
     }
   }
 }

@@ -62,13 +62,17 @@ export class Preemptor {
     signal: AbortSignal,
   ): Promise<Preemption | undefined> {
     const found = this.#find(pod, refused, profile);
-    if (found === undefined || 'kind' in found) return found;
+    if (found === undefined || 'kind' in found) {
+      return found;
+    }
     let candidates: readonly Candidate[] = found;
     for (const extender of extenders.filter(({ preempts }) => preempts)) {
       try {
         candidates = await extender.preempt(pod.pod, candidates, signal);
       } catch (error) {
-        if (!extender.isIgnorable) throw error;
+        if (!extender.isIgnorable) {
+          throw error;
+        }
         this.#options.logger.warn(
           { err: error, extender: extender.name },
           'Skipped extender as it returned error and has ignorable flag set',
@@ -81,7 +85,9 @@ export class Preemptor {
   #find(pod: PodInfo, refused: Refused, profile: Profile): ReturnType<typeof findCandidates> | undefined {
     const { cluster, random, metrics } = this.#options;
     const { filters, preemption: limits } = profile;
-    if (limits === undefined) return undefined;
+    if (limits === undefined) {
+      return undefined;
+    }
     metrics.preemptionTried();
     return findCandidates({
       pod,
@@ -96,7 +102,9 @@ export class Preemptor {
   }
 
   #begin(pod: PodInfo, plan: Preemption): Preemption {
-    if (plan.kind === 'none') return plan;
+    if (plan.kind === 'none') {
+      return plan;
+    }
     const { cluster, scope, metrics } = this.#options;
     metrics.preempted(plan.victims.length);
     cluster.nominations.set(pod, plan.nodeName);
@@ -112,12 +120,18 @@ export class Preemptor {
     const evicted: PodInfo[] = [];
     try {
       // First clear the nominations of lower-priority pods, which may no longer fit on the node.
-      for (const displaced of cluster.nominations.lowerPriorityAt(plan.nodeName, pod.priority))
+      for (const displaced of cluster.nominations.lowerPriorityAt(plan.nodeName, pod.priority)) {
         await this.#unnominate(displaced, signal);
-      for (const victim of plan.victims)
-        if (await this.#evictOne(pod, victim, plan.nodeName, signal)) evicted.push(victim);
+      }
+      for (const victim of plan.victims) {
+        if (await this.#evictOne(pod, victim, plan.nodeName, signal)) {
+          evicted.push(victim);
+        }
+      }
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, 'Error occurred during async preemption');
       cluster.nominations.delete(pod.key);
       queue.retry(pod.key, clock.monotonicMs());
@@ -133,7 +147,9 @@ export class Preemptor {
 
   async #evictOne(pod: PodInfo, victim: PodInfo, nodeName: string, signal: AbortSignal): Promise<boolean> {
     const { client, events, clock } = this.#options;
-    if (victim.terminating) return false;
+    if (victim.terminating) {
+      return false;
+    }
     const { namespace, uid } = victim;
     const name = victim.pod.metadata.name;
     const condition = {
@@ -150,7 +166,9 @@ export class Preemptor {
       await client.delete(resources.pods, name, { namespace, preconditions: { uid }, signal });
     } catch (error) {
       // The victim is already gone.
-      if (isNotFound(error)) return false;
+      if (isNotFound(error)) {
+        return false;
+      }
       throw error;
     }
     const message = `Preempted by pod ${pod.uid} on node ${nodeName}`;

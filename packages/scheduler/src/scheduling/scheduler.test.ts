@@ -55,7 +55,9 @@ describe('Scheduler', () => {
   const answer = (request: ApiRequest): ApiResponse => {
     beforeResponse();
     if (request.method === 'GET') {
-      if (bindingsLost-- >= 0) throw new Error('connection refused');
+      if (bindingsLost-- >= 0) {
+        throw new Error('connection refused');
+      }
       return { status: 200, headers: {}, body: text(placed(large('a'), 'n')) };
     }
     if (request.method === 'DELETE') {
@@ -73,13 +75,22 @@ describe('Scheduler', () => {
       return { status: 409, headers: {}, body: text(status) };
     }
     const condition = body.status?.conditions?.[0];
-    if (condition !== undefined) conditions.push(condition);
+    if (condition !== undefined) {
+      conditions.push(condition);
+    }
     const nominated = body.status?.nominatedNodeName;
-    if (nominated !== undefined) nominations.push(nominated);
-    if (request.path.endsWith('/binding')) told.push(`bind ${request.path.split('/').at(-2)} to ${body.target?.name}`);
-    else if (condition !== undefined) told.push(`${condition.reason}: ${condition.message}`);
-    else if (nominated !== undefined) told.push(`${request.path.split('/').at(-2)} is expected on ${nominated}`);
-    else told.push(`event ${body.reason}: ${body.message}`);
+    if (nominated !== undefined) {
+      nominations.push(nominated);
+    }
+    if (request.path.endsWith('/binding')) {
+      told.push(`bind ${request.path.split('/').at(-2)} to ${body.target?.name}`);
+    } else if (condition !== undefined) {
+      told.push(`${condition.reason}: ${condition.message}`);
+    } else if (nominated !== undefined) {
+      told.push(`${request.path.split('/').at(-2)} is expected on ${nominated}`);
+    } else {
+      told.push(`event ${body.reason}: ${body.message}`);
+    }
     if (request.path.endsWith('/binding') && bindingsLost > 0) {
       bindingsLost--;
       throw new Error('connection reset');
@@ -102,8 +113,12 @@ describe('Scheduler', () => {
     patchDelayMs = 0;
     bindingDelayMs = 0;
     const request = async (sent: ApiRequest) => {
-      if (sent.method === 'PATCH' && patchDelayMs > 0) await clock.sleep(patchDelayMs);
-      if (sent.path.endsWith('/binding') && bindingDelayMs > 0) await clock.sleep(bindingDelayMs);
+      if (sent.method === 'PATCH' && patchDelayMs > 0) {
+        await clock.sleep(patchDelayMs);
+      }
+      if (sent.path.endsWith('/binding') && bindingDelayMs > 0) {
+        await clock.sleep(bindingDelayMs);
+      }
       return answer(sent);
     };
     const client = new ApiClient({ request, close: async () => undefined });
@@ -356,7 +371,9 @@ describe('Scheduler', () => {
 
   it('counts each search for victims, and the victims of each preemption', async () => {
     nodes.upsert(node('n'));
-    for (const name of ['a', 'b']) pods.upsert(placed(pod(name, { requests: { cpu: '2' } }), 'n'));
+    for (const name of ['a', 'b']) {
+      pods.upsert(placed(pod(name, { requests: { cpu: '2' } }), 'n'));
+    }
     pods.upsert(large('equal'));
     pods.upsert(pod('vip', { requests: { cpu: '3' }, spec: { priority: 10 } }));
     await clock.advance(10);
@@ -386,7 +403,9 @@ describe('Scheduler', () => {
             plugin: 'Permission',
             preBind: async (signal) => {
               await clock.sleep(5_000, signal);
-              if (released === 0) throw new Error('not yet');
+              if (released === 0) {
+                throw new Error('not yet');
+              }
             },
             release: () => void released++,
           }
@@ -542,7 +561,9 @@ describe('Scheduler', () => {
   ])('preempts %s, which started after %s, though both got their start time after the binding', async (late, early) => {
     nodes.upsert(node('n'));
     const half = (name: string, spec = {}) => pod(name, { requests: { cpu: '2' }, spec });
-    for (const name of ['a', 'b']) pods.upsert(placed(half(name), 'n'));
+    for (const name of ['a', 'b']) {
+      pods.upsert(placed(half(name), 'n'));
+    }
     pods.upsert({ ...placed(half(early), 'n'), status: { startTime: '2026-01-01T10:00:00Z' } });
     pods.upsert({ ...placed(half(late), 'n'), status: { startTime: '2026-01-01T11:00:00Z' } });
     pods.upsert(half('vip', { priority: 10 }));
@@ -558,7 +579,9 @@ describe('Scheduler', () => {
     });
     nodes.upsert(node('n', { allocatable: { cpu: '3' } }));
     const lesser = [1, 2, 3].map((priority) => placed(cores(`low-${priority}`, '1', priority), 'n'));
-    for (const each of lesser) pods.upsert(each);
+    for (const each of lesser) {
+      pods.upsert(each);
+    }
     const middle = cores('middle', '1', 100);
     pods.upsert(middle);
     await clock.advance(10);
@@ -577,12 +600,16 @@ describe('Scheduler', () => {
   it('writes why three pods do not fit before it binds the next', async () => {
     patchDelayMs = 1_000;
     nodes.upsert(node('n'));
-    for (const name of ['a', 'b', 'c']) pods.upsert(pod(name, { requests: { cpu: '64' }, spec: { priority: 0 } }));
+    for (const name of ['a', 'b', 'c']) {
+      pods.upsert(pod(name, { requests: { cpu: '64' }, spec: { priority: 0 } }));
+    }
     await clock.advance(1);
     pods.upsert(pod('fit'));
     let boundMs = 0;
     beforeResponse = () => {
-      if (!told.includes('bind fit to n')) boundMs = clock.monotonicMs();
+      if (!told.includes('bind fit to n')) {
+        boundMs = clock.monotonicMs();
+      }
     };
     const startMs = clock.monotonicMs();
     await clock.advance(5_000);

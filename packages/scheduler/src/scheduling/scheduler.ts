@@ -106,19 +106,31 @@ export class Scheduler {
       // Pop at least once, so that an already expired time slice is not mistaken for an empty queue.
       while (this.#bindings < BINDINGS_MAX && (state === undefined || clock.monotonicMs() < sliceEndMs)) {
         state = this.#next();
-        if (state === undefined) break;
-        if (this.#holdBack(state)) continue;
+        if (state === undefined) {
+          break;
+        }
+        if (this.#holdBack(state)) {
+          continue;
+        }
         const { info } = state.queued;
         const extenders = this.#options.extenders.filter((extender) => extender.isInterested(info));
-        if (extenders.length === 0) this.#schedule(state, scope);
-        else await this.#scheduleWithExtenders(state, extenders, scope);
+        if (extenders.length === 0) {
+          this.#schedule(state, scope);
+        } else {
+          await this.#scheduleWithExtenders(state, extenders, scope);
+        }
         // As upstream, the reason why a pod does not fit is written before the next pod is tried.
         const reporting = this.#options.failures.writeOf(info.key);
-        if (reporting !== undefined) await this.#awaitReport(reporting);
+        if (reporting !== undefined) {
+          await this.#awaitReport(reporting);
+        }
       }
 
-      if (state !== undefined && this.#bindings < BINDINGS_MAX) await pause(clock, 0, signal);
-      else if (!signal.aborted) await this.#idle();
+      if (state !== undefined && this.#bindings < BINDINGS_MAX) {
+        await pause(clock, 0, signal);
+      } else if (!signal.aborted) {
+        await this.#idle();
+      }
     }
   }
 
@@ -135,9 +147,13 @@ export class Scheduler {
     for (;;) {
       const startMs = clock.monotonicMs();
       const queued = queue.pop(startMs);
-      if (queued === undefined) return undefined;
+      if (queued === undefined) {
+        return undefined;
+      }
       const cycle = cycles.get(queued.info.schedulerName);
-      if (cycle !== undefined && !cluster.isPlaced(queued.info)) return { queued, cycle, startMs };
+      if (cycle !== undefined && !cluster.isPlaced(queued.info)) {
+        return { queued, cycle, startMs };
+      }
       queue.placed(queued);
     }
   }
@@ -146,7 +162,9 @@ export class Scheduler {
   #holdBack(state: CycleState): boolean {
     const { cluster, queue, clock } = this.#options;
     const attempt = state.cycle.heldBack(state.queued.info, cluster);
-    if (attempt === undefined) return false;
+    if (attempt === undefined) {
+      return false;
+    }
     queue.heldBack(state.queued, attempt.plugins, clock.monotonicMs());
     this.#record(state, attempt, { waitsFor: attempt.preFilterMessage });
     return true;
@@ -178,7 +196,9 @@ export class Scheduler {
         this.#checkAt(state),
         signal,
       );
-      if (!queue.isQueued(queued)) return;
+      if (!queue.isQueued(queued)) {
+        return;
+      }
       if (attempt.kind === 'placed') {
         this.#place(state, attempt, scope);
         return;
@@ -196,10 +216,14 @@ export class Scheduler {
         });
       this.#refuse(state, attempt, () => preemption);
       // Events that arrived while the pod was in flight could not requeue it.
-      if (queue.eventCount !== eventCount) queue.retry(info.key, clock.monotonicMs());
+      if (queue.eventCount !== eventCount) {
+        queue.retry(info.key, clock.monotonicMs());
+      }
     } catch (error) {
       rethrowBrokenInvariant(error);
-      if (!signal.aborted) this.#fail(state, messageOf(error));
+      if (!signal.aborted) {
+        this.#fail(state, messageOf(error));
+      }
     }
   }
 
@@ -207,7 +231,9 @@ export class Scheduler {
     const { queue, failures, metrics, clock, logger } = this.#options;
     logger.warn({ err: message, pod: queued.info.key }, 'Error scheduling pod; retrying');
     queue.failed(queued, clock.monotonicMs());
-    if (queue.isQueued(queued)) logBackoff(logger, queued);
+    if (queue.isQueued(queued)) {
+      logBackoff(logger, queued);
+    }
     metrics.attempted(queued.info.schedulerName, 'error', clock.monotonicMs() - startMs);
     failures.report(queued.info, 'SchedulerError', message, []);
   }
@@ -321,7 +347,9 @@ export class Scheduler {
 
 /** The pod's new nominatedNodeName: undefined leaves it unchanged, '' clears a nomination that did not help. */
 function nominationOf({ pod }: PodInfo, preemption: Preemption | undefined): string | undefined {
-  if (preemption?.kind === 'evict') return preemption.nodeName;
+  if (preemption?.kind === 'evict') {
+    return preemption.nodeName;
+  }
   const isNominated = (pod.status?.nominatedNodeName ?? '') !== '';
   return isNominated && preemption?.isEligible !== false ? '' : undefined;
 }
@@ -335,7 +363,9 @@ interface FailedPreemption {
 function postFilterStatus(
   preemption: Preemption | FailedPreemption | undefined,
 ): 'Success' | 'Error' | 'Unschedulable' {
-  if (preemption?.kind === 'failed') return 'Error';
+  if (preemption?.kind === 'failed') {
+    return 'Error';
+  }
   return preemption?.kind === 'evict' ? 'Success' : 'Unschedulable';
 }
 

@@ -44,13 +44,17 @@ export class Reservations implements ReservedVolumes {
   add({ bindings, provisions }: VolumeChoice, nodeName: string): () => void {
     const nodes = provisions.map(objectKey).filter((key) => !this.#nodes.has(key));
     const bound = bindings.filter(({ claim }) => !this.#byClaim.has(objectKey(claim)));
-    for (const key of nodes) this.#nodes.set(key, nodeName);
+    for (const key of nodes) {
+      this.#nodes.set(key, nodeName);
+    }
     for (const { claim, volume } of bound) {
       this.#byClaim.set(objectKey(claim), volume.metadata.name);
       this.#volumes.add(volume.metadata.name);
     }
     return () => {
-      for (const key of nodes) this.#nodes.delete(key);
+      for (const key of nodes) {
+        this.#nodes.delete(key);
+      }
       for (const { claim, volume } of bound) {
         this.#byClaim.delete(objectKey(claim));
         this.#volumes.delete(volume.metadata.name);
@@ -83,9 +87,13 @@ export class VolumeReserver {
     const { storage, reservations } = this.#options;
     const claims = claimsOfPod(pod.pod, storage);
     const node = this.#options.node(nodeName);
-    if (claims.kind !== 'claims' || claims.delayed.length === 0 || node === undefined) return undefined;
+    if (claims.kind !== 'claims' || claims.delayed.length === 0 || node === undefined) {
+      return undefined;
+    }
     const fit = volumesAt(claims, node, storage);
-    if (!fit.fits) return undefined;
+    if (!fit.fits) {
+      return undefined;
+    }
     const release = reservations.add(fit.choice, nodeName);
     return {
       plugin: 'VolumeBinding',
@@ -117,10 +125,18 @@ export class VolumeReserver {
       if (current === undefined) {
         throw new Error(`binding volumes: failed to get node "${nodeName}": node "${nodeName}" not found`);
       }
-      for (const { volume } of choice.bindings) checkClaimRef(volume.metadata.name, storage, seen);
-      if (claims.every((claim) => isClaimReady(claim, current, storage, seen))) return;
-      if (!isPlaced(pod)) throw new Error('binding volumes: pod does not exist any more');
-      if (clock.monotonicMs() >= endMs) throw new Error('binding volumes: context deadline exceeded');
+      for (const { volume } of choice.bindings) {
+        checkClaimRef(volume.metadata.name, storage, seen);
+      }
+      if (claims.every((claim) => isClaimReady(claim, current, storage, seen))) {
+        return;
+      }
+      if (!isPlaced(pod)) {
+        throw new Error('binding volumes: pod does not exist any more');
+      }
+      if (clock.monotonicMs() >= endMs) {
+        throw new Error('binding volumes: context deadline exceeded');
+      }
     }
   }
 
@@ -130,7 +146,9 @@ export class VolumeReserver {
     signal: AbortSignal,
   ): Promise<void> {
     const { name, namespace, uid, resourceVersion } = claim.metadata;
-    if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) return;
+    if (volume.spec?.claimRef?.uid !== undefined && volume.spec.claimRef.uid === uid) {
+      return;
+    }
     const isPreBound = isVolumeOfClaim(volume, claim);
     const claimRef = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', name, namespace, uid, resourceVersion };
     const patch = {
@@ -145,7 +163,9 @@ export class VolumeReserver {
 
   async #select(claim: Stored<PersistentVolumeClaim>, nodeName: string, signal: AbortSignal): Promise<void> {
     const { name, namespace = '', uid, annotations } = claim.metadata;
-    if (annotations?.[SELECTED_NODE] === nodeName) return;
+    if (annotations?.[SELECTED_NODE] === nodeName) {
+      return;
+    }
     const patch = { metadata: { uid, annotations: { [SELECTED_NODE]: nodeName } } };
     await this.#options.client.patch(resources.persistentvolumeclaims, name, patch, { namespace, signal });
   }
@@ -153,8 +173,11 @@ export class VolumeReserver {
 
 /** @throws if the volume's binding has been undone */
 function checkClaimRef(name: string, storage: StorageView, seen: Set<string>): void {
-  if (storage.volume(name)?.spec?.claimRef?.uid !== undefined) seen.add(`volume ${name}`);
-  else if (seen.has(`volume ${name}`)) throw new Error(`binding volumes: ClaimRef got reset for pv "${name}"`);
+  if (storage.volume(name)?.spec?.claimRef?.uid !== undefined) {
+    seen.add(`volume ${name}`);
+  } else if (seen.has(`volume ${name}`)) {
+    throw new Error(`binding volumes: ClaimRef got reset for pv "${name}"`);
+  }
 }
 
 /**
@@ -179,9 +202,14 @@ function isClaimReady(
       `binding volumes: pv "${volume.metadata.name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`,
     );
   }
-  if (isClaimBound(claim)) return volume !== undefined;
+  if (isClaimBound(claim)) {
+    return volume !== undefined;
+  }
   // A provisioner that fails removes the annotation, to have the pod rescheduled.
-  if (claim.metadata.annotations?.[SELECTED_NODE] === node.metadata.name) seen.add(`claim ${name}`);
-  else if (seen.has(`claim ${name}`)) throw new Error(`binding volumes: provisioning failed for PVC "${name}"`);
+  if (claim.metadata.annotations?.[SELECTED_NODE] === node.metadata.name) {
+    seen.add(`claim ${name}`);
+  } else if (seen.has(`claim ${name}`)) {
+    throw new Error(`binding volumes: provisioning failed for PVC "${name}"`);
+  }
   return false;
 }

@@ -21,17 +21,25 @@ export function attemptsEndpoint(
 ): RequestListener {
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://scheduler');
-    if (pathname !== ATTEMPTS && pathname !== RESOURCES) return send(response, 404, { message: 'page not found' });
-    if (request.method !== 'GET') return send(response, 405, { message: 'method not allowed' });
+    if (pathname !== ATTEMPTS && pathname !== RESOURCES) {
+      return send(response, 404, { message: 'page not found' });
+    }
+    if (request.method !== 'GET') {
+      return send(response, 405, { message: 'method not allowed' });
+    }
     const refused = await access.refuseCaller(await callerOf(request, { clients: clientCa }, access), 'get', pathname);
-    if (refused !== undefined) return send(response, refused.code, { message: refused.message });
+    if (refused !== undefined) {
+      return send(response, refused.code, { message: refused.message });
+    }
     if (pathname === RESOURCES) {
       const text = await resourceMetrics(pods());
       response.writeHead(200, { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' }).end(text);
       return;
     }
     const pod = searchParams.get('pod');
-    if (pod === null) return send(response, 400, { message: 'name a pod: ?pod=namespace/name' });
+    if (pod === null) {
+      return send(response, 400, { message: 'name a pod: ?pod=namespace/name' });
+    }
     send(response, 200, attemptsJson(attempts, pod));
   };
   return (request, response) => {

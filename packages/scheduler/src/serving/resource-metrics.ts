@@ -31,7 +31,11 @@ function seriesOf({ metadata, spec }: Pod, amounts: ResourceAmounts) {
 }
 
 function unitOf(resource: string): string {
-  if (resource === 'cpu') return 'cores';
-  if (resource.startsWith('attachable-volumes-')) return 'integer';
+  if (resource === 'cpu') {
+    return 'cores';
+  }
+  if (resource.startsWith('attachable-volumes-')) {
+    return 'integer';
+  }
   return /^(memory|storage|ephemeral-storage|hugepages-.*)$/.test(resource) ? 'bytes' : '';
 }

@@ -119,8 +119,14 @@ export function viewOf(
   more: Partial<ClusterView> = {},
 ): ClusterView {
   const table = new NodeTable();
-  for (const one of nodes) table.setNode(one);
-  for (const [name, pods] of Object.entries(placed)) for (const one of pods) table.addPod(newPodInfo(one), name);
+  for (const one of nodes) {
+    table.setNode(one);
+  }
+  for (const [name, pods] of Object.entries(placed)) {
+    for (const one of pods) {
+      table.addPod(newPodInfo(one), name);
+    }
+  }
   const devices = new PodClaimsCache(devicesOf());
   return {
     table,

@@ -74,7 +74,9 @@ export class Budget {
     this.#limits = limits;
     this.#setCores();
     this.#check?.cancel();
-    if (limits.memory !== undefined) this.#checkMemory();
+    if (limits.memory !== undefined) {
+      this.#checkMemory();
+    }
   }
 
   setPaused(isPaused: boolean): void {
@@ -95,7 +97,9 @@ export class Budget {
     const bytes = objects === 0 ? sizeBytes : listBytes;
     this.#heldBytes += bytes;
     // In an event of its own, since the caller's code must not run on after the death of its process.
-    if (this.#isOverLimit()) this.#clock.setTimer(0, this.#onOutOfMemory);
+    if (this.#isOverLimit()) {
+      this.#clock.setTimer(0, this.#onOutOfMemory);
+    }
     try {
       await this.spend(objects * objectMs + (sizeBytes * megabyteMs) / MEGABYTE, signal);
     } finally {
@@ -106,9 +110,13 @@ export class Budget {
   /** A body whose watch events, and for a receiver also its bytes, are paid for before they are passed on. */
   metered(body: AsyncIterable<Uint8Array>, side: 'sender' | 'receiver'): AsyncIterable<Uint8Array> {
     const pay = async (result: IteratorResult<Uint8Array>): Promise<IteratorResult<Uint8Array>> => {
-      if (result.done) return result;
+      if (result.done) {
+        return result;
+      }
       await this.spend(countLines(result.value) * (this.costs.eventMs ?? 0));
-      if (side === 'receiver') await this.transfer({ objects: 0, sizeBytes: result.value.length });
+      if (side === 'receiver') {
+        await this.transfer({ objects: 0, sizeBytes: result.value.length });
+      }
       return result;
     };
     return {
@@ -126,14 +134,20 @@ export class Budget {
   #setCores(): void {
     const percent = this.#limits.cpu ?? 100;
     const cores = Math.max(percent - this.costs.idlePercent, percent * WORK_SHARE_MIN) / 100;
-    if (this.#isPaused) this.#cpu.setCores(0);
-    else this.#cpu.setCores(this.isLimited ? cores : Number.POSITIVE_INFINITY);
+    if (this.#isPaused) {
+      this.#cpu.setCores(0);
+    } else {
+      this.#cpu.setCores(this.isLimited ? cores : Number.POSITIVE_INFINITY);
+    }
   }
 
   #checkMemory(): void {
     this.#lastingBytes = this.#countLastingBytes();
-    if (this.#isOverLimit()) this.#check = this.#clock.setTimer(0, this.#onOutOfMemory);
-    else this.#check = this.#clock.setTimer(CHECK_EVERY_MS, () => this.#checkMemory());
+    if (this.#isOverLimit()) {
+      this.#check = this.#clock.setTimer(0, this.#onOutOfMemory);
+    } else {
+      this.#check = this.#clock.setTimer(CHECK_EVERY_MS, () => this.#checkMemory());
+    }
   }
 
   #isOverLimit(): boolean {
@@ -150,6 +164,8 @@ export class Budget {
 
 function countLines(chunk: Uint8Array): number {
   let count = 0;
-  for (let at = chunk.indexOf(NEWLINE); at !== -1; at = chunk.indexOf(NEWLINE, at + 1)) count++;
+  for (let at = chunk.indexOf(NEWLINE); at !== -1; at = chunk.indexOf(NEWLINE, at + 1)) {
+    count++;
+  }
   return count;
 }

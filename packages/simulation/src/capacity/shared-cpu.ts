@@ -49,7 +49,9 @@ export class SharedCpu {
   /** Resolves when the job has had `ms` of the processor. An aborted one rejects, and takes no more. */
   run(ms: number, signal?: AbortSignal): Promise<void> {
     return new Promise((resolve, reject) => {
-      if (signal?.aborted) return reject(signal.reason);
+      if (signal?.aborted) {
+        return reject(signal.reason);
+      }
       const onAbort = (): void => {
         this.#catchUp();
         this.#jobs = this.#jobs.filter((other) => other !== job);
@@ -71,7 +73,9 @@ export class SharedCpu {
 
   #catchUp(): void {
     const usedMs = this.#usedSinceUpdateMs;
-    if (usedMs > 0) this.#servedMs += usedMs / this.#jobs.length;
+    if (usedMs > 0) {
+      this.#servedMs += usedMs / this.#jobs.length;
+    }
     this.#usedMs += usedMs;
     this.#updatedMs = this.#clock.monotonicMs();
   }
@@ -79,7 +83,9 @@ export class SharedCpu {
   #setTimer(): void {
     this.#timer?.cancel();
     const [next] = this.#jobs;
-    if (next === undefined || this.#cores === 0) return;
+    if (next === undefined || this.#cores === 0) {
+      return;
+    }
     const waitMs = ((next.doneAtMs - this.#servedMs) * this.#jobs.length) / this.#cores;
     this.#timer = this.#clock.setTimer(Math.max(0, waitMs), () => this.#finishDue(next));
   }
@@ -90,6 +96,8 @@ export class SharedCpu {
     const firstLeft = this.#jobs.findIndex(({ doneAtMs }) => doneAtMs > this.#servedMs + EPSILON_MS);
     const done = this.#jobs.splice(0, firstLeft === -1 ? this.#jobs.length : firstLeft);
     this.#setTimer();
-    for (const { finish } of done) finish();
+    for (const { finish } of done) {
+      finish();
+    }
   }
 }

@@ -52,7 +52,9 @@ export class SimulatedCluster {
   /** @throws Error for settings beyond the limits */
   constructor({ seed, nextTurn, print, skipsIdleTime, ...settings }: ClusterOptions) {
     this.world = createWorld({ seed, nextTurn, print, skipsIdleTime, timeOfDay: settings.timeOfDay });
-    for (const [path, text] of Object.entries(apiserverFiles(seed))) this.world.files.set(path, text);
+    for (const [path, text] of Object.entries(apiserverFiles(seed))) {
+      this.world.files.set(path, text);
+    }
     const args = changeArgs(settings.args ?? {}, settings);
     this.settings = checkSettings({ ...defaultSettings, ...settings, args });
     this.outside = { life: this.world.clock, machine: 'outside' };
@@ -61,7 +63,9 @@ export class SimulatedCluster {
     this.store = new SimulatedStore(this.world, this.settings.stores, () => this.#updateSpecs());
     this.faults = new SimulatedFaults(this);
     this.#updateSpecs();
-    if (this.world.idle !== undefined) this.#watchActivity(this.world.idle);
+    if (this.world.idle !== undefined) {
+      this.#watchActivity(this.world.idle);
+    }
   }
 
   /** Lets time pass until `work` settles. */
@@ -142,7 +146,9 @@ export class SimulatedCluster {
     this.#rejectHeldApi();
     const all = this.#specs().map(({ name }) => this.process(name));
     const isNewCluster = all.every(({ log }) => log.count === 0);
-    for (const process of all.filter(isServer)) process.start();
+    for (const process of all.filter(isServer)) {
+      process.start();
+    }
     const apiProblem = async () => {
       const response = await this.client.raw({ method: 'GET', path: '/readyz' });
       return response.status === 200 ? undefined : `the API server is not ready: ${await readBody(response)}`;
@@ -150,7 +156,9 @@ export class SimulatedCluster {
     await untilNoProblem(this.world.clock, apiProblem, all.filter(isServer));
     await checkAlarm(all.filter(({ spec }) => spec.kind === 'store'));
     await ensureAddons(this.client, this.settings, isNewCluster);
-    for (const process of all) process.start();
+    for (const process of all) {
+      process.start();
+    }
     await this.untilReady(all.filter((process) => !this.faults.hinders(process)));
     // Pods are refused until the controller-manager has created it.
     const account = () => this.client.get(resources.serviceaccounts, 'default', { namespace: 'default' });
@@ -161,13 +169,19 @@ export class SimulatedCluster {
 
   #rejectHeldApi(): void {
     const hold = holdOnApi(this.faults.inForce, this.#specs());
-    if (hold !== undefined) throw new Error(heldMessage(hold));
+    if (hold !== undefined) {
+      throw new Error(heldMessage(hold));
+    }
   }
 
   /** Stops all daemons gracefully, the servers last, and ends all faults. Disks and containers stay. */
   async down(): Promise<void> {
-    for (const { id } of this.faults.inForce.toReversed()) await this.faults.end(id);
-    for (const process of [...this.processes.values()].reverse()) await process.stop();
+    for (const { id } of this.faults.inForce.toReversed()) {
+      await this.faults.end(id);
+    }
+    for (const process of [...this.processes.values()].reverse()) {
+      await process.stop();
+    }
   }
 
   /** Restarts the daemons whose flags change, one by one. If one does not start, the old settings return. */
@@ -179,15 +193,21 @@ export class SimulatedCluster {
       this.settings = next;
       this.#updateSpecs();
       for (const [process, args] of old) {
-        if (process.state === 'gone' || args === process.spec.args.join('\n')) continue;
+        if (process.state === 'gone' || args === process.spec.args.join('\n')) {
+          continue;
+        }
         await process.stop();
         process.start();
-        if (!this.faults.hinders(process)) await this.untilReady([process]);
+        if (!this.faults.hinders(process)) {
+          await this.untilReady([process]);
+        }
       }
       await this.up();
     };
     await apply(checkSettings(settings)).catch(async (error: unknown) => {
-      if (!(error instanceof StoreAlarm)) await apply(before);
+      if (!(error instanceof StoreAlarm)) {
+        await apply(before);
+      }
       throw error;
     });
   }
@@ -197,7 +217,9 @@ export class SimulatedCluster {
    * @throws Error if one has ended, or is not ready in two minutes
    */
   async untilReady(processes = [...this.processes.values()].filter(({ state }) => state === 'running')): Promise<void> {
-    for (const process of processes) await untilReady(this.world.clock, process);
+    for (const process of processes) {
+      await untilReady(this.world.clock, process);
+    }
   }
 
   /**
@@ -215,10 +237,15 @@ export class SimulatedCluster {
       [...this.processes.values()].every(({ state, spec }) => state === 'running' || tainted.has(spec.node ?? ''));
     this.store.followWrites(({ key, value }) => {
       const node = /^\/registry\/minions\/(.*)/.exec(key)?.[1];
-      if (node !== undefined && isEvicting(value)) tainted.add(node);
-      else if (node !== undefined) tainted.delete(node);
+      if (node !== undefined && isEvicting(value)) {
+        tainted.add(node);
+      } else if (node !== undefined) {
+        tainted.delete(node);
+      }
       const isExpiry = value === undefined && key.startsWith('/registry/events/');
-      if (!isExpiry && !ROUTINE_KEYS.test(key)) idle.wake();
+      if (!isExpiry && !ROUTINE_KEYS.test(key)) {
+        idle.wake();
+      }
     });
   }
 

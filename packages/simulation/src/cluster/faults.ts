@@ -49,7 +49,9 @@ export class SimulatedFaults implements Faults {
   /** @throws Error if the target does not exist, or the fault needs real containers */
   async plan(request: FaultRequest, id: string): Promise<Required<FaultPlan>> {
     const reason = whyNotSimulatedFault(request);
-    if (reason !== undefined) throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
+    if (reason !== undefined) {
+      throw new NeedsRealCluster(`This fault needs a real cluster: ${reason}`);
+    }
     const members = await this.#members();
     const steps = this.#planOnPod(request, id) ?? planFault(request, members, '', id);
     rejectSecondLimit(steps, stepsOf(this.inForce));
@@ -83,7 +85,9 @@ export class SimulatedFaults implements Faults {
     this.active.set(id, record);
     this.onChange(id, request);
     try {
-      for (const step of plan) await perform(this.target, step, request.forMs);
+      for (const step of plan) {
+        await perform(this.target, step, request.forMs);
+      }
     } catch (error) {
       await this.end(id);
       throw error;
@@ -132,15 +136,21 @@ export class SimulatedFaults implements Faults {
 
   #planOnPod(request: FaultRequest, id: string): readonly PodStep[] | undefined {
     const target = targetedPod(request);
-    if (target === undefined) return undefined;
+    if (target === undefined) {
+      return undefined;
+    }
     checkRequest(request);
     const [pod = ''] = request.targets;
     const refusal = (reason: string) => new Error(`Cannot inject the fault "${request.kind}" on ${pod}: ${reason}`);
     const uid = this.#cluster.nodes.uidOf(`${target.namespace}/${target.name}`);
-    if (uid === undefined) throw refusal('it must be running, on a node that is not hollow');
+    if (uid === undefined) {
+      throw refusal('it must be running, on a node that is not hollow');
+    }
     // Ending one of two such faults would end both.
     for (const [other, { request: same }] of this.active) {
-      if (same.kind === request.kind && same.targets[0] === pod) throw refusal(`it has that fault already (${other})`);
+      if (same.kind === request.kind && same.targets[0] === pod) {
+        throw refusal(`it has that fault already (${other})`);
+      }
     }
     const loss = { fault: id, device: 'eth0' };
     return [request.kind === 'pause' ? { act: 'pausePod', pod, uid } : { act: 'unplugPod', pod, uid, loss }];
@@ -149,20 +159,28 @@ export class SimulatedFaults implements Faults {
   /** Does nothing if the fault has ended. */
   async end(id: string): Promise<void> {
     const fault = this.active.get(id);
-    if (fault === undefined) return;
+    if (fault === undefined) {
+      return;
+    }
     this.active.delete(id);
     this.onChange(id);
     this.#expiries.get(id)?.cancel();
     this.#expiries.delete(id);
     this.#remember({ ...fault, endsAt: Math.min(fault.endsAt, this.#cluster.world.clock.now()) });
-    for (const { step } of fault.steps.toReversed()) await undo(this.target, step, stepsOf(this.inForce));
+    for (const { step } of fault.steps.toReversed()) {
+      await undo(this.target, step, stepsOf(this.inForce));
+    }
   }
 
   #remember(ended: FaultRecord): void {
     this.#ended.push(ended);
     const forgotten = this.#ended.length > ENDED_FAULTS_MAX ? this.#ended.shift() : undefined;
-    if (forgotten === undefined) return;
-    for (const index of forgotten.steps.keys()) this.#tallies.delete(faultStepId(forgotten.id, index));
+    if (forgotten === undefined) {
+      return;
+    }
+    for (const index of forgotten.steps.keys()) {
+      this.#tallies.delete(faultStepId(forgotten.id, index));
+    }
   }
 }
 
@@ -193,7 +211,9 @@ function faultTarget(cluster: SimulatedCluster): Required<Pick<Cluster, Operatio
   const isWorker = (node: string): boolean => on(node).some(({ spec }) => spec.node !== undefined);
   const start = (process: SimulatedProcess): boolean => {
     const wasGone = process.state === 'gone';
-    if (wasGone && process.machine === process.name) network.setReachable(process.machine, true);
+    if (wasGone && process.machine === process.name) {
+      network.setReachable(process.machine, true);
+    }
     process.start();
     return wasGone && process.state !== 'gone';
   };
@@ -214,19 +234,31 @@ function faultTarget(cluster: SimulatedCluster): Required<Pick<Cluster, Operatio
       const process = cluster.process(member);
       network.setReachable(process.machine, false);
       process.kill();
-      if (process.spec.kind === 'store') cluster.store.powerOff(member);
+      if (process.spec.kind === 'store') {
+        cluster.store.powerOff(member);
+      }
     },
     async killNode(node) {
       network.setReachable(node, false);
-      for (const process of on(node)) process.kill();
-      if (isWorker(node)) cluster.nodes.powerOff(node);
-      for (const { name } of on(node).filter(({ spec }) => spec.kind === 'store')) cluster.store.powerOff(name);
+      for (const process of on(node)) {
+        process.kill();
+      }
+      if (isWorker(node)) {
+        cluster.nodes.powerOff(node);
+      }
+      for (const { name } of on(node).filter(({ spec }) => spec.kind === 'store')) {
+        cluster.store.powerOff(name);
+      }
       return undefined;
     },
     async startNode(node) {
       updateLink(node);
-      if (isWorker(node)) cluster.nodes.powerOn(node);
-      for (const process of on(node)) start(process);
+      if (isWorker(node)) {
+        cluster.nodes.powerOn(node);
+      }
+      for (const process of on(node)) {
+        start(process);
+      }
     },
     limit: async ({ member, resource, amount }) => cluster.process(member).limit({ [resource]: amount }),
     endLimit: async ({ member, resource }) => cluster.process(member).limit({ [resource]: undefined }),

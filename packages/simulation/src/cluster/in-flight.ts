@@ -68,7 +68,9 @@ export class InFlight {
     this.messages.set(id, message);
     timeline.after(FLIGHT_MS, () => {
       const wasDropped = !this.messages.has(id);
-      if (wasDropped) return;
+      if (wasDropped) {
+        return;
+      }
       this.messages.delete(id);
       receiver.happen(deliver);
     });
@@ -79,7 +81,9 @@ export class InFlight {
     return {
       close: () => transport.close(),
       request: async (request) => {
-        if (!/[?&]watch=true/.test(request.path)) return transport.request(request);
+        if (!/[?&]watch=true/.test(request.path)) {
+          return transport.request(request);
+        }
         const stop = new AbortController();
         const abort = (): void => stop.abort(request.signal?.reason);
         request.signal?.throwIfAborted();
@@ -112,7 +116,9 @@ export class InFlight {
           this.#carry(host.life, () => this.#openEvent(line, host), deliver);
         }
       } else {
-        for await (const chunk of from) to.write(chunk);
+        for await (const chunk of from) {
+          to.write(chunk);
+        }
       }
       end();
     } catch (error) {

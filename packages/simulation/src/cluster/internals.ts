@@ -41,7 +41,9 @@ function observe(
   };
   world.observers = [...(world.observers ?? []), daemons];
   for (const host of [...processes.values()].flatMap((process) => process.host ?? [])) {
-    for (const cache of host.caches) daemons.onReflect(host, cache);
+    for (const cache of host.caches) {
+      daemons.onReflect(host, cache);
+    }
   }
   return () => {
     stopWrites();
@@ -54,7 +56,9 @@ function daemonProcess(cluster: SimulatedCluster, host: ObservedHost): DaemonPro
   const { name, kind } = cluster.process(host.name).spec;
   const process = { name, kind, hadClockFault: false };
   const lookAtClock = (): void => {
-    if (host.linkFaults.of('clock') !== undefined) process.hadClockFault = true;
+    if (host.linkFaults.of('clock') !== undefined) {
+      process.hadClockFault = true;
+    }
   };
   lookAtClock();
   host.linkFaults.onChange(lookAtClock);

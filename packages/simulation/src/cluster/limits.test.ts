@@ -11,7 +11,9 @@ let count = 0;
 
 beforeAll(() => cluster.run(cluster.up()));
 afterEach(async () => {
-  for (const id of [...faults.active.keys()]) await cluster.run(faults.end(id));
+  for (const id of [...faults.active.keys()]) {
+    await cluster.run(faults.end(id));
+  }
 });
 
 const add = (kind, target, flags) =>
@@ -63,8 +65,9 @@ it('kills a daemon whose cache outgrows its memory, and restarts it with back-of
     lastExit: { code: 137, reason: 'OOMKilled' },
   });
   // It is over the limit again when its clients have come back from their back-off.
-  for (let seconds = 0; seconds < 120 && server.restarts.lastExit.delayMs === 10_000; seconds++)
+  for (let seconds = 0; seconds < 120 && server.restarts.lastExit.delayMs === 10_000; seconds++) {
     await cluster.advance(1_000);
+  }
   expect(server.restarts).toMatchObject({ restarts: 1, backingOff: true, lastExit: { delayMs: 20_000 } });
   await cluster.run(faults.end(id));
   await cluster.advance(25_000);

@@ -21,7 +21,9 @@ export async function reach(
       () => undefined,
       (error: { readonly note?: string }) => error.note,
     );
-    if (note !== undefined) throw new Error(note);
+    if (note !== undefined) {
+      throw new Error(note);
+    }
   }
   return async (signal) => {
     const response = await nodes.request({ url: url(), signal }).catch(() => undefined);

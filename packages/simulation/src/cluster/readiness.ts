@@ -24,7 +24,9 @@ export class StoreAlarm extends Error {}
 export async function checkAlarm(processes: readonly SimulatedProcess[]): Promise<void> {
   for (const process of processes) {
     const problem = await unreadiness(process);
-    if (problem?.includes(ALARM) === true) throw new StoreAlarm(problem);
+    if (problem?.includes(ALARM) === true) {
+      throw new StoreAlarm(problem);
+    }
   }
 }
 
@@ -39,9 +41,15 @@ function endOf({ name, log }: SimulatedProcess): string {
 /** Why a daemon is not ready; undefined if it is. */
 export async function unreadiness(process: SimulatedProcess): Promise<string | undefined> {
   const { name, host, state } = process;
-  if (host === undefined) return endOf(process);
-  if (state === 'paused') return `${name} is paused`;
-  if (host.hasStarted === undefined) return `${name} is starting`;
+  if (host === undefined) {
+    return endOf(process);
+  }
+  if (state === 'paused') {
+    return `${name} is paused`;
+  }
+  if (host.hasStarted === undefined) {
+    return `${name} is starting`;
+  }
   // A daemon that dies during its check never answers.
   const late = host.world.clock.sleep(HEALTH_CHECK_MS_MAX).then(() => ({ status: 0, body: 'no answer' }));
   const answer = await Promise.race([host.health?.answer('/readyz', true), late]);
@@ -62,7 +70,9 @@ export async function untilReady(clock: Clock, process: SimulatedProcess, givesU
     const problem = process.host === undefined || givesUp() ? undefined : await unreadiness(process);
     return problem?.includes(ALARM) === true ? undefined : problem;
   });
-  if (process.host === undefined) throw new Error(await unreadiness(process));
+  if (process.host === undefined) {
+    throw new Error(await unreadiness(process));
+  }
 }
 
 /** `Cluster.untilHealthy`. */
@@ -96,7 +106,9 @@ export async function untilNoProblem(
   const endMs = clock.now() + READY_MS_MAX;
   for (;;) {
     const found = await problem().catch(messageOf);
-    if (found === undefined) return;
+    if (found === undefined) {
+      return;
+    }
     if (clock.now() > endMs) {
       const ended = needed.find(({ host }) => host === undefined);
       throw new Error(`The simulated cluster is not ready: ${ended === undefined ? found : endOf(ended)}`);

@@ -84,7 +84,9 @@ it('an idle kind finds a member that has just frozen in 10 s, unless its watch i
   cluster.process('store-2').pause();
   const threeReads = async (resource) => {
     const startMs = cluster.world.clock.monotonicMs();
-    for (let count = 0; count < 3; count++) await client.get(resource, 'a', { namespace }).catch(() => undefined);
+    for (let count = 0; count < 3; count++) {
+      await client.get(resource, 'a', { namespace }).catch(() => undefined);
+    }
     seconds.add(Math.round((cluster.world.clock.monotonicMs() - startMs) / 10_000) * 10);
   };
   const seconds = new Set();

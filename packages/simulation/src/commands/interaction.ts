@@ -25,7 +25,9 @@ export function simulatedInteraction(cluster: SimulatedCluster, user: User, wait
   return {
     async openEditedFile({ signal }, name) {
       const { editor } = user;
-      if (editor === undefined) throw new NeedsRealCluster('Only the playground has an editor for a simulated cluster');
+      if (editor === undefined) {
+        throw new NeedsRealCluster('Only the playground has an editor for a simulated cluster');
+      }
       let last = '';
       return {
         async edit(text) {
@@ -50,16 +52,21 @@ export function simulatedInteraction(cluster: SimulatedCluster, user: User, wait
           void terminal.write(text);
         },
         stderr: (text) => {
-          if (request.tty) void terminal.write(text);
-          else terminal.err(text.replace(/\n$/, ''));
+          if (request.tty) {
+            void terminal.write(text);
+          } else {
+            terminal.err(text.replace(/\n$/, ''));
+          }
         },
         signal,
       };
       if (request.kind === 'attach') {
-        if (streams.stdin !== undefined)
+        if (streams.stdin !== undefined) {
           throw new NeedsRealCluster('A pipe into an attached container is not simulated');
-        if (run.notSimulated !== undefined)
+        }
+        if (run.notSimulated !== undefined) {
           throw new NeedsRealCluster(`Cannot attach: ${run.notSimulated} is not simulated`);
+        }
         await waits.on(run.attach(streams));
         return 0;
       }
@@ -68,8 +75,9 @@ export function simulatedInteraction(cluster: SimulatedCluster, user: User, wait
           ? new NeedsRealCluster(`In a container, ${error.message} is not simulated`)
           : error;
       });
-      if (typeof result === 'string')
+      if (typeof result === 'string') {
         throw new CommandError(`Internal error occurred: error executing command in container: ${result}`);
+      }
       return result;
     },
   };
@@ -82,7 +90,9 @@ async function authorize({ client }: Session, { pod, kind }: Request): Promise<v
   const { name = '', namespace = '' } = pod.metadata ?? {};
   const resourceAttributes = { verb: 'create', resource: 'pods', subresource: kind, name, namespace };
   const { status } = await client.create(resources.selfsubjectaccessreviews, { spec: { resourceAttributes } });
-  if (status?.allowed === true) return;
+  if (status?.allowed === true) {
+    return;
+  }
   throw new CommandError(
     `pods "${name}" is forbidden: the user cannot create resource "pods/${kind}" in the namespace "${namespace}"`,
   );
@@ -90,13 +100,19 @@ async function authorize({ client }: Session, { pod, kind }: Request): Promise<v
 
 function runningContainer({ nodes, processes, world }: SimulatedCluster, { pod, container }: Request) {
   const { nodeName } = pod.spec ?? {};
-  if (nodeName === undefined) throw new CommandError(`pod ${pod.metadata?.name} does not have a host assigned`);
+  if (nodeName === undefined) {
+    throw new CommandError(`pod ${pod.metadata?.name} does not have a host assigned`);
+  }
   const kubelet = processes.get(`kubelet-${nodeName}`);
-  if (kubelet === undefined)
+  if (kubelet === undefined) {
     throw new NeedsRealCluster(`The node ${nodeName} is hollow, so its containers have no processes`);
-  if (kubelet.state !== 'running' || !world.network.isReachable(nodeName))
+  }
+  if (kubelet.state !== 'running' || !world.network.isReachable(nodeName)) {
     throw new CommandError(`error dialing backend: the kubelet of ${nodeName} does not answer`);
+  }
   const run = nodes.container(pod.metadata?.uid ?? '', container);
-  if (run === undefined) throw new CommandError(`unable to upgrade connection: container not found ("${container}")`);
+  if (run === undefined) {
+    throw new CommandError(`unable to upgrade connection: container not found ("${container}")`);
+  }
   return run;
 }

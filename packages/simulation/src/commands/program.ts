@@ -37,14 +37,18 @@ export function createProgram(first: string | undefined, context: Context, optio
   }
   for (const [heading, names] of Object.entries({ ...commandGroups, Other: Object.keys(more) })) {
     program.commandsGroup(`${heading}:`);
-    for (const name of names) definitions[name]?.(program, context);
+    for (const name of names) {
+      definitions[name]?.(program, context);
+    }
   }
   // Without their arguments, the commands fit a narrow terminal.
   program.configureHelp({ subcommandTerm: (command) => command.name(), minWidthToWrap: 20 });
   program.addHelpText('after', options.epilogue ?? '');
   program.helpCommand('help [command]', "Show this list, or a command's flags");
   for (const [name, reason] of Object.entries(unsimulatedCommands)) {
-    if (Object.hasOwn(more, name)) continue;
+    if (Object.hasOwn(more, name)) {
+      continue;
+    }
     const hidden = program.command(name, { hidden: true }).helpOption(false);
     hidden
       .allowUnknownOption()

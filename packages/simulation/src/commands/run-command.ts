@@ -43,7 +43,9 @@ export async function runCommand(
 ): Promise<CommandResult> {
   const written = { stdout: '', stderr: '', output: '' };
   const write: Write = (text, stream) => {
-    if (stream === 'stdout') checkLength(written.output);
+    if (stream === 'stdout') {
+      checkLength(written.output);
+    }
     written[stream] += text;
     written.output += text;
   };
@@ -53,7 +55,9 @@ export async function runCommand(
 
 /** @throws Failure if no more output can be kept */
 function checkLength(output: string): void {
-  if (output.length > OUTPUT_CHARACTERS_MAX) throw new Failure('the command wrote more than 64 MiB');
+  if (output.length > OUTPUT_CHARACTERS_MAX) {
+    throw new Failure('the command wrote more than 64 MiB');
+  }
 }
 
 /**
@@ -69,9 +73,13 @@ export async function streamCommand(
   const { timeline, clock } = cluster.world;
   // In an event of its own, it does not matter how many microtasks an engine takes for an `import()`.
   await new Promise<void>((resolve) => timeline.after(0, resolve));
-  if (signal.aborted) return AFTER_SIGINT;
+  if (signal.aborted) {
+    return AFTER_SIGINT;
+  }
   const write: Write = (text, stream) => {
-    if (!signal.aborted) options.write(text, stream);
+    if (!signal.aborted) {
+      options.write(text, stream);
+    }
   };
   const waits = new Waits(timeline);
   const connect = (address?: string): Transport => {
@@ -102,13 +110,22 @@ export async function streamCommand(
   try {
     const program = createProgram(words[0], context, { ...options, write });
     const normalized = kubectl.normalizeArguments(words, program);
-    if (Object.hasOwn(kubectlCommands, normalized[0] ?? '')) await program.parseAsync(normalized, { from: 'user' });
-    else await waits.on(untilAborted(program.parseAsync(normalized, { from: 'user' }), signal));
+    if (Object.hasOwn(kubectlCommands, normalized[0] ?? '')) {
+      await program.parseAsync(normalized, { from: 'user' });
+    } else {
+      await waits.on(untilAborted(program.parseAsync(normalized, { from: 'user' }), signal));
+    }
     return signal.aborted ? AFTER_SIGINT : Number(context.machine.outcome.exitCode ?? 0);
   } catch (error) {
-    if (signal.aborted) return AFTER_SIGINT;
-    if (error instanceof Exit) return error.code;
-    if (error instanceof CommanderError) return error.exitCode;
+    if (signal.aborted) {
+      return AFTER_SIGINT;
+    }
+    if (error instanceof Exit) {
+      return error.code;
+    }
+    if (error instanceof CommanderError) {
+      return error.exitCode;
+    }
     const isKubectls = kubectl.isServerError(error) || error instanceof kubectl.CommandError;
     const hint = error instanceof NeedsRealCluster ? (options.realHint ?? '') : '';
     const problem = isUnreachable(error) ? 'Cannot reach the API server: ' : '';
@@ -122,7 +139,9 @@ export async function streamCommand(
 /** What `work` has begun in the cluster goes on. */
 function untilAborted(work: Promise<unknown>, signal: AbortSignal): Promise<unknown> {
   return new Promise((resolve, reject) => {
-    if (signal.aborted) resolve(undefined);
+    if (signal.aborted) {
+      resolve(undefined);
+    }
     signal.addEventListener('abort', resolve, { once: true });
     void work.then(resolve, reject).finally(() => signal.removeEventListener('abort', resolve));
   });

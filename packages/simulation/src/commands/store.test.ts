@@ -5,7 +5,9 @@ import { runCommand } from './run-command.ts';
 /** Three members, and no other daemon. */
 async function startStore() {
   const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, stores: 3 });
-  for (const { name } of cluster.store.slots) cluster.process(name).start();
+  for (const { name } of cluster.store.slots) {
+    cluster.process(name).start();
+  }
   await cluster.advance(1000);
   const wherry = async (line) =>
     (await cluster.run(runCommand(cluster, line.split(' '), new AbortController().signal))).output;
@@ -24,7 +26,9 @@ it('shows the members, also one that is paused and one that is gone', async () =
 it('recovers from one survivor, which the others join', async () => {
   const { cluster, wherry } = await startStore();
   expect(await wherry('store recover --yes')).toMatch(/Nothing to recover/);
-  for (const name of ['store-2', 'store-3']) await wherry(`daemon kill ${name} --lose-data`);
+  for (const name of ['store-2', 'store-3']) {
+    await wherry(`daemon kill ${name} --lose-data`);
+  }
   await cluster.advance(3000);
   expect(await wherry('store recover --yes')).toMatch(/at revision 1000000001\nstore-1 runs alone/);
   expect(await wherry('store member add https://10.0.0.2:2380 --learner')).toMatch(/daemon start store-2/);

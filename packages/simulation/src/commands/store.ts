@@ -51,7 +51,9 @@ function simulatedSite(
     withLock: (work) => work(),
     recordMembers: async (isMember) => store.setMembers(isMember),
     async clearSlot(name) {
-      if (!runningMembers(cluster).some((process) => process.name === name)) store.loseData(name);
+      if (!runningMembers(cluster).some((process) => process.name === name)) {
+        store.loseData(name);
+      }
       return undefined;
     },
     saveKeys: async () => undefined,
@@ -76,7 +78,9 @@ async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags
   );
   const { members } = await site.operate<{ members: readonly kubectl.MemberHealth[] }>({ kind: 'status' });
   const { name, held } = await kubectl.confirmRecovery(site, flags, dataDirs, members, true);
-  for (const process of runningMembers(cluster)) await process.stop();
+  for (const process of runningMembers(cluster)) {
+    await process.stop();
+  }
   const request = {
     kind: 'recover',
     dataDir: name,
@@ -100,8 +104,9 @@ async function restore(
 ): Promise<void> {
   const { store } = cluster;
   const isRunning = runningMembers(cluster).length > 0;
-  if (isRunning && flags.restart !== true)
+  if (isRunning && flags.restart !== true) {
     throw new Failure('Cannot restore the store while it runs: add --restart, or stop it first with "wherry down"');
+  }
   const restored = await site.operate<Written>({
     kind: 'snapshotRestore',
     file,
@@ -111,9 +116,14 @@ async function restore(
     initialClusterToken: CLUSTER_TOKEN,
     members: store.slots.map(({ name }) => ({ name, dataDir: name })),
   });
-  if (isRunning) await cluster.down();
+  if (isRunning) {
+    await cluster.down();
+  }
   store.switchToDrafts(restored.revision);
   kubectl.reportRestore(site.terminal, file, restored);
-  if (isRunning) await cluster.up();
-  else site.terminal.out('"wherry up" starts the cluster');
+  if (isRunning) {
+    await cluster.up();
+  } else {
+    site.terminal.out('"wherry up" starts the cluster');
+  }
 }

@@ -22,7 +22,9 @@ export function textFiles(files: Readonly<Record<string, string>>, stdin?: strin
   const isFolder = (path: string): boolean => below(path, true).length > 0;
   const readFolder = (path: string, recursive: boolean): readonly (readonly [string, Buffer])[] => {
     const manifests = below(path, recursive).filter((name) => /\.(ya?ml|json)$/.test(name));
-    if (manifests.length === 0) refuse(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
+    if (manifests.length === 0) {
+      refuse(`error reading [${path}]: recognized file extensions are [.json .yaml .yml]`);
+    }
     return manifests.map((name) => [name, readFile(name)]);
   };
   return {
@@ -31,9 +33,15 @@ export function textFiles(files: Readonly<Record<string, string>>, stdin?: strin
     filesIn: (path) =>
       isFolder(path) ? below(path, false).map((each) => ({ name: each.replace(/.*\//, ''), path: each })) : undefined,
     async readSource(source, recursive) {
-      if (typeof source !== 'string') return refuse(`-k needs kustomize, which is not here; ${listed}`);
-      if (/^https?:\/\//.test(source)) return refuse(`unable to read URL "${source}": there is no network; ${listed}`);
-      if (isFolder(source)) return readFolder(source, recursive);
+      if (typeof source !== 'string') {
+        return refuse(`-k needs kustomize, which is not here; ${listed}`);
+      }
+      if (/^https?:\/\//.test(source)) {
+        return refuse(`unable to read URL "${source}": there is no network; ${listed}`);
+      }
+      if (isFolder(source)) {
+        return readFolder(source, recursive);
+      }
       return [source === '-' ? ['STDIN', await readStdin()] : [source, readFile(source)]];
     },
     readLine: async () => refuse('no answer can be typed here: leave out --interactive'),

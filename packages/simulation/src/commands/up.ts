@@ -20,8 +20,9 @@ import type { Context } from './definition.ts';
 type UpFlags = ExtraFlagChanges & FailureChanges & { readonly bug?: readonly string[] };
 
 function upOptions(command: Command): Command {
-  for (const { option } of extraFlagOptions)
+  for (const { option } of extraFlagOptions) {
     command.option(`--${option} <flag=value>`, 'a flag for that daemon; may be repeated', collectArray);
+  }
   return command
     .addOption(
       new Option('--failures <mode>', 'fail as Kubernetes does, or with every mitigation').choices(failureModes),
@@ -55,7 +56,9 @@ export function upCommand(parent: Command, context: Context): void {
     .description('Start the daemons that do not run, and restart those whose flags change')
     .action((flags: UpFlags) => {
       warnOfFaults(context, { ...DEFAULT_CLUSTER, faults: cluster.faults });
-      for (const warning of replacedValues(flags)) terminal.err(`Warning: ${warning}`);
+      for (const warning of replacedValues(flags)) {
+        terminal.err(`Warning: ${warning}`);
+      }
       return cluster.reconfigure(changeSettings(cluster.settings, flags));
     });
 }

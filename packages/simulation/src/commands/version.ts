@@ -8,7 +8,9 @@ export const versionCommand: Definition = (parent, { terminal, connect }) => {
     .option('--client', 'do not ask the server')
     .action(async ({ client: isClientOnly }: { readonly client?: true }) => {
       terminal.out('Client Version: wherry, in a simulation');
-      if (isClientOnly) return;
+      if (isClientOnly) {
+        return;
+      }
       const response = await new ApiClient(connect()).raw({ method: 'GET', path: '/version' });
       terminal.out(`Server Version: ${JSON.parse(String(await readBody(response))).gitVersion}`);
     });

@@ -74,10 +74,14 @@ export class Waits {
     this.#release?.();
     this.#release = undefined;
     return () => {
-      if (isOver) return;
+      if (isOver) {
+        return;
+      }
       isOver = true;
       this.#count--;
-      if (this.#count === 0) this.#release = this.#timeline.hold();
+      if (this.#count === 0) {
+        this.#release = this.#timeline.hold();
+      }
     };
   }
 }

@@ -13,7 +13,9 @@ export class Attachment implements Keyboard {
   }
 
   readonly write: Write = (text) => {
-    if (this.#client?.signal.aborted === false) this.#client.stdout(text);
+    if (this.#client?.signal.aborted === false) {
+      this.#client.stdout(text);
+    }
   };
 
   async readLine(prompt: string): Promise<string | undefined> {
@@ -21,7 +23,9 @@ export class Attachment implements Keyboard {
       const client = this.#client;
       if (client?.keyboard !== undefined && !client.signal.aborted) {
         const line = await client.keyboard.readLine(prompt);
-        if (!client.signal.aborted) return line;
+        if (!client.signal.aborted) {
+          return line;
+        }
       } else {
         this.#onAttach = Promise.withResolvers();
         await this.#onAttach.promise;

@@ -22,14 +22,18 @@ export class ContainerFiles implements Files {
     this.#mounts = mounts.toSorted((one, other) => other.path.length - one.path.length);
     this.#user = user;
     for (const { path } of mounts) {
-      if (root.volume.get(path) === undefined) root.volume.set(path, directory());
+      if (root.volume.get(path) === undefined) {
+        root.volume.set(path, directory());
+      }
     }
   }
 
   /** @throws NotSimulated in a directory whose contents are unknown */
   status(path: string): Entry | undefined {
     const entry = this.#entry(path);
-    if (entry === undefined && this.#isInUnknown(path)) throw new NotSimulated(`the file ${path}`);
+    if (entry === undefined && this.#isInUnknown(path)) {
+      throw new NotSimulated(`the file ${path}`);
+    }
     return entry;
   }
 
@@ -40,15 +44,23 @@ export class ContainerFiles implements Files {
 
   read(path: string): string {
     const entry = this.#existing(path);
-    if (entry.kind === 'directory') throw new FileProblem('Is a directory');
-    if (entry.isUnknown) throw new NotSimulated(`the content of ${path}`);
+    if (entry.kind === 'directory') {
+      throw new FileProblem('Is a directory');
+    }
+    if (entry.isUnknown) {
+      throw new NotSimulated(`the content of ${path}`);
+    }
     return entry.text;
   }
 
   list(path: string): readonly string[] {
     const entry = this.#existing(path);
-    if (entry.kind !== 'directory') throw new FileProblem('Not a directory');
-    if (entry.isUnknown) throw new NotSimulated(`the content of ${path}`);
+    if (entry.kind !== 'directory') {
+      throw new FileProblem('Not a directory');
+    }
+    if (entry.isUnknown) {
+      throw new NotSimulated(`the content of ${path}`);
+    }
     const { volume, inner } = this.#locate(path);
     const own = volume.paths.filter((each) => each !== '/' && parentOf(each) === inner);
     const mounted = this.#mounts.map((mount) => mount.path).filter((each) => parentOf(each) === path);
@@ -57,16 +69,22 @@ export class ContainerFiles implements Files {
 
   write(path: string, text: string, how: 'replace' | 'append'): void {
     const before = this.#entry(path);
-    if (before?.kind === 'directory') throw new FileProblem('Is a directory');
+    if (before?.kind === 'directory') {
+      throw new FileProblem('Is a directory');
+    }
     const { volume, inner } = this.#writable(path, before ?? this.#parent(path));
     const { mode, owner } = before ?? { ...file(''), owner: this.#user };
     const after = how === 'append' && before !== undefined ? before : { ...file('', mode), owner };
-    if (text !== '' || before === undefined) volume.requireRoom(text.length);
+    if (text !== '' || before === undefined) {
+      volume.requireRoom(text.length);
+    }
     volume.set(inner, { ...after, text: after.text + text });
   }
 
   makeDirectory(path: string): void {
-    if (this.has(path)) throw new FileProblem('File exists');
+    if (this.has(path)) {
+      throw new FileProblem('File exists');
+    }
     const { volume, inner } = this.#writable(path, this.#parent(path));
     volume.requireRoom(0);
     volume.set(inner, { ...directory(), owner: this.#user });
@@ -80,8 +98,9 @@ export class ContainerFiles implements Files {
 
   remove(path: string): void {
     this.#existing(path);
-    if (path === '/' || this.#mounts.some((mount) => isWithin(mount.path, path)))
+    if (path === '/' || this.#mounts.some((mount) => isWithin(mount.path, path))) {
       throw new FileProblem('Device or resource busy');
+    }
     const { volume, inner } = this.#writable(path, this.#parent(path));
     volume.remove(inner);
   }
@@ -103,22 +122,29 @@ export class ContainerFiles implements Files {
 
   #existing(path: string): Entry {
     const entry = this.status(path);
-    if (entry === undefined) throw new FileProblem(NO_SUCH_FILE);
+    if (entry === undefined) {
+      throw new FileProblem(NO_SUCH_FILE);
+    }
     return entry;
   }
 
   #parent(path: string): Entry {
     const parent = this.#existing(parentOf(path));
-    if (parent.kind !== 'directory') throw new FileProblem('Not a directory');
+    if (parent.kind !== 'directory') {
+      throw new FileProblem('Not a directory');
+    }
     return parent;
   }
 
   /** @param guard the entry whose permissions decide */
   #writable(path: string, guard: Entry) {
     const place = this.#locate(path);
-    if (place.isReadOnly) throw new FileProblem('Read-only file system');
-    if (this.#user !== 0 && this.#user !== guard.owner && (guard.mode & 0o002) === 0)
+    if (place.isReadOnly) {
+      throw new FileProblem('Read-only file system');
+    }
+    if (this.#user !== 0 && this.#user !== guard.owner && (guard.mode & 0o002) === 0) {
       throw new FileProblem('Permission denied');
+    }
     return place;
   }
 }

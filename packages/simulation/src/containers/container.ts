@@ -84,7 +84,9 @@ export class Container implements System {
    */
   startProblem([name = '']: readonly string[]): string | undefined {
     const found = this.#resolve(name, this.#options.directory, false);
-    if (typeof found === 'function') return undefined;
+    if (typeof found === 'function') {
+      return undefined;
+    }
     const missing = name.includes('/')
       ? `stat ${name}: no such file or directory`
       : 'executable file not found in $PATH';
@@ -104,7 +106,9 @@ export class Container implements System {
       ...Object.entries(image.environment ?? {}),
       ...environment,
     ]);
-    if (!all.has('HOME')) all.set('HOME', user === 0 ? '/root' : '/');
+    if (!all.has('HOME')) {
+      all.set('HOME', user === 0 ? '/root' : '/');
+    }
     const process: Process = {
       ...streams,
       system: this,
@@ -125,7 +129,9 @@ export class Container implements System {
 
   find(name: string, { directory, depth }: Process): Program | undefined {
     const found = this.#resolve(name, directory, depth > 0);
-    if (found !== 'denied') return found;
+    if (found !== 'denied') {
+      return found;
+    }
     return () => {
       throw new ProgramError('Permission denied', NOT_EXECUTABLE);
     };
@@ -135,34 +141,52 @@ export class Container implements System {
     const { image, host } = this.#options;
     const base = baseName(name);
     const added = ownValue(image.programs ?? {}, base);
-    if (added !== undefined) return (args, process) => added(args, process, host);
+    if (added !== undefined) {
+      return (args, process) => added(args, process, host);
+    }
     const paths = name.includes('/')
       ? [resolvePath(directory, name)]
       : DEFAULT_PATH.split(':').map((each) => `${each}/${name}`);
     const path = paths.find((each) => this.files.has(each));
-    if (path !== undefined) return this.#script(path);
+    if (path !== undefined) {
+      return this.#script(path);
+    }
     // Outside the PATH, a known image has no program but its entrypoint.
-    if (!IN_PATH.test(name) && image.distribution !== 'unknown' && !name.includes('entrypoint')) return undefined;
-    if (!mayRun(image, base, isInShell)) return undefined;
+    if (!IN_PATH.test(name) && image.distribution !== 'unknown' && !name.includes('entrypoint')) {
+      return undefined;
+    }
+    if (!mayRun(image, base, isInShell)) {
+      return undefined;
+    }
     const client = ownValue(networkPrograms, base);
-    if (client !== undefined) return (args, process) => client(args, process, host);
+    if (client !== undefined) {
+      return (args, process) => client(args, process, host);
+    }
     const program = ownValue(commonPrograms, base) ?? ownValue<Program>(this.#own, base);
-    if (program === undefined) throw new NotSimulated(`the program "${name}"`);
+    if (program === undefined) {
+      throw new NotSimulated(`the program "${name}"`);
+    }
     return program;
   }
 
   #script(path: string): Program | 'denied' {
     const { kind, mode = 0 } = this.files.status(path) ?? {};
-    if (kind !== 'file' || (mode & 0o111) === 0) return 'denied';
+    if (kind !== 'file' || (mode & 0o111) === 0) {
+      return 'denied';
+    }
     const [, line = 'sh'] = /^#! *(.*)/.exec(this.files.read(path)) ?? [];
     const [interpreter = '', ...options] = line
       .replace(/^\S*\/env +/, '')
       .trim()
       .split(/ +/);
-    if (!/\b(a|ba|da)?sh$/.test(interpreter)) throw new NotSimulated(`the program "${interpreter}"`);
+    if (!/\b(a|ba|da)?sh$/.test(interpreter)) {
+      throw new NotSimulated(`the program "${interpreter}"`);
+    }
     return (args, process) => {
       const program = this.find(interpreter, process);
-      if (program === undefined) throw new ProgramError('not found', NOT_FOUND);
+      if (program === undefined) {
+        throw new ProgramError('not found', NOT_FOUND);
+      }
       return program([...options, path, ...args], process);
     };
   }
@@ -174,7 +198,9 @@ export class Container implements System {
       const dialect = name === 'bash' ? 'bash' : dialectOfSh;
       const sign = user === 0 ? '#' : '$';
       const special = (variable: string): string | undefined => {
-        if (variable === '$') return process.handlers === undefined ? '6' : '1';
+        if (variable === '$') {
+          return process.handlers === undefined ? '6' : '1';
+        }
         return variable === 'RANDOM' && dialect !== 'dash' ? drawRandomVariable(random) : undefined;
       };
       const prompt = (directory: string): string => `${host.hostname}:${directory} ${sign} `;
@@ -197,7 +223,9 @@ export class Container implements System {
       bash: this.#shell('bash'),
       busybox: (words, process) => {
         const program = this.find(words[0] ?? '', { ...process, depth: 1 });
-        if (program === undefined) throw new ProgramError(`${words[0]}: applet not found`, NOT_FOUND);
+        if (program === undefined) {
+          throw new ProgramError(`${words[0]}: applet not found`, NOT_FOUND);
+        }
         return runProgram(program, words, process);
       },
       hostname: printing((args) => {
@@ -205,13 +233,17 @@ export class Container implements System {
         return readOptions('hostname', args, 'i|I').has('i') ? ip : hostname;
       }),
       whoami: printing(() => {
-        if (this.#options.user !== 0) throw new NotSimulated('the name of a user other than root');
+        if (this.#options.user !== 0) {
+          throw new NotSimulated('the name of a user other than root');
+        }
         return 'root';
       }),
       id: printing((args) => {
         const { user, groups, image } = this.#options;
         const options = readOptions('id', args, 'u g');
-        if (options.has('u') || options.has('g')) return String(options.has('u') ? user : groups[0]);
+        if (options.has('u') || options.has('g')) {
+          return String(options.has('u') ? user : groups[0]);
+        }
         const sorted = groups.toSorted((one, other) => one - other);
         // GNU's id lists the primary group first.
         const listed = new Set(usesBusybox(image.distribution) ? sorted : [groups[0], ...sorted]);
@@ -219,7 +251,9 @@ export class Container implements System {
       }),
       kill: (args) => {
         const toFirstProcess = /^(?:-(?:s )?(\w+) )?1$/.exec(args.join(' '));
-        if (toFirstProcess === null) throw new NotSimulated('a signal to a process other than the first');
+        if (toFirstProcess === null) {
+          throw new NotSimulated('a signal to a process other than the first');
+        }
         // The kernel does not deliver even SIGKILL to the first process from inside its own namespace.
         this.signal(signalName(toFirstProcess[1] ?? 'TERM'));
         return 0;

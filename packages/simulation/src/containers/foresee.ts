@@ -23,23 +23,32 @@ export function whatALoadLacks(container: Container): string | undefined {
 /** What the simulation lacks to run the container, as the subject of a sentence. More may show when it runs. */
 export function whatIsNotSimulated({ image: reference = '', command, args }: Container): string | undefined {
   // A container whose image is invalid or cannot be pulled fails here as it does in a real cluster.
-  if (parseImageReference(reference) === undefined) return undefined;
-  if (sampleOf(reference) === undefined && pullFailure(reference) !== undefined) return undefined;
+  if (parseImageReference(reference) === undefined) {
+    return undefined;
+  }
+  if (sampleOf(reference) === undefined && pullFailure(reference) !== undefined) {
+    return undefined;
+  }
   const image = imageOf(reference);
   const [name, ...rest] = commandLine(image, command, args);
-  if (name === undefined) return unknownImage(reference);
+  if (name === undefined) {
+    return unknownImage(reference);
+  }
   if (
     image.distribution === 'sample' &&
     baseName(name) === 'node' &&
     baseName(rest[0] ?? '') !== sampleOf(reference)?.program
-  )
+  ) {
     return OTHER_SCRIPT;
+  }
   const script = /sh$/.test(name) && /^-\w*c/.test(rest[0] ?? '') ? rest[1] : undefined;
   try {
     const unknown = [name, ...namesIn(script ?? '')].find((each) => isUnknown(image, each));
     return unknown && `the program "${unknown}"`;
   } catch (error) {
-    if (!(error instanceof SyntaxProblem)) throw error;
+    if (!(error instanceof SyntaxProblem)) {
+      throw error;
+    }
     return error.kind === 'unsupported' ? error.message : undefined;
   }
 }
@@ -55,9 +64,13 @@ function namesIn(script: string): readonly string[] {
   const functions = commands.flatMap((command) => (command.kind === 'function' ? command.name : []));
   const names: string[] = [];
   for (const command of commands) {
-    if (command.kind !== 'simple') continue;
+    if (command.kind !== 'simple') {
+      continue;
+    }
     const name = command.words.map(textOf).find((word) => word !== 'exec');
-    if (name !== undefined) names.push(name);
+    if (name !== undefined) {
+      names.push(name);
+    }
   }
   return names.filter((name) => !Object.hasOwn(builtins, name) && !functions.includes(name));
 }

@@ -159,20 +159,29 @@ export function imageOf(reference: string): Image {
 export function pullFailure(reference: string): string | undefined {
   const { name, tag, repository } = lookUp(reference);
   // No registry has the sample images, so a tag that the node lacks cannot be pulled.
-  if (name.startsWith('docker.io/wherry/') || repository?.tags?.test(tag) === false)
+  if (name.startsWith('docker.io/wherry/') || repository?.tags?.test(tag) === false) {
     return `manifest for ${reference} not found: manifest unknown`;
+  }
   const [, official] = /^docker\.io\/library\/(.*)/.exec(name) ?? [];
-  if (official === undefined || !wellKnown.some((each) => editDistance(official, each) === 1)) return undefined;
+  if (official === undefined || !wellKnown.some((each) => editDistance(official, each) === 1)) {
+    return undefined;
+  }
   return `pull access denied for ${official}, repository does not exist or may require 'docker login'`;
 }
 
 /** What a container runs: the image's entrypoint and arguments, unless the pod replaces them. Empty if that is not known. */
 export function commandLine(image: Image, command?: readonly string[], args?: readonly string[]): readonly string[] {
-  if (command !== undefined && command.length > 0) return [...command, ...(args ?? [])];
+  if (command !== undefined && command.length > 0) {
+    return [...command, ...(args ?? [])];
+  }
   const { entrypoint = [], command: defaults = [] } = image;
-  if (args === undefined || args.length === 0) return [...entrypoint, ...defaults];
+  if (args === undefined || args.length === 0) {
+    return [...entrypoint, ...defaults];
+  }
   // An unknown image may have an entrypoint, but none that would make sense before a shell.
-  if (image === UNKNOWN_IMAGE) return /^(\/bin\/)?(ba)?sh$|^sleep$/.test(args[0] ?? '') ? args : [];
+  if (image === UNKNOWN_IMAGE) {
+    return /^(\/bin\/)?(ba)?sh$|^sleep$/.test(args[0] ?? '') ? args : [];
+  }
   // The entrypoint of curl's image passes options and URLs to curl.
   const isForCurl = defaults[0] === 'curl' && /^-|[:.]/.test(args[0] ?? '');
   return [...(isForCurl ? defaults : entrypoint), ...args];

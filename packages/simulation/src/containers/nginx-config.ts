@@ -23,7 +23,9 @@ const known = new Set(
  * @throws NotSimulated for a directive that only the real one may know
  */
 export function readConfiguration(files: Files, path: string, includes = 0): readonly Directive[] {
-  if (includes > INCLUDES_MAX) throw new NotSimulated(`more than ${INCLUDES_MAX} levels of includes`);
+  if (includes > INCLUDES_MAX) {
+    throw new NotSimulated(`more than ${INCLUDES_MAX} levels of includes`);
+  }
   const tokens = (textOf(files, path).match(/#.*|[;{}]|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[^\s;{}]+/g) ?? [])
     .filter((token) => !token.startsWith('#'))
     .reverse();
@@ -31,19 +33,27 @@ export function readConfiguration(files: Files, path: string, includes = 0): rea
     throw new ProgramError(`[emerg] ${problem} in ${path}`);
   };
   const readBlock = (depth: number): readonly Directive[] => {
-    if (depth > DEPTH_MAX) throw new NotSimulated(`more than ${DEPTH_MAX} levels of blocks`);
+    if (depth > DEPTH_MAX) {
+      throw new NotSimulated(`more than ${DEPTH_MAX} levels of blocks`);
+    }
     const directives: Directive[] = [];
     const words: string[] = [];
     for (let token = tokens.pop(); token !== undefined; token = tokens.pop()) {
-      if (token === '}') return words.length === 0 && depth > 0 ? directives : fail('unexpected "}"');
+      if (token === '}') {
+        return words.length === 0 && depth > 0 ? directives : fail('unexpected "}"');
+      }
       if (token !== ';' && token !== '{') {
         words.push(unquoted(token));
         continue;
       }
       const [name = fail(`unexpected "${token}"`), ...args] = words.splice(0);
-      if (name === 'include') directives.push(...included(files, args[0] ?? '', includes));
-      else if (!known.has(name)) throw new NotSimulated(`the directive "${name}" of nginx`);
-      else directives.push({ name, args, block: token === '{' ? readBlock(depth + 1) : [] });
+      if (name === 'include') {
+        directives.push(...included(files, args[0] ?? '', includes));
+      } else if (!known.has(name)) {
+        throw new NotSimulated(`the directive "${name}" of nginx`);
+      } else {
+        directives.push({ name, args, block: token === '{' ? readBlock(depth + 1) : [] });
+      }
     }
     return words.length === 0 && depth === 0 ? directives : fail('unexpected end of file, expecting ";" or "}"');
   };
@@ -51,7 +61,9 @@ export function readConfiguration(files: Files, path: string, includes = 0): rea
 }
 
 function unquoted(token: string): string {
-  if (!/^["']/.test(token)) return token;
+  if (!/^["']/.test(token)) {
+    return token;
+  }
   const inner = token.slice(1, -1);
   return inner.replaceAll('\\n', '\n').replace(/\\(["'])/g, '$1');
 }
@@ -60,14 +72,18 @@ function textOf(files: Files, path: string): string {
   try {
     return files.read(path);
   } catch (error) {
-    if (!(error instanceof FileProblem)) throw error;
+    if (!(error instanceof FileProblem)) {
+      throw error;
+    }
     throw new ProgramError(`[emerg] open() "${path}" failed (${error.message})`);
   }
 }
 
 function included(files: Files, pattern: string, includes: number): readonly Directive[] {
   const path = resolvePath('/etc/nginx', pattern);
-  if (!baseName(path).startsWith('*')) return readConfiguration(files, path, includes + 1);
+  if (!baseName(path).startsWith('*')) {
+    return readConfiguration(files, path, includes + 1);
+  }
   const folder = parentOf(path);
   const names = files.status(folder)?.kind === 'directory' ? files.list(folder) : [];
   return names

@@ -49,14 +49,18 @@ export const nginx: ContainerProgram = (args, process, host) => {
     process.stderr(`nginx version: ${product}\n`);
     return 0;
   }
-  if (files.status('/etc/nginx/templates') !== undefined)
+  if (files.status('/etc/nginx/templates') !== undefined) {
     throw new NotSimulated("the image's use of /etc/nginx/templates");
+  }
   const path = options.value('c') ?? '/etc/nginx/nginx.conf';
   const main = readConfiguration(files, path);
-  if (named(main, 'events').length === 0) throw new ProgramError('[emerg] no "events" section in configuration');
+  if (named(main, 'events').length === 0) {
+    throw new ProgramError('[emerg] no "events" section in configuration');
+  }
   const misplaced = main.find(({ name }) => name === 'server' || name === 'location');
-  if (misplaced !== undefined)
+  if (misplaced !== undefined) {
     throw new ProgramError(`[emerg] "${misplaced.name}" directive is not allowed here in ${path}`);
+  }
   const http = named(main, 'http').flatMap(({ block }) => block);
   const servers = named(http, 'server').map(({ block }) => checkedServer(block));
   if (options.has('t')) {
@@ -66,8 +70,12 @@ export const nginx: ContainerProgram = (args, process, host) => {
   writeOwnFiles(files, named(main, 'pid')[0]?.args[0]);
   const staysInFront = /daemon +off/.test(options.value('g') ?? '') || named(main, 'daemon')[0]?.args[0] === 'off';
   // As a container's first process it leaves a daemon behind and exits, which ends the container.
-  if (!staysInFront && process.handlers !== undefined) return 0;
-  if (!staysInFront) throw new NotSimulated('nginx as a daemon');
+  if (!staysInFront && process.handlers !== undefined) {
+    return 0;
+  }
+  if (!staysInFront) {
+    throw new NotSimulated('nginx as a daemon');
+  }
   const log = (level: string, text: string): void =>
     process.stderr(`${formatTime('%Y/%m/%d %T', clock.now())} [${level}] 1#1: ${text}\n`);
   const answer = (request: ServedRequest, port: number): PodResponse => {
@@ -106,7 +114,9 @@ function writeOwnFiles(files: Files, pidFile: string | undefined): void {
       act();
       return undefined;
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileProblem)) {
+        throw error;
+      }
       const number = { 'Permission denied': 13, 'Read-only file system': 30 }[error.message] ?? 2;
       return `[emerg] ${call} failed (${number}: ${error.message})`;
     }
@@ -114,11 +124,15 @@ function writeOwnFiles(files: Files, pidFile: string | undefined): void {
   const problem = files.status(TEMPORARY)
     ? undefined
     : attempt(`mkdir() "${TEMPORARY}"`, () => files.makeDirectory(TEMPORARY));
-  if (problem !== undefined) throw new ProgramError(problem);
+  if (problem !== undefined) {
+    throw new ProgramError(problem);
+  }
   // In the image these two are one directory, so a volume may be mounted at either.
   const paths = pidFile === undefined ? ['/run/nginx.pid', '/var/run/nginx.pid'] : [resolvePath('/etc/nginx', pidFile)];
   const problems = paths.map((path) => attempt(`open() "${path}"`, () => files.write(path, '1\n', 'replace')));
-  if (!problems.includes(undefined)) throw new ProgramError(problems[0] ?? '');
+  if (!problems.includes(undefined)) {
+    throw new ProgramError(problems[0] ?? '');
+  }
 }
 
 /** @throws NotSimulated for the forms of directives that `respond` does not have */
@@ -134,7 +148,9 @@ function checkedServer(block: readonly Directive[], isLocation = false): readonl
       root: !text.includes('$'),
       add_header: !text.includes('$'),
     }[name];
-    if (isKnown === false) throw new NotSimulated(`the directive "${name} ${text}" of nginx`);
+    if (isKnown === false) {
+      throw new NotSimulated(`the directive "${name} ${text}" of nginx`);
+    }
     checkedServer(inner, true);
   }
   return block;
@@ -191,8 +207,12 @@ function respond(
       request_uri: url.pathname + url.search,
     };
     const text = template?.replace(/\$(\w+)/g, (_, name: string) => values[name] ?? '');
-    if (/^30/.test(code)) return page(Number(code), { location: text ?? '' });
-    if (text === undefined && Number(code) >= 400) return page(Number(code));
+    if (/^30/.test(code)) {
+      return page(Number(code), { location: text ?? '' });
+    }
+    if (text === undefined && Number(code) >= 400) {
+      return page(Number(code));
+    }
     return {
       status: Number(code),
       body: text ?? '',
@@ -206,8 +226,12 @@ function respond(
     url.pathname,
     setting('index') ?? ['index.html'],
   );
-  if (found.status === 200) return method === 'GET' || method === 'HEAD' ? { ...found, headers } : page(405);
-  if (found.status === 301) return page(301, { location: `http://${request.headers['host']}${url.pathname}/` });
+  if (found.status === 200) {
+    return method === 'GET' || method === 'HEAD' ? { ...found, headers } : page(405);
+  }
+  if (found.status === 301) {
+    return page(301, { location: `http://${request.headers['host']}${url.pathname}/` });
+  }
   const problem =
     found.status === 403
       ? `directory index of "${found.path}/" is forbidden`

@@ -37,11 +37,19 @@ export function rootFiles(image: Image, workingDirectory: string): Volume {
   const root = new Volume();
   root.set('/', { ...directory(), isUnknown: image.distribution === 'unknown' });
   for (const path of [workingDirectory, ...DIRECTORIES, ...(image.directories ?? [])]) {
-    if (path !== '/') root.set(path, directory());
+    if (path !== '/') {
+      root.set(path, directory());
+    }
   }
   root.set('/tmp', directory(0o1777));
-  for (const path of UNKNOWN_DIRECTORIES) root.set(path, { ...directory(), isUnknown: true });
-  for (const path of UNKNOWN_FILES) root.set(path, { ...file(''), isUnknown: true });
-  for (const [path, text] of Object.entries(image.files ?? {})) root.set(path, file(text));
+  for (const path of UNKNOWN_DIRECTORIES) {
+    root.set(path, { ...directory(), isUnknown: true });
+  }
+  for (const path of UNKNOWN_FILES) {
+    root.set(path, { ...file(''), isUnknown: true });
+  }
+  for (const [path, text] of Object.entries(image.files ?? {})) {
+    root.set(path, file(text));
+  }
   return root;
 }

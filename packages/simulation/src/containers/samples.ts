@@ -42,7 +42,9 @@ export const node =
   (script: string): ContainerProgram =>
   ([path = '', ...args], process, host) => {
     const program = programs[script];
-    if (program === undefined || path.replace(/^\/app\//, '') !== script) throw new NotSimulated(OTHER_SCRIPT);
+    if (program === undefined || path.replace(/^\/app\//, '') !== script) {
+      throw new NotSimulated(OTHER_SCRIPT);
+    }
     const { promise, resolve: exit } = Promise.withResolvers<number>();
     const get = (url: string, timeoutMs: number): Promise<PodResponse> =>
       withTimeout(process, timeoutMs, (signal) => host.request(new URL(url), {}, signal)).catch((error: unknown) => {
@@ -81,7 +83,9 @@ function echo({ clock, environment, hostname, ip, log, listen, exit }: ProgramHo
   const delayed = new Set<Promise<void>>();
   let isLeaving = false;
   const close = listen(port, async ({ pathname, searchParams }) => {
-    if (pathname === '/healthz') return isLeaving ? { status: 503, body: 'leaving\n' } : { status: 200, body: 'ok\n' };
+    if (pathname === '/healthz') {
+      return isLeaving ? { status: 503, body: 'leaving\n' } : { status: 200, body: 'ok\n' };
+    }
     const delayMs = Number(searchParams.get('delay') ?? 0);
     if (delayMs > 0) {
       const delay = clock.sleep(delayMs);
@@ -94,7 +98,9 @@ function echo({ clock, environment, hostname, ip, log, listen, exit }: ProgramHo
   log(JSON.stringify({ msg: 'listening', port, version }));
   return () => {
     // Its handler runs once, and then the signal ends the process.
-    if (isLeaving) return exit(AFTER_SIGTERM);
+    if (isLeaving) {
+      return exit(AFTER_SIGTERM);
+    }
     isLeaving = true;
     log(JSON.stringify({ msg: 'leaving', signal: 'SIGTERM' }));
     clock.setTimer(LINGER_MS, () => {
@@ -114,14 +120,18 @@ function client({ clock, args, log, listen, get, exit }: ProgramHost): () => voi
   /** Removes an option and its value from `words`. */
   const takeOption = (name: string, fallback: number): number => {
     const index = words.indexOf(name);
-    if (index === -1) return fallback;
+    if (index === -1) {
+      return fallback;
+    }
     const [, value] = words.splice(index, 2);
     return Number(value);
   };
   const rate = takeOption('--rate', 0);
   const seconds = takeOption('--seconds', 300);
   const unknown = words.find((word) => word.startsWith('-'));
-  if (unknown !== undefined) throw new Error(`Unknown option '${unknown}'`);
+  if (unknown !== undefined) {
+    throw new Error(`Unknown option '${unknown}'`);
+  }
   const url = URL.parse(words[0] ?? '')?.href ?? '';
   if (!/^https?:/.test(url) || !(rate >= 0 && rate <= 1000) || !(seconds > 0 && seconds <= 3600)) {
     log('usage: client.mjs http(s)://URL [--rate 0..1000] [--seconds 1..3600]');
@@ -141,7 +151,9 @@ function client({ clock, args, log, listen, get, exit }: ProgramHost): () => voi
       body: `${messageOf(error)}\n`,
     }));
     inFlight--;
-    if (outcomes === undefined) clock.setTimer(1_000 - (clock.monotonicMs() % 1_000), report);
+    if (outcomes === undefined) {
+      clock.setTimer(1_000 - (clock.monotonicMs() % 1_000), report);
+    }
     outcomes = { ...outcomes, [status]: (outcomes?.[status] ?? 0) + 1 };
     return { status: status === 200 ? 200 : 502, body: body.slice(0, ANSWER_CHARACTERS_MAX) };
   };
@@ -151,11 +163,17 @@ function client({ clock, args, log, listen, get, exit }: ProgramHost): () => voi
   log(JSON.stringify({ msg: 'listening', port: 8080, url }));
   const endMs = clock.monotonicMs() + seconds * 1_000;
   const send = (): void => {
-    if (clock.monotonicMs() > endMs) return;
-    if (inFlight < IN_FLIGHT_MAX) void call();
+    if (clock.monotonicMs() > endMs) {
+      return;
+    }
+    if (inFlight < IN_FLIGHT_MAX) {
+      void call();
+    }
     clock.setTimer(1_000 / rate, send);
   };
-  if (rate > 0) clock.setTimer(1_000 / rate, send);
+  if (rate > 0) {
+    clock.setTimer(1_000 / rate, send);
+  }
   return () => exit(0);
 }
 
@@ -163,9 +181,13 @@ const DELAY_MS_MAX = 60_000;
 
 function webhook({ clock, log, listen, exit }: ProgramHost): () => void {
   listen(8443, async ({ pathname }, body) => {
-    if (pathname === '/healthz') return { status: 200, body: 'ok\n' };
+    if (pathname === '/healthz') {
+      return { status: 200, body: 'ok\n' };
+    }
     const [, delayMs] = /^\/delay\/(\d+)$/.exec(pathname) ?? [];
-    if (delayMs !== undefined) await clock.sleep(Math.min(Number(delayMs), DELAY_MS_MAX));
+    if (delayMs !== undefined) {
+      await clock.sleep(Math.min(Number(delayMs), DELAY_MS_MAX));
+    }
     try {
       const { apiVersion, kind, request: asked } = JSON.parse(body);
       const allowed = asked.object?.metadata?.labels?.policy !== 'deny';

@@ -30,14 +30,18 @@ export async function serve(server: Server, process: Process, host: ContainerHos
     server.onStart?.();
     return await untilSignal(server.exitCodes, process);
   } finally {
-    for (const close of closers) close();
+    for (const close of closers) {
+      close();
+    }
   }
 }
 
 /** @returns the exit code for the first of these signals */
 export function untilSignal(exitCodes: Server['exitCodes'], { handlers, signal }: Process): Promise<number> {
   const handled = new Promise<number>((resolve) => {
-    for (const [name, code] of Object.entries(exitCodes)) handlers?.set(name, () => resolve(code));
+    for (const [name, code] of Object.entries(exitCodes)) {
+      handlers?.set(name, () => resolve(code));
+    }
   });
   return unlessKilled(handled, signal);
 }
@@ -58,11 +62,17 @@ export type StaticResult =
 export function staticFile(files: Files, root: string, pathname: string, indexes: readonly string[]): StaticResult {
   const asked = resolvePath(root, `.${resolvePath('/', pathname)}`);
   const kind = files.status(asked)?.kind;
-  if (kind === undefined) return { status: 404, path: asked };
-  if (kind === 'directory' && !pathname.endsWith('/')) return { status: 301, path: asked };
+  if (kind === undefined) {
+    return { status: 404, path: asked };
+  }
+  if (kind === 'directory' && !pathname.endsWith('/')) {
+    return { status: 301, path: asked };
+  }
   const candidates = kind === 'file' ? [asked] : indexes.map((index) => resolvePath(asked, index));
   const path = candidates.find((each) => files.status(each)?.kind === 'file');
-  if (path === undefined) return { status: 403, path: asked };
+  if (path === undefined) {
+    return { status: 403, path: asked };
+  }
   const contentType = ownValue<string>(contentTypes, path.replace(/.*\./, '')) ?? 'application/octet-stream';
   return { status: 200, body: files.read(path), contentType };
 }

@@ -30,7 +30,9 @@ const goFlags = (program: string, args: readonly string[], known: string) =>
 
 function filesBelow(root: string, { url }: ServedRequest, { system }: Process): PodResponse {
   const found = staticFile(system.files, root, url.pathname, ['index.html']);
-  if (found.status === 200) return found;
+  if (found.status === 200) {
+    return found;
+  }
   const status = found.status === 403 ? 404 : found.status;
   const body = `<html><body><h1>${statusLine(status)}</h1></body></html>\n`;
   return { status, body, contentType: 'text/html', headers: status === 301 ? { location: `${url.pathname}/` } : {} };
@@ -38,10 +40,13 @@ function filesBelow(root: string, { url }: ServedRequest, { system }: Process): 
 
 export const busyboxHttpd: ContainerProgram = (args, process, host) => {
   const options = readOptions('httpd', args, 'f v p= h=');
-  if (!options.has('f')) throw new NotSimulated('httpd as a daemon');
+  if (!options.has('f')) {
+    throw new NotSimulated('httpd as a daemon');
+  }
   const root = resolvePath(process.directory, options.value('h') ?? '.');
-  if (process.system.files.status(root) === undefined)
+  if (process.system.files.status(root) === undefined) {
     throw new ProgramError(`can't change directory to '${root}': No such file or directory`);
+  }
   const server: Server = {
     ports: [countOf(options.value('p') ?? '80')],
     answer: (request) => filesBelow(root, request, process),
@@ -55,7 +60,9 @@ export const APACHE_ROOT = '/usr/local/apache2/htdocs';
 export const APACHE_CONFIGURATION = '/usr/local/apache2/conf/httpd.conf';
 
 export const apache: ContainerProgram = (_, process, host) => {
-  if (process.system.files.read(APACHE_CONFIGURATION) !== '') throw new NotSimulated("Apache's configuration");
+  if (process.system.files.read(APACHE_CONFIGURATION) !== '') {
+    throw new NotSimulated("Apache's configuration");
+  }
   const server: Server = {
     ports: [80],
     answer(request) {
@@ -84,7 +91,9 @@ export const helloApp =
 export const bootcamp =
   (version: string): ContainerProgram =>
   (args, process, host) => {
-    if (args.join() !== 'server.js') throw new NotSimulated('the program "node"');
+    if (args.join() !== 'server.js') {
+      throw new NotSimulated('the program "node"');
+    }
     const { clock } = process.system;
     const startMs = clock.now();
     const time = (): string => new Date(clock.now()).toISOString();
@@ -121,7 +130,9 @@ export const liveness: ContainerProgram = (_, process, host) => {
   const startMs = host.clock.now();
   const answer: Server['answer'] = ({ url }) => {
     const seconds = (host.clock.now() - startMs) / 1000;
-    if (url.pathname !== '/healthz') return { status: 404, body: '404 page not found\n' };
+    if (url.pathname !== '/healthz') {
+      return { status: 404, body: '404 page not found\n' };
+    }
     return seconds > HEALTHY_SECONDS ? { status: 500, body: `error: ${seconds}` } : { status: 200, body: 'ok' };
   };
   return goServer(8080, answer, process, host);
@@ -146,7 +157,9 @@ const netexec: ContainerProgram = (args, process, host) => {
 /** The program of Kubernetes' end-to-end tests. */
 export const agnhost: ContainerProgram = ([command = 'pause', ...args], process, host) => {
   const program = ownValue({ pause, liveness, netexec, 'serve-hostname': serveHostname }, command);
-  if (program === undefined) throw new NotSimulated(`the command "${command}" of agnhost`);
+  if (program === undefined) {
+    throw new NotSimulated(`the command "${command}" of agnhost`);
+  }
   return program(args, process, host);
 };
 
@@ -166,10 +179,14 @@ export const stress: ContainerProgram = (args, process, host) => {
   const [, number = '', unit = ''] = /^(\d+)([bkmg]?)/i.exec(options.value('vm-bytes') ?? '256M') ?? [];
   const memoryBytes = workers * countOf(number) * 1024 ** 'bkmg'.indexOf(unit.toLowerCase());
   const seconds = options.has('t') ? countOf(options.value('t')?.replace(/s$/, '') ?? '') : undefined;
-  if (cpus + workers === 0) return 0;
+  if (cpus + workers === 0) {
+    return 0;
+  }
   process.stdout(`stress: info: [1] dispatching hogs: ${cpus} cpu, 0 io, ${workers} vm, 0 hdd\n`);
   const finish = async (): Promise<number> => {
-    if (seconds === undefined) return untilSignal({}, process);
+    if (seconds === undefined) {
+      return untilSignal({}, process);
+    }
     await host.clock.sleep(seconds * 1000, process.signal);
     process.stdout(`stress: info: [1] successful run completed in ${seconds}s\n`);
     return 0;

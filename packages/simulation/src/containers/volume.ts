@@ -30,27 +30,34 @@ export class Volume {
 
   /** Also makes the directories above it. */
   set(path: string, entry: Entry): void {
-    if (path !== '/' && !this.#entries.has(parentOf(path))) this.set(parentOf(path), directory());
+    if (path !== '/' && !this.#entries.has(parentOf(path))) {
+      this.set(parentOf(path), directory());
+    }
     this.#characters += entry.text.length - (this.#entries.get(path)?.text.length ?? 0);
     this.#entries.set(path, entry);
   }
 
   copy(): Volume {
     const copy = new Volume();
-    for (const [path, entry] of this.#entries) copy.set(path, entry);
+    for (const [path, entry] of this.#entries) {
+      copy.set(path, entry);
+    }
     return copy;
   }
 
   /** @throws FileProblem if a container may not add that much */
   requireRoom(characters: number): void {
-    if (this.#entries.size > ENTRIES_MAX || this.#characters + characters > CHARACTERS_MAX)
+    if (this.#entries.size > ENTRIES_MAX || this.#characters + characters > CHARACTERS_MAX) {
       throw new FileProblem('No space left on device (a simulated volume holds 4 MiB and 2,000 files)');
+    }
   }
 
   /** Also removes what is below it. The root itself stays. */
   remove(path: string): void {
     for (const [each, { text }] of this.#entries) {
-      if (each === '/' || !isWithin(each, path)) continue;
+      if (each === '/' || !isWithin(each, path)) {
+        continue;
+      }
       this.#entries.delete(each);
       this.#characters -= text.length;
     }

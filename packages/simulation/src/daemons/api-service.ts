@@ -14,9 +14,13 @@ const SWEEP_EVERY_MS = 250;
 
 /** Waits for the watches that a shutdown leaves open. The others end with the process. */
 export async function awaitWatches(open: ReadonlySet<ChunkQueue>, shutdown: Shutdown, clock: Clock): Promise<void> {
-  if (shutdown.watchIntervalMs(open.size) !== undefined) return;
+  if (shutdown.watchIntervalMs(open.size) !== undefined) {
+    return;
+  }
   const endMs = clock.monotonicMs() + shutdown.graceMs;
-  while (open.size > 0 && clock.monotonicMs() < endMs) await clock.sleep(SWEEP_EVERY_MS);
+  while (open.size > 0 && clock.monotonicMs() < endMs) {
+    await clock.sleep(SWEEP_EVERY_MS);
+  }
 }
 
 /**
@@ -34,7 +38,9 @@ export function apiService(
     const signal = request.signal ?? new AbortController().signal;
     await opens;
     signal.throwIfAborted();
-    if (budget.isLimited) await budget.spend(budget.costs.arrivalMs ?? 0, signal);
+    if (budget.isLimited) {
+      await budget.spend(budget.costs.arrivalMs ?? 0, signal);
+    }
     const response = await handle(serverRequest(request, caller), signal);
     const { status, headers } = response;
     switch (response.kind) {
@@ -68,7 +74,9 @@ function pushed(response: StreamResponse, closed: AbortSignal, open: Set<ChunkQu
   };
   let onDrain = (): void => undefined;
   const write = (chunk: Uint8Array): boolean => {
-    if (queue.write(chunk)) return true;
+    if (queue.write(chunk)) {
+      return true;
+    }
     queue.onDrain(() => onDrain());
     return false;
   };
@@ -76,8 +84,11 @@ function pushed(response: StreamResponse, closed: AbortSignal, open: Set<ChunkQu
     onDrain = listener;
   };
   response.run({ write, end, onDrain: setOnDrain }, over.signal);
-  if (closed.aborted) end();
-  else closed.addEventListener('abort', end, { once: true });
+  if (closed.aborted) {
+    end();
+  } else {
+    closed.addEventListener('abort', end, { once: true });
+  }
   return queue;
 }
 

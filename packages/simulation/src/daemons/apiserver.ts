@@ -94,7 +94,9 @@ function platformOf(host: SimulatedHost): ApiserverPlatform {
         address: { port },
         async close(shutdown) {
           stopListening();
-          if (shutdown !== undefined) await awaitWatches(watches, shutdown, host.clock);
+          if (shutdown !== undefined) {
+            await awaitWatches(watches, shutdown, host.clock);
+          }
         },
       };
     },

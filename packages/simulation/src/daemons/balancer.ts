@@ -8,7 +8,9 @@ import { apiAddress, apiserverIp, type ClusterSettings, numbers } from './settin
 
 /** Only a cluster with several API servers has a balancer. */
 export function balancerSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
-  if (settings.apiservers === 1) return [];
+  if (settings.apiservers === 1) {
+    return [];
+  }
   const address = apiAddress(settings);
   const backends = numbers(settings.apiservers).map((number) => `--backend=${apiserverIp(number)}:6443`);
   const args = [`--listen=${address}`, '--backend-ca-file=ca.crt', ...backends];
@@ -34,7 +36,9 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
       const ended = new AbortController();
       const stream = {
         backendDied: (end: boolean) => {
-          if (end) ended.abort(new Error('the backend is down'));
+          if (end) {
+            ended.abort(new Error('the backend is down'));
+          }
         },
       };
       const leave = (): void => pool.leave(chosen, stream);
@@ -46,16 +50,24 @@ async function run(args: readonly string[], host: SimulatedHost): Promise<void> 
         return untilEnd(response, leave);
       } catch (error) {
         leave();
-        if (!ended.signal.aborted) suspect(chosen);
-        if (request.signal?.aborted !== true) assigned.delete(client);
+        if (!ended.signal.aborted) {
+          suspect(chosen);
+        }
+        if (request.signal?.aborted !== true) {
+          assigned.delete(client);
+        }
         // A request that may have arrived is never sent again.
-        if (codeOf(error) !== 'ECONNREFUSED') throw error;
+        if (codeOf(error) !== 'ECONNREFUSED') {
+          throw error;
+        }
         tried.add(chosen);
       }
     }
     throw connectionError('ECONNRESET', 'no backend is usable');
   };
-  for (const { text } of config.listen) network.listen(host, text, Object.assign(forward, { isRelay: true }));
+  for (const { text } of config.listen) {
+    network.listen(host, text, Object.assign(forward, { isRelay: true }));
+  }
 }
 
 /** Calls `onEnd` when the body has ended. */
@@ -67,7 +79,9 @@ function untilEnd(response: ApiResponse, onEnd: () => void): ApiResponse {
       onEnd();
     }
   }
-  if (!(response.body instanceof WholeBody)) return { ...response, body: body() };
+  if (!(response.body instanceof WholeBody)) {
+    return { ...response, body: body() };
+  }
   onEnd();
   return response;
 }

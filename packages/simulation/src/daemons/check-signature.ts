@@ -22,9 +22,12 @@ export const checkSignature: CheckSignature = ({ signedBytes, signature, algorit
   const info = new DerReader(raw, 'malformed spki').enter();
   info.next();
   const key = info.bitString().bytes;
-  if (keyType === 'Ed25519')
+  if (keyType === 'Ed25519') {
     return signature.length === ED25519_SIGNATURE_BYTES && ed25519.verify(signature, signedBytes, key);
-  if (isPss || hash === undefined || hash === 'MD5' || hash === 'SHA1') return false;
+  }
+  if (isPss || hash === undefined || hash === 'MD5' || hash === 'SHA1') {
+    return false;
+  }
   const digest = hashes[hash].digest(signedBytes);
   if (keyType === 'ECDSA') {
     const curve = [p256, p384, p521].find(({ lengths }) => lengths.publicKeyUncompressed === key.length);

@@ -83,8 +83,9 @@ export function tokenKeys(pem: string): TokenKeys {
     const dot = token.lastIndexOf('.');
     const signed = Buffer.from(token.slice(0, dot));
     const signature = Buffer.from(token.slice(dot + 1), 'base64');
-    if (signature.length !== 2 * KEY_BYTES || !p256.verify(signature, signed, point, { lowS: false }))
+    if (signature.length !== 2 * KEY_BYTES || !p256.verify(signature, signed, point, { lowS: false })) {
       throw new Error('signature verification failed');
+    }
   };
   return {
     sign(claims) {

@@ -25,7 +25,9 @@ export function schedulerSpecs(settings: ClusterSettings): readonly DaemonSpec[]
         serveAttempts: (answer) => pages.set('/attempts', (query) => answer(query.get('pod') ?? '')),
         loaded: (module) => loaded(host, module),
         async connectExtenders(configured) {
-          if (configured.length > 0) throw new Error('A simulated scheduler cannot call extenders');
+          if (configured.length > 0) {
+            throw new Error('A simulated scheduler cannot call extenders');
+          }
           return [];
         },
       });

@@ -51,8 +51,9 @@ const NODES_MAX = 256;
 /** @throws Error that names the setting and its limits */
 export function checkSettings(settings: ClusterSettings): ClusterSettings {
   const within = (name: string, count: number, min: number, max: number): void => {
-    if (!Number.isInteger(count) || count < min || count > max)
+    if (!Number.isInteger(count) || count < min || count > max) {
       throw new Error(`A simulated cluster has ${min} to ${max} ${name}, not ${count}`);
+    }
   };
   within('store members', settings.stores, 1, 7);
   within('API servers', settings.apiservers, 1, 9);
@@ -62,8 +63,9 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
   within('nodes', settings.nodes, 0, NODES_MAX);
   within('hollow nodes', settings.hollowNodes, 0, NODES_MAX - settings.nodes);
   const { topology, stores, apiservers, schedulers, controllerManagers } = settings;
-  if (topology === 'kubeadm' && new Set([stores, apiservers, schedulers, controllerManagers]).size > 1)
+  if (topology === 'kubeadm' && new Set([stores, apiservers, schedulers, controllerManagers]).size > 1) {
     throw new Error("In kubeadm's topology, stores, apiservers, schedulers and controllerManagers must be equal");
+  }
 
   const { failures, mitigations } = changeFailures(
     {},
@@ -77,7 +79,9 @@ export function checkSettings(settings: ClusterSettings): ClusterSettings {
  * @throws Error for a malformed change or a protected flag
  */
 export function changeArgs(args: ClusterSettings['args'], changes: ExtraFlagChanges): ClusterSettings['args'] {
-  if (extraFlagOptions.every(({ key }) => changes[key] === undefined)) return args;
+  if (extraFlagOptions.every(({ key }) => changes[key] === undefined)) {
+    return args;
+  }
   const recorded: ExtraFlags = mapValues(args, (flags) =>
     Object.fromEntries(flags.map((flag) => (/^--([^=]*)=?(.*)$/s.exec(flag) ?? []).slice(1))),
   );

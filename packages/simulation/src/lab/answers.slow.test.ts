@@ -106,5 +106,7 @@ test.each([
 ])('%s', async (title, steps, wanted) => {
   const result = await play(JSON.stringify({ title, cluster: { nodes: 1 }, steps }));
   const lines = answerParagraphs(answerOf(result, tellStory(result))).flat();
-  for (const pattern of wanted) expect(lines.join('\n')).toMatch(pattern);
+  for (const pattern of wanted) {
+    expect(lines.join('\n')).toMatch(pattern);
+  }
 });

@@ -62,7 +62,9 @@ test('the end of one fault undoes no other', async () => {
   expect(state()).toEqual(['gone', 'gone', false]);
   await end(nodeKills[1]);
   expect(state()).toEqual(['gone', 'paused', false]);
-  for (const fault of [paused, killed, unplugged]) await end(fault);
+  for (const fault of [paused, killed, unplugged]) {
+    await end(fault);
+  }
   expect(state()).toEqual(['running', 'running', true]);
 });
 

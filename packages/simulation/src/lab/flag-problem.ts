@@ -28,9 +28,13 @@ export function flagProblem(cluster: Experiment['cluster']): string | undefined 
       const [, name = '', value] = /^(?:--)?([^=]*)=(.*)$/s.exec(given) ?? [];
       const flag = ownValue<FlagSpec[string]>(specs[key], name);
       try {
-        if (flag !== undefined) parseFlags({ [name]: flag }, [`--${name}=${value}`]);
+        if (flag !== undefined) {
+          parseFlags({ [name]: flag }, [`--${name}=${value}`]);
+        }
       } catch (error) {
-        if (!(error instanceof FlagError)) throw error;
+        if (!(error instanceof FlagError)) {
+          throw error;
+        }
         return `in "${key}", ${error.message}`;
       }
     }

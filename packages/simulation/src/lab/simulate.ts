@@ -23,11 +23,15 @@ export type SimulateOptions = PlayOptions & Pick<ClusterOptions, 'nextTurn' | 'p
 export async function simulate(experiment: Experiment, options: SimulateOptions): Promise<RunResult> {
   const { seed, nextTurn, print, bugs = [], profile } = options;
   const reason = whyNotSimulated(experiment);
-  if (reason !== undefined) throw new Error(`"${experiment.name}" needs real processes: ${reason}`);
+  if (reason !== undefined) {
+    throw new Error(`"${experiment.name}" needs real processes: ${reason}`);
+  }
   const skipsIdleTime = isQuiet(experiment.steps);
   const cluster = new SimulatedCluster({ ...experiment.cluster, seed, nextTurn, print, bugs, profile, skipsIdleTime });
   await cluster.run(cluster.up());
-  if (!skipsIdleTime) await cluster.advance(startOf(seed, experiment.cluster.timeOfDay).ageMs);
+  if (!skipsIdleTime) {
+    await cluster.advance(startOf(seed, experiment.cluster.timeOfDay).ageMs);
+  }
   cluster.world.idle?.allowAlways();
   return cluster.run(playOn(cluster, experiment, options));
 }

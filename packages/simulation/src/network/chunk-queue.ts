@@ -17,7 +17,9 @@ export class ChunkQueue implements AsyncIterable<Uint8Array> {
 
   /** @returns false if the writer should wait for `onDrain` */
   write(chunk: Uint8Array): boolean {
-    if (this.#end !== undefined) return true;
+    if (this.#end !== undefined) {
+      return true;
+    }
     this.#chunks.push(chunk);
     this.#sizeBytes += chunk.length;
     this.#wake?.();
@@ -32,18 +34,26 @@ export class ChunkQueue implements AsyncIterable<Uint8Array> {
 
   /** Calls `listener` once, when the reader has taken everything. */
   onDrain(listener: () => void): void {
-    if (this.#chunks.length === 0) listener();
-    else this.#onDrain = listener;
+    if (this.#chunks.length === 0) {
+      listener();
+    } else {
+      this.#onDrain = listener;
+    }
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<Uint8Array> {
     try {
       for (;;) {
         const chunk = this.#take();
-        if (chunk !== undefined) yield chunk;
-        else if (this.#end === undefined) await this.#written();
-        else if (this.#end.error === undefined) return;
-        else throw this.#end.error;
+        if (chunk !== undefined) {
+          yield chunk;
+        } else if (this.#end === undefined) {
+          await this.#written();
+        } else if (this.#end.error === undefined) {
+          return;
+        } else {
+          throw this.#end.error;
+        }
       }
     } finally {
       this.#onReturn();

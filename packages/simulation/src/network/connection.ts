@@ -65,14 +65,20 @@ export class SimulatedConnection<Server> implements Connection<Server> {
   }
 
   readonly toServer = (receive: (server: Server) => void): void => {
-    if (this.#toClient.isClosed) return;
+    if (this.#toClient.isClosed) {
+      return;
+    }
     this.#toServer.send(() => {
-      if (this.#listener !== undefined) receive(this.#listener.server as Server);
+      if (this.#listener !== undefined) {
+        receive(this.#listener.server as Server);
+      }
     });
   };
 
   readonly toClient = (receive: () => void): void => {
-    if (this.#toServer.isClosed) return;
+    if (this.#toServer.isClosed) {
+      return;
+    }
     this.#toClient.send(receive);
   };
 
@@ -137,7 +143,9 @@ export class SimulatedConnection<Server> implements Connection<Server> {
     const onConnected = this.#onConnected;
     if (onConnected !== undefined && this.#listener !== undefined) {
       this.#route.client.life.setTimer(0, () => {
-        if (!this.#toClient.isClosed) onConnected();
+        if (!this.#toClient.isClosed) {
+          onConnected();
+        }
       });
     }
   }
@@ -147,14 +155,19 @@ export class SimulatedConnection<Server> implements Connection<Server> {
     incoming.interrupt(() => {
       incoming.close();
       this.#forgetIfClosed();
-      if (side === 'client') this.onClientReset(code);
-      else this.onServerReset();
+      if (side === 'client') {
+        this.onClientReset(code);
+      } else {
+        this.onServerReset();
+      }
     });
   }
 
   /** Closes the lane on which a side receives, and tells its peer with a last message on the other lane. */
   #closeSide(incoming: Lane, outgoing: Lane, notifyPeer: () => void): void {
-    if (incoming.isClosed) return;
+    if (incoming.isClosed) {
+      return;
+    }
     incoming.close();
     outgoing.send(() => {
       outgoing.close();
@@ -166,13 +179,17 @@ export class SimulatedConnection<Server> implements Connection<Server> {
 
   #forgetIfClosed(): void {
     const receives = (lane: Lane): boolean => !lane.isClosed && lane.hasLiveReceiver;
-    if (!receives(this.#toClient) && !receives(this.#toServer)) this.#forget();
+    if (!receives(this.#toClient) && !receives(this.#toServer)) {
+      this.#forget();
+    }
   }
 
   #forget(): void {
     this.#tcp.stop();
     this.#open.delete(this.#route.client.life, this);
-    if (this.#listener !== undefined) this.#open.delete(this.#listener.host.life, this);
+    if (this.#listener !== undefined) {
+      this.#open.delete(this.#listener.host.life, this);
+    }
   }
 }
 
@@ -183,7 +200,9 @@ export class OpenConnections {
   readonly #connections = new Map<Life, Set<Open>>();
 
   add(life: Life, connection: Open): void {
-    if (life.isDead) return;
+    if (life.isDead) {
+      return;
+    }
     getOrInsert(this.#connections, life, () => new Set()).add(connection);
   }
 
@@ -194,12 +213,16 @@ export class OpenConnections {
   /** @param life by default all */
   checkPaths(life?: Life): void {
     for (const connections of life === undefined ? this.#connections.values() : [this.#connections.get(life)]) {
-      for (const connection of connections ?? []) connection.checkPath();
+      for (const connection of connections ?? []) {
+        connection.checkPath();
+      }
     }
   }
 
   ended(life: Life): void {
-    for (const connection of [...(this.#connections.get(life) ?? [])]) connection.ended(life);
+    for (const connection of [...(this.#connections.get(life) ?? [])]) {
+      connection.ended(life);
+    }
     this.#connections.delete(life);
   }
 }

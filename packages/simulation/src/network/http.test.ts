@@ -141,7 +141,9 @@ describe('a stream', () => {
     const response = request('/stream');
     const chunk = Buffer.alloc(WINDOW_BYTES / 2, 'x');
     let chunks = 1;
-    for (; chunks < 100 && stream.write(chunk); chunks++) await advance(10);
+    for (; chunks < 100 && stream.write(chunk); chunks++) {
+      await advance(10);
+    }
     expect(chunks).toBe(4);
     stream.end();
     expect((await outcome(response))[0]).toHaveLength(4 * chunk.length);

@@ -47,8 +47,9 @@ export class HttpTransport implements Transport {
   async #requestWithin(budget: Budget, request: ApiRequest, caller: Identity | undefined): Promise<ApiResponse> {
     await budget.spend(budget.costs.requestMs, request.signal);
     const response = await this.#request(request, caller);
-    if (response.body instanceof WholeBody)
+    if (response.body instanceof WholeBody) {
       await budget.transfer({ objects: 0, sizeBytes: response.body.bytes.length }, request.signal);
+    }
     return response;
   }
 

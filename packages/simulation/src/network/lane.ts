@@ -38,14 +38,19 @@ export class Lane {
   /** @param receive runs in the receiving process, unless the lane is closed before */
   send(receive: () => void): void {
     // A receiver that has forgotten the connection must get a packet, to answer it with RST.
-    if (this.#isClosed && !this.#tcp.isDisturbed) return;
+    if (this.#isClosed && !this.#tcp.isDisturbed) {
+      return;
+    }
     const { faults, address, clock, random } = this.#route;
     if (faults !== undefined) {
       const direction = this.#from === 'client' ? 'out' : 'in';
       this.#delayLine ??= new DelayLine({ registry: faults, peer: address, direction, clock, random });
     }
-    if (this.#delayLine === undefined) this.#transmit(receive);
-    else this.#delayLine.pass(() => this.#transmit(receive));
+    if (this.#delayLine === undefined) {
+      this.#transmit(receive);
+    } else {
+      this.#delayLine.pass(() => this.#transmit(receive));
+    }
   }
 
   /** Runs `receive` in the receiving process after all that has arrived, and in the place of all that has not. */
@@ -74,14 +79,19 @@ export class Lane {
 
   readonly #arrive = (): void => {
     this.#arrived++;
-    if (this.receiver === undefined) this.#deliverOldest();
-    else this.receiver.life.happen(this.#deliverOldest);
+    if (this.receiver === undefined) {
+      this.#deliverOldest();
+    } else {
+      this.receiver.life.happen(this.#deliverOldest);
+    }
   };
 
   /** An arrival is not tied to one message, so an arrival that a pause has held up cannot change their order. */
   readonly #deliverOldest = (): void => {
     const receive = this.#inFlight.shift();
     this.#arrived--;
-    if (!this.#isClosed) receive?.();
+    if (!this.#isClosed) {
+      receive?.();
+    }
   };
 }

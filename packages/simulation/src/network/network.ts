@@ -38,10 +38,14 @@ export class Network {
   /** Listens until the process ends, or the result is called. Clients must know which type of server an address has. */
   listen(host: NetworkHost, address: string, server: unknown): () => void {
     const listener = { host, server };
-    if (!host.life.isDead) this.#listeners.set(address, listener);
+    if (!host.life.isDead) {
+      this.#listeners.set(address, listener);
+    }
     this.#machines.set(address, host.machine);
     return () => {
-      if (this.#listeners.get(address) === listener) this.#listeners.delete(address);
+      if (this.#listeners.get(address) === listener) {
+        this.#listeners.delete(address);
+      }
     };
   }
 
@@ -52,7 +56,9 @@ export class Network {
   /** Closes the listeners and connections of a process that has died. */
   ended(life: Life): void {
     for (const [address, { host }] of this.#listeners) {
-      if (host.life === life) this.#listeners.delete(address);
+      if (host.life === life) {
+        this.#listeners.delete(address);
+      }
     }
     this.#open.ended(life);
   }
@@ -68,8 +74,11 @@ export class Network {
 
   /** An unreachable machine, unplugged or without power, is silent: its peers learn nothing. */
   setReachable(machine: string, isReachable: boolean): void {
-    if (isReachable) this.#unreachable.delete(machine);
-    else this.#unreachable.add(machine);
+    if (isReachable) {
+      this.#unreachable.delete(machine);
+    } else {
+      this.#unreachable.add(machine);
+    }
     this.#open.checkPaths();
   }
 
@@ -80,7 +89,9 @@ export class Network {
 
   /** Whether the kernel at the address would answer the client. That of a paused or dead process does. */
   acknowledges(client: NetworkHost, address: string): boolean {
-    if (this.isBlocked(client.machine, this.#machineAt(address))) return false;
+    if (this.isBlocked(client.machine, this.#machineAt(address))) {
+      return false;
+    }
     return client.linkFaults?.isCut(address) !== true;
   }
 

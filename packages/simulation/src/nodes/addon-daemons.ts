@@ -33,13 +33,17 @@ export function metricsServerSpec(settings: ClusterSettings): DaemonSpec {
         client: new ApiClient(simulatedTransport(host, apiAddress(settings), identity, 'metrics-server')),
         async read(node) {
           const address = kubeletAddressOf(node, flags['kubelet-preferred-address-types']);
-          if (address === undefined) throw new Error('it has no address of the preferred types');
+          if (address === undefined) {
+            throw new Error('it has no address of the preferred types');
+          }
           const transport = new HttpTransport(network, host, formatHostPort(address.host, address.port), identity);
           const response = await withTimeout(host.clock, flags['kubelet-request-timeout'], (signal) =>
             transport.request({ method: 'GET', path: '/metrics/resource', signal }),
           );
           const text = String(await readBody(response));
-          if (response.status !== 200) throw new Error(`status ${response.status}: ${text}`);
+          if (response.status !== 200) {
+            throw new Error(`status ${response.status}: ${text}`);
+          }
           return text;
         },
         async listen(serving) {
@@ -65,7 +69,9 @@ export function metricsServerSpec(settings: ClusterSettings): DaemonSpec {
 /** The API server names its own client in headers. */
 function callerOf(peer: Identity | undefined, headers: NonNullable<ApiRequest['headers']>): Identity | undefined {
   const [name] = [headers['x-remote-user']].flat();
-  if (peer?.name !== 'front-proxy-client' || name === undefined) return peer;
+  if (peer?.name !== 'front-proxy-client' || name === undefined) {
+    return peer;
+  }
   return { name, groups: [headers['x-remote-group'] ?? []].flat() };
 }
 

@@ -11,6 +11,10 @@ export async function ensureAddons(client: ApiClient, settings: ClusterSettings,
   const { signal } = new AbortController();
   const objects = ['dns', 'network', 'local-path', 'metrics-server'].flatMap(objectsOf);
   await ensureObjects(client, objects, { signal, isNewCluster });
-  if (settings.nodes + settings.hollowNodes > 0) await ensureMetricsApi(client, { authority: '' }, signal);
-  if (settings.hollowNodes > 0) await ensureHollowRbac(client, objectsOf('hollow-nodes'), settings, signal);
+  if (settings.nodes + settings.hollowNodes > 0) {
+    await ensureMetricsApi(client, { authority: '' }, signal);
+  }
+  if (settings.hollowNodes > 0) {
+    await ensureHollowRbac(client, objectsOf('hollow-nodes'), settings, signal);
+  }
 }

@@ -88,10 +88,14 @@ export class ContainerRun {
   /** Why the runtime cannot start it. If only the simulation cannot, `notSimulated` is set instead. */
   checkStart(): string | undefined {
     try {
-      if (this.#words.length === 0) throw new NotSimulated(unknownImage(this.spec.image));
+      if (this.#words.length === 0) {
+        throw new NotSimulated(unknownImage(this.spec.image));
+      }
       return this.#container.startProblem(this.#words);
     } catch (error) {
-      if (!(error instanceof NotSimulated)) throw error;
+      if (!(error instanceof NotSimulated)) {
+        throw error;
+      }
       this.notSimulated = error.message;
       return undefined;
     }
@@ -126,7 +130,9 @@ export class ContainerRun {
 
   /** Kills all its processes. */
   end(code: number): void {
-    if (this.#partial !== '') this.write('\n');
+    if (this.#partial !== '') {
+      this.write('\n');
+    }
     this.life.end();
     this.#kill.abort();
     this.#options.world.network.ended(this.life);
@@ -140,21 +146,29 @@ export class ContainerRun {
    */
   async exec(words: readonly string[], streams: Streams): Promise<number | string> {
     const problem = this.#container.startProblem(words);
-    if (problem !== undefined) return `OCI runtime exec failed: exec failed: ${problem}`;
+    if (problem !== undefined) {
+      return `OCI runtime exec failed: exec failed: ${problem}`;
+    }
     const own = new AbortController();
     const kill = (): void => own.abort();
     const sources = [streams.signal, this.#kill.signal];
-    for (const signal of sources) signal.addEventListener('abort', kill);
+    for (const signal of sources) {
+      signal.addEventListener('abort', kill);
+    }
     try {
       // In a paused container the command waits.
       const running = new Promise<void>((resolve) => this.life.happen(resolve));
       const work = running.then(() => this.#container.run(words, { ...streams, signal: own.signal }, false));
       return await unlessKilled(work, own.signal);
     } catch (error) {
-      if (own.signal.aborted) return KILLED_CODE;
+      if (own.signal.aborted) {
+        return KILLED_CODE;
+      }
       throw error;
     } finally {
-      for (const signal of sources) signal.removeEventListener('abort', kill);
+      for (const signal of sources) {
+        signal.removeEventListener('abort', kill);
+      }
     }
   }
 
@@ -182,17 +196,26 @@ export class ContainerRun {
     for (const line of texts) {
       lines.push({ atMs: this.#options.world.clock.now(), text: line });
       this.#logCharacters += line.length;
-      if (lines.length < LOG_LINES_MAX && this.#logCharacters < LOG_CHARACTERS_MAX) continue;
+      if (lines.length < LOG_LINES_MAX && this.#logCharacters < LOG_CHARACTERS_MAX) {
+        continue;
+      }
       const dropped = lines.splice(0, Math.ceil(lines.length / 2));
       this.log.dropped += dropped.length;
-      for (const each of dropped) this.#logCharacters -= each.text.length;
+      for (const each of dropped) {
+        this.#logCharacters -= each.text.length;
+      }
     }
   }
 
   #failed(error: unknown, isFatal: boolean): void {
-    if (this.#kill.signal.aborted) return;
-    if (!(error instanceof NotSimulated)) this.#options.world.timeline.fail(error);
-    else this.#options.onNotSimulated(error.message, isFatal);
+    if (this.#kill.signal.aborted) {
+      return;
+    }
+    if (!(error instanceof NotSimulated)) {
+      this.#options.world.timeline.fail(error);
+    } else {
+      this.#options.onNotSimulated(error.message, isFatal);
+    }
   }
 
   #files(user: number, directory: string): ContainerFiles {
@@ -221,15 +244,20 @@ export class ContainerRun {
       ip: sandbox.ip,
       listen(port, answer) {
         const address = formatHostPort(sandbox.ip, port);
-        if (!Number.isInteger(port) || port < 0 || port > 65_535)
+        if (!Number.isInteger(port) || port < 0 || port > 65_535) {
           throw new Error('options.port should be >= 0 and < 65536');
-        if (world.network.listens(address)) throw new Error(`listen EADDRINUSE: address already in use :::${port}`);
+        }
+        if (world.network.listens(address)) {
+          throw new Error(`listen EADDRINUSE: address already in use :::${port}`);
+        }
         return world.network.listen(host, address, httpService(sandbox, answer));
       },
       use: (usage) => {
         this.usage = usage;
         const limitBytes = spec.cgroup.memoryBytes || NODE_MEMORY_BYTES;
-        if ((usage?.memoryBytes ?? 0) >= limitBytes) exit(KILLED_CODE, OOM_KILLED);
+        if ((usage?.memoryBytes ?? 0) >= limitBytes) {
+          exit(KILLED_CODE, OOM_KILLED);
+        }
       },
     };
   }
@@ -239,7 +267,9 @@ export class ContainerRun {
 function httpService(sandbox: Sandbox, answer: Parameters<ContainerHost['listen']>[1]): HttpService {
   return async ({ method, path, headers: given = {}, body: sent = '' }) => {
     const headers = Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
-    if (path !== '/healthz' && !headers['user-agent']?.startsWith('kube-probe/')) sandbox.requests++;
+    if (path !== '/healthz' && !headers['user-agent']?.startsWith('kube-probe/')) {
+      sandbox.requests++;
+    }
     const response = await answer({
       method,
       headers,

@@ -60,7 +60,9 @@ describe.each(['upstream', 'mitigated'])('a node with --failures %s', (failures)
     const { items } = await cluster.run(cluster.client.list(resources.pods, { namespace }));
     expect(JSON.stringify(items).includes('pull QPS exceeded')).toBe(either(true, false));
     await cluster.advance(15_000);
-    for (const name of names) expect((await podOf(name)).status.phase).toBe('Running');
+    for (const name of names) {
+      expect((await podOf(name)).status.phase).toBe('Running');
+    }
   });
 
   it(`restores a Ready condition ${either('at its next sync', 'at once')}`, async () => {
@@ -70,7 +72,9 @@ describe.each(['upstream', 'mitigated'])('a node with --failures %s', (failures)
     const overwrite = () => cluster.run(cluster.client.patch(resources.pods, 'quick', patch, options));
     // The first restoration shows when the sync is.
     await overwrite();
-    while (!(await isReady())) await cluster.advance(500);
+    while (!(await isReady())) {
+      await cluster.advance(500);
+    }
     await overwrite();
     await cluster.advance(8_000);
     expect(await isReady()).toBe(either(false, true));

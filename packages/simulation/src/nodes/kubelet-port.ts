@@ -7,7 +7,9 @@ import type { SimulatedHost } from '../process/process.ts';
 /** The counterpart of `KubeletServer`, without exec, attach and port-forward. */
 export function serveKubeletPort(host: SimulatedHost, serving: Serving, ips: readonly string[], port: number): void {
   host.health = serving.health;
-  for (const ip of ips) host.world.network.listen(host, `${ip}:${port}`, serviceAt(ip, serving));
+  for (const ip of ips) {
+    host.world.network.listen(host, `${ip}:${port}`, serviceAt(ip, serving));
+  }
 }
 
 function serviceAt(ip: string, serving: Serving): HttpService {

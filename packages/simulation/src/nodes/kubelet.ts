@@ -39,9 +39,13 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
     ],
     async run(args, host) {
       const flags = parseFlags(kubeletFlags, args);
-      for (const warning of checkFlags(flags)) host.logger.warn({}, warning);
+      for (const warning of checkFlags(flags)) {
+        host.logger.warn({}, warning);
+      }
       const config = configOf(flags, host);
-      if (config.manifestPath !== undefined) throw new Error('A simulated kubelet has no files, and so no static pods');
+      if (config.manifestPath !== undefined) {
+        throw new Error('A simulated kubelet has no files, and so no static pods');
+      }
       const transport = simulatedTransport(host, apiAddress(settings), identity, 'kubelet');
       const closeIdleConnections = () => transport.closeIdleConnections?.();
       const clients = {
@@ -57,7 +61,9 @@ export function kubeletSpec(settings: ClusterSettings, node: SimulatedNode, rout
 }
 
 export function hollowNodesSpecs(settings: ClusterSettings): readonly DaemonSpec[] {
-  if (settings.hollowNodes === 0) return [];
+  if (settings.hollowNodes === 0) {
+    return [];
+  }
   const spec: DaemonSpec = {
     name: 'hollow-nodes',
     kind: 'hollow-nodes',

@@ -111,7 +111,9 @@ export function machineAdapters(
         httpGet: (request, signal) =>
           (node.runtime.notSimulatedAt(request.host) === undefined ? sockets : hollowServices).httpGet(request, signal),
         volumes: simulatedVolumes({ ...base, disk, payloads: sources, reportStatus: parts.reportStatus }, (podUid) => {
-          for (const file of ['etcHosts', 'resolvConf']) files.delete(`${podUid}/${file}`);
+          for (const file of ['etcHosts', 'resolvConf']) {
+            files.delete(`${podUid}/${file}`);
+          }
         }),
         files: {
           hostResolver: async () => ({ nameservers: [], searches: [], options: [] }),
@@ -142,8 +144,12 @@ const RELIST_MS = 30_000;
 function withSimulatedPulls(events: PodEvents): PodEvents {
   const reworded = (message: string): string => {
     const [, image] = /^Successfully pulled image "(.*?)"/.exec(message) ?? [];
-    if (image === undefined) return message;
-    if (imageOf(image).distribution !== 'unknown') return message.replace(/Image size: .*/, 'The pull was simulated.');
+    if (image === undefined) {
+      return message;
+    }
+    if (imageOf(image).distribution !== 'unknown') {
+      return message.replace(/Image size: .*/, 'The pull was simulated.');
+    }
     return `The simulation has no registry, and assumes that the image "${image}" exists`;
   };
   return {
@@ -160,20 +166,29 @@ function seenBy<T extends object>({ life, linkFaults, world }: SimulatedHost, ru
   let link: DelayQueue | undefined;
   const delivered = (fn: (value: unknown) => void) => (value: unknown) => {
     const deliver = () => life.happen(() => fn(value));
-    if (!linkFaults.isEmpty) link ??= new DelayQueue(linkFaults, ENGINE_ADDRESS, 'out', world.clock, world.random);
-    if (link === undefined) deliver();
-    else link.pass(0, deliver);
+    if (!linkFaults.isEmpty) {
+      link ??= new DelayQueue(linkFaults, ENGINE_ADDRESS, 'out', world.clock, world.random);
+    }
+    if (link === undefined) {
+      deliver();
+    } else {
+      link.pass(0, deliver);
+    }
   };
   return new Proxy(runtime, {
     get(target, key) {
       const member = Reflect.get(target, key);
-      if (typeof member !== 'function') return member;
+      if (typeof member !== 'function') {
+        return member;
+      }
       return (...args: readonly unknown[]) => {
         const result = member.apply(
           target,
           args.map((arg) => (typeof arg === 'function' ? delivered(arg as () => void) : arg)),
         );
-        if (!(result instanceof Promise)) return result;
+        if (!(result instanceof Promise)) {
+          return result;
+        }
         return new Promise((resolve, reject) => {
           void result.then(delivered(resolve), delivered(reject));
         });
@@ -196,7 +211,9 @@ function socketsOf(origin: Origin, routes: Routes): ProbeSockets {
         const address = formatHostPort(request.host, request.port);
         throw failure(signal.aborted ? HEADERS_TIMEOUT : `dial tcp ${address}: ${connectionMessage(error)}`);
       });
-      if (request.scheme === 'https') throw failure(HTTP_RESPONSE_TO_HTTPS);
+      if (request.scheme === 'https') {
+        throw failure(HTTP_RESPONSE_TO_HTTPS);
+      }
       return response;
     },
     async loadHealthCheck() {

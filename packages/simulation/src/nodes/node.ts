@@ -54,7 +54,9 @@ export class SimulatedNode {
   }
 
   powerOn(): void {
-    if (!this.#life.isDead) return;
+    if (!this.#life.isDead) {
+      return;
+    }
     this.#life = this.#newLife();
     this.#boots++;
     this.bootId = bootIdOf(this.name, this.#boots);

@@ -83,10 +83,12 @@ it('reaches a pod by name, cluster IP, node port and host port, and shows its lo
   });
   const { clusterIp, nodePort } = await expose('web');
   const hello = `200 Hello from web (${ip}) on node-2, version 2\n`;
-  for (const host of ['web', 'web.default', 'web.default.svc.cluster.local.', clusterIp])
+  for (const host of ['web', 'web.default', 'web.default.svc.cluster.local.', clusterIp]) {
     expect(await get(`http://${host}`, 'caller'), host).toBe(hello);
-  for (const address of [`10.1.0.1:${nodePort}`, '10.1.0.2:81'])
+  }
+  for (const address of [`10.1.0.1:${nodePort}`, '10.1.0.2:81']) {
     expect(await get(`http://${address}`), address).toBe(hello);
+  }
   expect(await get('http://web:81', 'caller')).toBe('ECONNREFUSED');
   expect(await get('http://nobody.default.svc.cluster.local.', 'caller')).toBe('ENOTFOUND');
   expect(await logOf('web')).toBe('{"msg":"listening","port":8080,"version":"2"}\n');
@@ -95,7 +97,9 @@ it('reaches a pod by name, cluster IP, node port and host port, and shows its lo
 it('keeps the rules of a dead proxy, and loses names with DNS', async () => {
   await run('old', 'node-2');
   const { clusterIp } = await expose('old');
-  for (const daemon of ['dns', 'proxy-node-1']) cluster.process(daemon).kill();
+  for (const daemon of ['dns', 'proxy-node-1']) {
+    cluster.process(daemon).kill();
+  }
   expect(await get('http://old', 'caller')).toBe('EAI_AGAIN');
   expect(await get(`http://${clusterIp}`, 'caller')).toMatch('Hello from old');
   await remove('old');
@@ -111,7 +115,9 @@ it('stops wherry/echo five seconds after SIGTERM, and kills what ignores the sig
   // A worker that has just synced its pod would first wait for the PLEG's next list.
   await cluster.advance(2_000);
   const deletedMs = cluster.world.clock.now();
-  for (const name of ['leaver', 'sleeper']) await remove(name);
+  for (const name of ['leaver', 'sleeper']) {
+    await remove(name);
+  }
   await cluster.advance(1_000);
   expect(await get(`http://${ip}:8080/healthz`)).toBe('503 leaving\n');
   expect(await logOf('leaver', '?follow=true&tailLines=1')).toBe('{"msg":"leaving","signal":"SIGTERM"}\n');
@@ -198,7 +204,9 @@ it('keeps containers while their kubelet is dead or paused, and loses them with 
   cluster.world.network.setReachable('node-2', false);
   expect(await get(`http://${ip}:8080`, 'caller')).toBe('ABORT_ERR');
   expect(kubelet.log.count).toBe(lines);
-  for (const daemon of ['kubelet-node-2', 'proxy-node-2']) cluster.process(daemon).kill();
+  for (const daemon of ['kubelet-node-2', 'proxy-node-2']) {
+    cluster.process(daemon).kill();
+  }
   cluster.world.network.setReachable('node-2', true);
   cluster.nodes.powerOn('node-2');
   await cluster.run(cluster.up());

@@ -71,7 +71,9 @@ export class SimulatedNodes {
   async unreadiness(client: ApiClient, isAwaited = (_node: string) => true): Promise<string | undefined> {
     for (const name of [...this.#nodes.keys()].filter(isAwaited)) {
       const { status } = await client.get(resources.nodes, name);
-      if (!isConditionTrue(status?.conditions, 'Ready')) return `${name} is not Ready`;
+      if (!isConditionTrue(status?.conditions, 'Ready')) {
+        return `${name} is not Ready`;
+      }
     }
     return undefined;
   }
@@ -113,37 +115,50 @@ export class SimulatedNodes {
   pausePod(uid: string, isPaused: boolean): void {
     const lives = [...this.#nodes.values()].flatMap(({ runtime }) => runtime.livesOf(uid));
     for (const life of lives) {
-      if (isPaused) life.pause();
-      else life.resume();
+      if (isPaused) {
+        life.pause();
+      } else {
+        life.resume();
+      }
     }
   }
 
   /** New connections to and from an unplugged pod time out. */
   unplugPod(uid: string, isUnplugged: boolean): void {
     const found = this.#find(({ spec }) => spec.pod.uid === uid);
-    if (found !== undefined) found.sandbox.isUnplugged = isUnplugged;
+    if (found !== undefined) {
+      found.sandbox.isUnplugged = isUnplugged;
+    }
   }
 
   #originOf(pod: PodRequest['from']): Origin {
     const life = this.#world.clock;
-    if (pod === undefined) return { host: { life, machine: 'outside' }, ip: OUTSIDE_IP };
+    if (pod === undefined) {
+      return { host: { life, machine: 'outside' }, ip: OUTSIDE_IP };
+    }
     if (typeof pod === 'object') {
       const node = this.machines.find(({ name }) => this.#world.network.isReachable(name));
-      if (node === undefined) throw new Error('Cannot send a request from inside: no node with a machine is connected');
+      if (node === undefined) {
+        throw new Error('Cannot send a request from inside: no node with a machine is connected');
+      }
       const search = `search ${pod.namespace}.svc.cluster.local svc.cluster.local cluster.local`;
       const resolvConf = `nameserver ${CLUSTER_DNS}\n${search}\noptions ndots:5\n`;
       const resolver = { etcHosts: '127.0.0.1\tlocalhost\n', resolvConf };
       return { node, host: { life, machine: node.name }, ip: node.ip, resolver };
     }
     const found = this.#find(isNamed(pod));
-    if (found === undefined) throw new Error(`Cannot send a request from pod ${pod}: it runs on no simulated node`);
+    if (found === undefined) {
+      throw new Error(`Cannot send a request from pod ${pod}: it runs on no simulated node`);
+    }
     return { ...found, host: { life, machine: found.node.name }, ip: found.sandbox.ip };
   }
 
   #find(isWanted: (sandbox: Sandbox) => boolean) {
     for (const node of this.#nodes.values()) {
       const sandbox = node.runtime.sandbox(isWanted);
-      if (sandbox !== undefined) return { node, sandbox };
+      if (sandbox !== undefined) {
+        return { node, sandbox };
+      }
     }
     return undefined;
   }
@@ -186,7 +201,9 @@ export class SimulatedNodes {
           endedMs: undefined as number | undefined,
         };
         this.runs.push(run);
-        if (this.runs.length >= RUNS_MAX) this.runs.splice(0, RUNS_MAX / 2);
+        if (this.runs.length >= RUNS_MAX) {
+          this.runs.splice(0, RUNS_MAX / 2);
+        }
         world.trace.line(`${node.name}  runs ${identity}`);
         world.idle?.wake();
         return () => {

@@ -37,7 +37,9 @@ export async function lookUp(
 ): Promise<{ readonly name: string; readonly addresses: readonly string[] }> {
   const lines = files.etcHosts.split('\n').map((line) => line.replace(/#.*/, '').split(/\s+/));
   const [known] = lines.find((words) => words.includes(name, 1)) ?? [];
-  if (known !== undefined) return { name, addresses: [known] };
+  if (known !== undefined) {
+    return { name, addresses: [known] };
+  }
   const { nameservers, searches, options } = parseResolvConf(files.resolvConf);
   const option = (key: string, fallback: number): number =>
     Number(options.findLast((text) => text.startsWith(`${key}:`))?.split(':')[1] ?? fallback);
@@ -48,12 +50,20 @@ export async function lookUp(
     for (let attempt = 0; attempt < attempts; attempt++) {
       for (const server of nameservers) {
         const route = routeTo(server);
-        if (route === undefined) await client.life.sleep(timeoutMs);
-        if (typeof route !== 'object') continue;
+        if (route === undefined) {
+          await client.life.sleep(timeoutMs);
+        }
+        if (typeof route !== 'object') {
+          continue;
+        }
         const response = await exchange(network, route.from, route.address, query, timeoutMs);
-        if (response === undefined) continue;
+        if (response === undefined) {
+          continue;
+        }
         const { flags, answers = [] } = decode(response);
-        if (flags !== undefined && [NOERROR, NXDOMAIN].includes(flags & RCODE_MASK)) return answers;
+        if (flags !== undefined && [NOERROR, NXDOMAIN].includes(flags & RCODE_MASK)) {
+          return answers;
+        }
       }
     }
     return undefined;
@@ -63,9 +73,13 @@ export async function lookUp(
   let code = 'ENOTFOUND';
   for (const candidate of isQualified ? [name, ...searched] : [...searched, name]) {
     const answers = await ask(candidate);
-    if (answers === undefined) code = 'EAI_AGAIN';
+    if (answers === undefined) {
+      code = 'EAI_AGAIN';
+    }
     const addresses = (answers ?? []).flatMap((answer) => (answer.type === 'A' ? answer.data : []));
-    if (addresses.length > 0) return { name: candidate, addresses };
+    if (addresses.length > 0) {
+      return { name: candidate, addresses };
+    }
   }
   throw Object.assign(new Error(`getaddrinfo ${code} ${name}`), { code });
 }

@@ -85,8 +85,12 @@ export class Routes {
     }
     const ip = found.startsWith('127.') ? origin.ip : found;
     const route = this.#find(origin, { protocol: 'tcp', ip, port, sourceIp: origin.ip });
-    if (route === undefined) return aborted();
-    if ('code' in route) throw Object.assign(new Error(`connect ${route.code} ${formatHostPort(found, port)}`), route);
+    if (route === undefined) {
+      return aborted();
+    }
+    if ('code' in route) {
+      throw Object.assign(new Error(`connect ${route.code} ${formatHostPort(found, port)}`), route);
+    }
     return route;
   }
 
@@ -95,18 +99,30 @@ export class Routes {
     const nodes = [...this.#nodes.values()];
     const entry = nodes.find(({ ip }) => ip === packet.ip) ?? origin.node;
     const from = { life: origin.host.life, machine: entry?.name ?? origin.host.machine };
-    if (origin.sandbox?.isUnplugged || this.#network.isBlocked(origin.host.machine, from.machine)) return undefined;
+    if (origin.sandbox?.isUnplugged || this.#network.isBlocked(origin.host.machine, from.machine)) {
+      return undefined;
+    }
     const target = entry === undefined ? packet : (hostPortOf(entry, packet) ?? entry.rules.translate(packet));
-    if (typeof target === 'string') return target === 'drop' ? undefined : { code: 'ECONNREFUSED' };
+    if (typeof target === 'string') {
+      return target === 'drop' ? undefined : { code: 'ECONNREFUSED' };
+    }
     const owner = nodes.find(({ ip, podCidr }) => ip === target.ip || (podCidr && isInCidr(target.ip, podCidr)));
-    if (owner !== undefined && this.#network.isBlocked(from.machine, owner.name)) return undefined;
+    if (owner !== undefined && this.#network.isBlocked(from.machine, owner.name)) {
+      return undefined;
+    }
     if (owner !== undefined && owner.ip !== target.ip) {
       const sandbox = owner.runtime.sandbox(({ ip }) => ip === target.ip);
-      if (sandbox === undefined) return { code: 'EHOSTUNREACH' };
-      if (sandbox.isUnplugged) return undefined;
+      if (sandbox === undefined) {
+        return { code: 'EHOSTUNREACH' };
+      }
+      if (sandbox.isUnplugged) {
+        return undefined;
+      }
     }
     const address = formatHostPort(target.ip, target.port);
-    if (owner === undefined || this.#network.listens(address)) return { from, address };
+    if (owner === undefined || this.#network.listens(address)) {
+      return { from, address };
+    }
     const what = owner.runtime.notSimulatedAt(target.ip);
     return { code: 'ECONNREFUSED', ...(what && { note: `${what} is not simulated, so its pod listens on no port` }) };
   }

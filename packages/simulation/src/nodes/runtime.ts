@@ -129,7 +129,9 @@ export class NodeRuntime extends HollowRuntime {
   }
 
   killAll(): void {
-    for (const id of this.#sandboxes.keys()) void this.#stopSandboxNow(id);
+    for (const id of this.#sandboxes.keys()) {
+      void this.#stopSandboxNow(id);
+    }
   }
 
   /** It keeps its containers, so nothing is rebuilt from statuses. */
@@ -173,17 +175,22 @@ export class NodeRuntime extends HollowRuntime {
 
   #stopSandboxNow(id: string): Promise<void> {
     const sandbox = this.#sandboxes.get(id);
-    if (sandbox !== undefined) sandbox.isReady = false;
+    if (sandbox !== undefined) {
+      sandbox.isReady = false;
+    }
     return super.stopSandbox(id);
   }
 
   override async createContainer(spec: ContainerSpec): Promise<string> {
     await this.#take('createContainer');
     const sandbox = this.#sandboxes.get(spec.sandboxId);
-    if (sandbox === undefined) throw new RuntimeError('refused', `No such container: ${spec.sandboxId}`);
+    if (sandbox === undefined) {
+      throw new RuntimeError('refused', `No such container: ${spec.sandboxId}`);
+    }
     const { memoryBytes } = spec.cgroup;
-    if (memoryBytes > 0 && memoryBytes < MEMORY_LIMIT_BYTES_MIN)
+    if (memoryBytes > 0 && memoryBytes < MEMORY_LIMIT_BYTES_MIN) {
       throw new RuntimeError('refused', 'Minimum memory limit allowed is 6MB');
+    }
     const id = await super.createContainer(spec);
     const { world, node, network } = this.#options;
     const { terminationMessagePath = '/dev/termination-log' } = containerNamed(this.specOf(spec.pod), spec.name) ?? {};
@@ -216,7 +223,9 @@ export class NodeRuntime extends HollowRuntime {
     // The annotations of a hollow node say how the container behaves, in place of its image.
     const isAnnotated =
       sampleOf(spec.image) === undefined && hasHollowBehaviour(this.specOf(spec.pod) ?? {}, spec.name);
-    if (isAnnotated) run.notSimulated = unknownImage(spec.image);
+    if (isAnnotated) {
+      run.notSimulated = unknownImage(spec.image);
+    }
     const problem = isAnnotated ? undefined : run.checkStart();
     if (problem !== undefined) {
       const message = `failed to create shim task: OCI runtime create failed: runc create failed: ${problem}`;
@@ -229,12 +238,18 @@ export class NodeRuntime extends HollowRuntime {
     const startBytes = sampleOf(spec.image) === undefined ? 0 : SAMPLE_MEMORY_BYTES_MIN;
     const neededBytes = Math.max(startBytes, this.usage(id)?.memory.usageBytes ?? 0);
     const isOverLimit = memoryBytes > 0 && neededBytes > memoryBytes;
-    if (isOverLimit) life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED_CODE, OOM_KILLED));
-    else if (run.notSimulated === undefined) life.setTimer(PROGRAM_START_MS, () => run.start());
-    else run.pretend();
-    if (isAnnotated)
+    if (isOverLimit) {
+      life.setTimer(PROGRAM_START_MS, () => this.exit(id, KILLED_CODE, OOM_KILLED));
+    } else if (run.notSimulated === undefined) {
+      life.setTimer(PROGRAM_START_MS, () => run.start());
+    } else {
+      run.pretend();
+    }
+    if (isAnnotated) {
       run.write(`simulation: ${run.notSimulated} is not run: the pod's annotations say what the container does\n`);
-    else if (run.notSimulated !== undefined) this.#report(container, standIn(run.notSimulated));
+    } else if (run.notSimulated !== undefined) {
+      this.#report(container, standIn(run.notSimulated));
+    }
   }
 
   /** An operation that makes something has its effect after this time. One that ends something has it before. */
@@ -245,14 +260,18 @@ export class NodeRuntime extends HollowRuntime {
 
   #container(id: string): Container {
     const container = this.#containers.get(id);
-    if (container === undefined) throw new RuntimeError('not-found', `No such container: ${id}`);
+    if (container === undefined) {
+      throw new RuntimeError('not-found', `No such container: ${id}`);
+    }
     return container;
   }
 
   #cannotGoOn(id: string, what: string, isFatal: boolean): void {
     const container = this.#container(id);
     this.#report(container, isFatal ? standIn(what) : `${what} is not simulated, so a job in the background has ended`);
-    if (!isFatal) return;
+    if (!isFatal) {
+      return;
+    }
     container.run.notSimulated = what;
     const { pod, container: state } = this.find(id);
     this.scheduleExit(pod.identity, state);
@@ -260,14 +279,18 @@ export class NodeRuntime extends HollowRuntime {
 
   /** Says it once for each run, in the log and in an event. */
   #report({ run, reported }: Container, message: string): void {
-    if (reported.has(message) || reported.size >= REPORTS_MAX) return;
+    if (reported.has(message) || reported.size >= REPORTS_MAX) {
+      return;
+    }
     reported.add(message);
     run.write(`simulation: ${message}\n`);
     this.onNotSimulated?.(run.spec, sentence(message));
   }
 
   protected override scheduleExit(pod: PodIdentity, container: RuntimeContainer): void {
-    if (!this.hasProgram(container.id)) super.scheduleExit(pod, container);
+    if (!this.hasProgram(container.id)) {
+      super.scheduleExit(pod, container);
+    }
   }
 
   override async stopContainer(id: string, graceMs: number): Promise<void> {
@@ -277,10 +300,14 @@ export class NodeRuntime extends HollowRuntime {
 
   async #endProgram(id: string, graceMs: number): Promise<void> {
     const { run, onExit } = this.#containers.get(id) ?? {};
-    if (run === undefined || onExit === undefined || !this.hasProgram(id)) return super.stopContainer(id, graceMs);
+    if (run === undefined || onExit === undefined || !this.hasProgram(id)) {
+      return super.stopContainer(id, graceMs);
+    }
     const kill = this.#options.clock.setTimer(graceMs, () => this.exit(id, KILLED_CODE));
     const exited = new Promise<void>((resolve) => onExit.push(() => kill.cancel(), resolve));
-    if (graceMs > 0) run.stop();
+    if (graceMs > 0) {
+      run.stop();
+    }
     await exited;
   }
 
@@ -290,13 +317,17 @@ export class NodeRuntime extends HollowRuntime {
     if (container !== undefined && onExit !== undefined) {
       container.onExit = undefined;
       container.run.end(end[0]);
-      for (const notify of onExit) notify();
+      for (const notify of onExit) {
+        notify();
+      }
     }
     super.exit(id, ...end);
   }
 
   override async remove(id: string): Promise<void> {
-    if (this.#containers.get(id)?.onExit !== undefined) this.exit(id, KILLED_CODE);
+    if (this.#containers.get(id)?.onExit !== undefined) {
+      this.exit(id, KILLED_CODE);
+    }
     this.#containers.delete(id);
     this.#sandboxes.delete(id);
     await super.remove(id);
@@ -305,9 +336,13 @@ export class NodeRuntime extends HollowRuntime {
 
   /** A probe or a hook. One that is not simulated succeeds. */
   override async exec(id: string, command: readonly string[] = [], timeoutMs = Infinity): Promise<ExecResult> {
-    if (!this.hasProgram(id)) return super.exec(id);
+    if (!this.hasProgram(id)) {
+      return super.exec(id);
+    }
     const container = this.#container(id);
-    if (container.onExit === undefined) throw new RuntimeError('refused', `container ${id} is not running`);
+    if (container.onExit === undefined) {
+      throw new RuntimeError('refused', `container ${id} is not running`);
+    }
     const timeout = new AbortController();
     const timer = Number.isFinite(timeoutMs)
       ? this.#options.clock.setTimer(timeoutMs, () => timeout.abort())
@@ -323,11 +358,17 @@ export class NodeRuntime extends HollowRuntime {
         stderr: write,
         signal: timeout.signal,
       });
-      if (timeout.signal.aborted) throw new RuntimeError('timeout', `the command did not end within ${timeoutMs} ms`);
-      if (typeof result === 'string') throw new RuntimeError('start', result);
+      if (timeout.signal.aborted) {
+        throw new RuntimeError('timeout', `the command did not end within ${timeoutMs} ms`);
+      }
+      if (typeof result === 'string') {
+        throw new RuntimeError('start', result);
+      }
       return { exitCode: result, output };
     } catch (error) {
-      if (!(error instanceof NotSimulated)) throw error;
+      if (!(error instanceof NotSimulated)) {
+        throw error;
+      }
       this.#report(
         container,
         `${error.message} is not simulated, so the probe or hook that needs it counts as a success`,
@@ -344,7 +385,9 @@ export class NodeRuntime extends HollowRuntime {
 
   protected override usageOf(pod: PodIdentity, container: RuntimeContainer): HollowUsage {
     const { usage, spec } = this.#containers.get(container.id)?.run ?? {};
-    if (usage === undefined) return super.usageOf(pod, container);
+    if (usage === undefined) {
+      return super.usageOf(pod, container);
+    }
     // The quota is for a period of 100 ms.
     const quotaMicros = (container.cgroup ?? spec?.cgroup)?.cpuQuotaMicros ?? 0;
     return { ...usage, cpuMillis: Math.min(usage.cpuMillis, quotaMicros > 0 ? quotaMicros / 100 : NODE_CPU_MILLIS) };

@@ -35,29 +35,42 @@ export class ServiceRules implements Dataplane {
       const { rule } = chooser;
       const isAddressed = rule.port === port && (rule.clusterIp === ip || externalAddresses(rule).includes(ip));
       const isNodePort = ip === this.#nodeIp && rule.nodePort === port;
-      if (rule.protocol !== protocol || !(isAddressed || isNodePort)) continue;
+      if (rule.protocol !== protocol || !(isAddressed || isNodePort)) {
+        continue;
+      }
       const traffic = rule.clusterIp === ip ? 'internal' : 'external';
       const [endpoint] = chooser.candidates(traffic, sourceIp);
-      if (endpoint === undefined) return rule[traffic].kind === 'drop' ? 'drop' : 'reject';
+      if (endpoint === undefined) {
+        return rule[traffic].kind === 'drop' ? 'drop' : 'reject';
+      }
       chooser.chosen(sourceIp, endpoint);
       return endpoint;
     }
-    if ([...this.#choosers.values()].some(({ rule }) => rule.clusterIp === ip)) return 'reject';
+    if ([...this.#choosers.values()].some(({ rule }) => rule.clusterIp === ip)) {
+      return 'reject';
+    }
     return isInCidr(ip, SERVICE_CIDR) ? 'drop' : packet;
   }
 
   async resync(rules: readonly ServiceRule[]): Promise<void> {
     const wanted = new Set(rules.map(({ key }) => key));
     for (const key of this.#choosers.keys()) {
-      if (!wanted.has(key)) this.#choosers.delete(key);
+      if (!wanted.has(key)) {
+        this.#choosers.delete(key);
+      }
     }
-    for (const rule of rules) this.#set(rule);
+    for (const rule of rules) {
+      this.#set(rule);
+    }
   }
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
     for (const change of changes) {
-      if (change.kind === 'remove') this.#choosers.delete(change.previous.key);
-      else this.#set(change.rule);
+      if (change.kind === 'remove') {
+        this.#choosers.delete(change.previous.key);
+      } else {
+        this.#set(change.rule);
+      }
     }
   }
 

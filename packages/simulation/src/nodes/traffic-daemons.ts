@@ -56,7 +56,9 @@ export function dnsSpec(settings: ClusterSettings, number: number): DaemonSpec {
       const ask: Exchange = async ({ upstream, request, timeoutMs }) => {
         const address = formatHostPort(upstream.address, upstream.port);
         const response = await exchange(network, host, address, request, timeoutMs);
-        if (response === undefined) throw new Error(`Cannot ask ${address}: no answer`);
+        if (response === undefined) {
+          throw new Error(`Cannot ask ${address}: no answer`);
+        }
         return response;
       };
       return runDns(parseFlags(dnsFlags, args), host, {

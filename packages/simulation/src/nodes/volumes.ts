@@ -34,7 +34,9 @@ export class NodeDisk {
   /** @param lasting the key of a volume that outlives the pod */
   add(podUid: string, name: string, lasting?: string): Volume {
     const volume = this.#lasting.get(lasting ?? '') ?? new Volume();
-    if (lasting !== undefined) this.#lasting.set(lasting, volume);
+    if (lasting !== undefined) {
+      this.#lasting.set(lasting, volume);
+    }
     getOrInsert(this.#ofPods, podUid, () => new Map()).set(name, volume);
     return volume;
   }
@@ -43,7 +45,9 @@ export class NodeDisk {
   loseMemory(): void {
     for (const volumes of this.#ofPods.values()) {
       for (const [name, volume] of volumes) {
-        if (this.inMemory.has(volume)) volumes.delete(name);
+        if (this.inMemory.has(volume)) {
+          volumes.delete(name);
+        }
       }
     }
   }
@@ -58,7 +62,9 @@ export class NodeDisk {
       const [name = '', ...rest] = hostPath.split('/');
       const subPath = resolvePath('/', rest.join('/'));
       const volume = this.find(pod.uid, name) ?? new Volume();
-      if (volume.get(subPath) === undefined) volume.set(subPath, directory(0o777));
+      if (volume.get(subPath) === undefined) {
+        volume.set(subPath, directory(0o777));
+      }
       // A bind mount keeps the files that were there, while the kubelet puts new ones in their place.
       const isKept = readOnly && subPath !== '/';
       return { path: containerPath, volume: isKept ? volume.copy() : volume, subPath, isReadOnly: readOnly };
@@ -89,7 +95,9 @@ export const fileValues =
   async ({ pod }: ContainerInputs) =>
   ({ volumeName, path, key }: { volumeName: string; path: string; key: string }): string | undefined => {
     const entry = disk.find(pod.metadata.uid, volumeName)?.get(resolvePath('/', path));
-    if (entry === undefined) throw new ContainerConfigError(`couldn't parse env file: ${path} does not exist`);
+    if (entry === undefined) {
+      throw new ContainerConfigError(`couldn't parse env file: ${path} does not exist`);
+    }
     return envFileValue(entry.text, key);
   };
 
@@ -150,28 +158,37 @@ async function setUpVolume(
   const { uid, namespace, name: podName } = pod.metadata;
   const known = disk.find(uid, spec.name);
   if (isTokenVolume(spec) || !hasPayload(spec)) {
-    if (known !== undefined) return;
+    if (known !== undefined) {
+      return;
+    }
     const claimName = spec.ephemeral === undefined ? spec.persistentVolumeClaim?.claimName : `${podName}-${spec.name}`;
     const claim =
       claimName === undefined
         ? undefined
         : await client.get(resources.persistentvolumeclaims, claimName, { namespace });
     const volume = disk.add(uid, spec.name, claim?.metadata?.uid ?? spec.hostPath?.path);
-    if (spec.emptyDir?.medium === 'Memory') disk.inMemory.add(volume);
-    if (isTokenVolume(spec)) addTokenFiles(volume, namespace);
-    else if ((claim ?? spec.hostPath ?? spec.emptyDir) === undefined)
+    if (spec.emptyDir?.medium === 'Memory') {
+      disk.inMemory.add(volume);
+    }
+    if (isTokenVolume(spec)) {
+      addTokenFiles(volume, namespace);
+    } else if ((claim ?? spec.hostPath ?? spec.emptyDir) === undefined) {
       volume.set('/', { ...directory(), isUnknown: true });
+    }
     return;
   }
   const payload = await volumePayload(pod, spec, payloads, notOlderThanMs);
   const volume = known ?? disk.add(uid, spec.name);
   volume.remove('/');
-  for (const [path, { content, mode }] of payload ?? [])
+  for (const [path, { content, mode }] of payload ?? []) {
     volume.set(`/${path}`, file(typeof content === 'string' ? content : Buffer.from(content).toString(), mode));
+  }
 }
 
 /** No simulated program calls the API, so the kubelet asks for no token. */
 function addTokenFiles(volume: Volume, namespace: string): void {
   volume.set('/namespace', file(namespace));
-  for (const path of ['/token', '/ca.crt']) volume.set(path, { ...file(''), isUnknown: true });
+  for (const path of ['/token', '/ca.crt']) {
+    volume.set(path, { ...file(''), isUnknown: true });
+  }
 }

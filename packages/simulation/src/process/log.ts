@@ -18,7 +18,9 @@ export class Log {
     this.count++;
     this.#newer.push(line);
     this.#newerCharacters += line.length;
-    if (this.#newerCharacters < CHARACTERS_KEPT) return;
+    if (this.#newerCharacters < CHARACTERS_KEPT) {
+      return;
+    }
     this.#older = this.#newer;
     this.#newer = [];
     this.#newerCharacters = 0;
@@ -36,7 +38,9 @@ export class Log {
   /** @param from an earlier `count` */
   lines(from = 0): readonly string[] {
     const wanted = this.count - from;
-    if (wanted <= 0) return [];
+    if (wanted <= 0) {
+      return [];
+    }
     return wanted <= this.#newer.length ? this.#newer.slice(-wanted) : this.#older.concat(this.#newer).slice(-wanted);
   }
 }
@@ -47,7 +51,9 @@ export function jsonLogger(component: string, clock: Clock, write: (line: string
   const withFields = (bound: LogFields): Logger => {
     const at = (level: number) => (given: LogFields, msg: string) => {
       const fields = limit.admitLine(level >= levels.warn, given, msg, clock.monotonicMs());
-      if (fields === undefined) return;
+      if (fields === undefined) {
+        return;
+      }
       const time = new Date(clock.now()).toISOString();
       const monotonicUs = Math.floor(clock.monotonicMs() * 1000);
       write(JSON.stringify({ level, time, monotonicUs, component, ...bound, ...fields, msg }, plain));
@@ -59,6 +65,8 @@ export function jsonLogger(component: string, clock: Clock, write: (line: string
 }
 
 function plain(_name: string, value: unknown): unknown {
-  if (typeof value === 'bigint') return Number(value);
+  if (typeof value === 'bigint') {
+    return Number(value);
+  }
   return value instanceof Error ? { type: value.name, message: describeError(value) } : value;
 }

@@ -73,13 +73,17 @@ class Scalar {
 
   reset(): void {
     this.#series.clear();
-    if (this.#labelNames.length === 0) this.set(0);
+    if (this.#labelNames.length === 0) {
+      this.set(0);
+    }
   }
 
   removeGone(isGone: IsGone): void {
     for (const [key, { labels, value }] of this.#series) {
       const isCounting = this.#head.type === 'gauge' && value !== 0;
-      if (!isCounting && isGone(labels, this.name)) this.#series.delete(key);
+      if (!isCounting && isGone(labels, this.name)) {
+        this.#series.delete(key);
+      }
     }
   }
 

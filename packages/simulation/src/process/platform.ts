@@ -68,7 +68,9 @@ function observed(host: SimulatedHost, request: ApiRequest, transport: Transport
 /** @throws Error if the simulation has no such file */
 export function readFile({ world }: SimulatedHost, path: string): string {
   const text = world.files.get(path);
-  if (text === undefined) throw new Error(`Cannot read ${path}: a simulated daemon has no access to real files`);
+  if (text === undefined) {
+    throw new Error(`Cannot read ${path}: a simulated daemon has no access to real files`);
+  }
   return text;
 }
 

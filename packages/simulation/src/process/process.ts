@@ -127,7 +127,9 @@ export class SimulatedProcess {
   }
 
   get state(): ProcessState {
-    if (this.host === undefined) return 'gone';
+    if (this.host === undefined) {
+      return 'gone';
+    }
     return this.host.life.isRunning ? 'running' : 'paused';
   }
 
@@ -137,7 +139,9 @@ export class SimulatedProcess {
   }
 
   get restarts(): Restarts {
-    if (this.#lastExit === undefined) return {};
+    if (this.#lastExit === undefined) {
+      return {};
+    }
     return { restarts: this.#restarts, lastExit: this.#lastExit, backingOff: this.#backOff !== undefined };
   }
 
@@ -146,7 +150,9 @@ export class SimulatedProcess {
    * @param clockRate see `Life`
    */
   start(clockRate = 1): void {
-    if (this.host !== undefined || this.faults?.hold()?.state === 'gone') return;
+    if (this.host !== undefined || this.faults?.hold()?.state === 'gone') {
+      return;
+    }
     this.#cancelRestart();
     this.#restarts = 0;
     this.#lastExit = undefined;
@@ -172,47 +178,63 @@ export class SimulatedProcess {
       }
       const { rest, gates, warnings = [] } = takeGates(this.spec.kind, args);
       host.gates = gates;
-      for (const warning of warnings) host.logger.warn({}, warning);
+      for (const warning of warnings) {
+        host.logger.warn({}, warning);
+      }
       const ownArgs = rest.filter((arg) => !isFailureFlag(arg));
       await run(ownArgs, host);
       host.hasStarted = true;
     };
     host.life.setTimer(0, () => host.scope.run('start', begin));
-    if (this.faults?.hold()?.state === 'paused') this.pause();
+    if (this.faults?.hold()?.state === 'paused') {
+      this.pause();
+    }
   }
 
   /** Like SIGKILL. What it has already sent may still take effect. */
   kill(): void {
     this.#cancelRestart();
     const { host } = this;
-    if (host === undefined) return;
+    if (host === undefined) {
+      return;
+    }
     this.host = undefined;
     this.#note('dies');
     host.life.end();
     this.#world.network.ended(host.life);
     host.linkFaults.clearAll();
-    for (const listener of [...this.onEnd]) listener(host);
+    for (const listener of [...this.onEnd]) {
+      listener(host);
+    }
   }
 
   /** Like SIGTERM, or with a `code` like an exit of its own. Resolves when the process is gone. */
   async stop(reason = 'SIGTERM', code = 0): Promise<void> {
     this.#cancelRestart();
     const { host } = this;
-    if (host === undefined) return;
+    if (host === undefined) {
+      return;
+    }
     host.logger.info({ reason }, 'stopping');
     await Promise.race([
       host.scope.close(),
       this.#world.clock.sleep(Math.min(host.scope.shutdownMsMax, KILL_AFTER_MS)),
     ]);
-    if (this.host !== host) return;
-    if (code !== 0) host.logger.error({}, reason);
+    if (this.host !== host) {
+      return;
+    }
+    if (code !== 0) {
+      host.logger.error({}, reason);
+    }
     this.#exit(code, reason);
   }
 
   /** Ends the process, and starts it again after a back-off if the code tells of a failure. */
   #exit(code: number, reason: string): void {
     this.kill();
-    if (code === 0) return;
+    if (code === 0) {
+      return;
+    }
     const { clock } = this.#world;
     const delayMs = restartDelayMs(this.#lastExit, clock.now() - this.#startedMs);
     this.#lastExit = { code, reason, atMs: clock.now(), delayMs };
@@ -264,17 +286,23 @@ export class SimulatedProcess {
     const world = this.#world;
     const random = seededRandom(world.random.integer(2 ** 32));
     const print = (line: string): void => {
-      if (!life.isDead) this.#print(line);
+      if (!life.isDead) {
+        this.#print(line);
+      }
     };
     const logger = jsonLogger(this.spec.kind, world.clock, print);
     const crash = (error: unknown, what = 'uncaught exception'): void => {
-      if (life.isDead) return;
+      if (life.isDead) {
+        return;
+      }
       logger.error({ err: error }, what);
       this.#exit(1, `${what}: ${messageOf(error)}`);
       world.onCrash(name, error);
     };
     const registry = new FaultRegistry(world.clock, random);
-    if (this.faults !== undefined) registry.follow(this.faults, logger);
+    if (this.faults !== undefined) {
+      registry.follow(this.faults, logger);
+    }
     registry.onChange(() => world.network.faultsChanged(life));
     const routine = world.idle?.clockOf(life);
     const caches = new Set<ReflectedCache>();
@@ -297,14 +325,20 @@ export class SimulatedProcess {
       onReflect(cache) {
         caches.add(cache);
         cache.signal.addEventListener('abort', () => caches.delete(cache), { once: true });
-        for (const observer of world.observers ?? []) observer.onReflect(host, cache);
+        for (const observer of world.observers ?? []) {
+          observer.onReflect(host, cache);
+        }
       },
       crash,
       exit: (code, reason) => {
-        if (!life.isDead) void this.stop(reason, code);
+        if (!life.isDead) {
+          void this.stop(reason, code);
+        }
       },
       restart: (reason) => {
-        if (life.isDead) return;
+        if (life.isDead) {
+          return;
+        }
         logger.info({ reason }, 'starting anew');
         this.kill();
         this.#begin();

@@ -35,15 +35,21 @@ class Evaluator {
   }
 
   whole(): bigint {
-    if (this.#tokens.length > TOKENS_MAX) this.#refuse();
+    if (this.#tokens.length > TOKENS_MAX) {
+      this.#refuse();
+    }
     const value = this.#assignment();
-    if (this.#tokens.length > 0) this.#refuse();
+    if (this.#tokens.length > 0) {
+      this.#refuse();
+    }
     return value;
   }
 
   #assignment(): bigint {
     const [name = '', operator = ''] = this.#tokens;
-    if (!isName(name) || !/^[-+*/%]?=$/.test(operator)) return this.#binary(0);
+    if (!isName(name) || !/^[-+*/%]?=$/.test(operator)) {
+      return this.#binary(0);
+    }
     this.#tokens.splice(0, 2);
     const right = this.#assignment();
     const value = operator === '=' ? right : apply(operator.charAt(0), this.#numberIn(name), right);
@@ -54,7 +60,9 @@ class Evaluator {
   /** @param level an index of `levels` */
   #binary(level: number): bigint {
     const operators = levels[level];
-    if (operators === undefined) return this.#operand();
+    if (operators === undefined) {
+      return this.#operand();
+    }
     let value = this.#binary(level + 1);
     while (operators.includes(this.#peek())) {
       const operator = this.#take();
@@ -67,17 +75,27 @@ class Evaluator {
     const token = this.#take();
     if (token === '-' || token === '+') {
       // `++x` and `--x` are not simulated.
-      if (this.#peek() === token) this.#refuse();
+      if (this.#peek() === token) {
+        this.#refuse();
+      }
       return apply(token, 0n, this.#operand());
     }
-    if (token === '!') return apply('==', 0n, this.#operand());
+    if (token === '!') {
+      return apply('==', 0n, this.#operand());
+    }
     if (token === '(') {
       const value = this.#assignment();
-      if (this.#take() !== ')') this.#refuse();
+      if (this.#take() !== ')') {
+        this.#refuse();
+      }
       return value;
     }
-    if (/^(0|[1-9]\d*)$/.test(token)) return BigInt(token);
-    if (!isName(token)) this.#refuse();
+    if (/^(0|[1-9]\d*)$/.test(token)) {
+      return BigInt(token);
+    }
+    if (!isName(token)) {
+      this.#refuse();
+    }
     const value = this.#numberIn(token);
     if (this.#peek() === '++' || this.#peek() === '--') {
       const step = this.#take() === '++' ? 1n : -1n;
@@ -88,7 +106,9 @@ class Evaluator {
 
   #numberIn(name: string): bigint {
     const text = this.#variables.get(name)?.trim() || '0';
-    if (!/^-?\d+$/.test(text)) throw new ProgramError(`Illegal number: ${text}`, MISUSE);
+    if (!/^-?\d+$/.test(text)) {
+      throw new ProgramError(`Illegal number: ${text}`, MISUSE);
+    }
     return BigInt(text);
   }
 
@@ -108,7 +128,9 @@ class Evaluator {
 const isName = (token: string): boolean => /^[A-Za-z_]/.test(token);
 
 function apply(operator: string, left: bigint, right: bigint): bigint {
-  if (right === 0n && (operator === '/' || operator === '%')) throw new ProgramError('divide by zero', MISUSE);
+  if (right === 0n && (operator === '/' || operator === '%')) {
+    throw new ProgramError('divide by zero', MISUSE);
+  }
   const results: Readonly<Record<string, () => bigint | boolean>> = {
     '||': () => left !== 0n || right !== 0n,
     '&&': () => left !== 0n && right !== 0n,

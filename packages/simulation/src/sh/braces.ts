@@ -16,16 +16,24 @@ type Token = string | Part;
 export function expandBraces(word: Word): readonly Word[] {
   const tokens = word.flatMap(tokensOf);
   const braces = tokens.filter((token) => token === '{').length;
-  if (braces === 0) return [word];
-  if (braces > BRACES_MAX) throw new NotSimulated(`a word with more than ${BRACES_MAX} braces`);
+  if (braces === 0) {
+    return [word];
+  }
+  if (braces > BRACES_MAX) {
+    throw new NotSimulated(`a word with more than ${BRACES_MAX} braces`);
+  }
 
   let budget = TOKENS_MAX;
   const expand = (all: readonly Token[]): readonly Word[] => {
     budget -= all.length + 1;
-    if (budget < 0) throw new NotSimulated('a brace expansion of this size');
+    if (budget < 0) {
+      throw new NotSimulated('a brace expansion of this size');
+    }
     for (const open of all.keys()) {
       const group = groupAt(all, open);
-      if (group === undefined) continue;
+      if (group === undefined) {
+        continue;
+      }
       return group.choices.flatMap((choice) =>
         expand([...all.slice(0, open), ...choice, ...all.slice(group.close + 1)]),
       );
@@ -43,7 +51,9 @@ const partOf = (token: Token): Part =>
 
 /** Undefined unless a list or a range begins here. */
 function groupAt(tokens: readonly Token[], open: number): { choices: readonly Token[][]; close: number } | undefined {
-  if (tokens[open] !== '{') return undefined;
+  if (tokens[open] !== '{') {
+    return undefined;
+  }
 
   const items: Token[][] = [[]];
   let depth = 0;
@@ -52,20 +62,32 @@ function groupAt(tokens: readonly Token[], open: number): { choices: readonly To
       const choices = items.length > 1 ? items : rangeOf(items.flat())?.map((text) => [text]);
       return choices && { choices, close: open + 1 + offset };
     }
-    if (token === '{') depth++;
-    if (token === '}') depth--;
-    if (token === ',' && depth === 0) items.push([]);
-    else items.at(-1)?.push(token);
+    if (token === '{') {
+      depth++;
+    }
+    if (token === '}') {
+      depth--;
+    }
+    if (token === ',' && depth === 0) {
+      items.push([]);
+    } else {
+      items.at(-1)?.push(token);
+    }
   }
   return undefined;
 }
 
 function rangeOf([text, ...more]: readonly Token[]): readonly string[] | undefined {
-  if (typeof text !== 'string' || more.length > 0) return undefined;
+  if (typeof text !== 'string' || more.length > 0) {
+    return undefined;
+  }
   const [, first, last, step = '1'] = NUMBERS.exec(text) ?? LETTERS.exec(text) ?? [];
-  if (first === undefined || last === undefined) return undefined;
-  if (LETTERS.test(text))
+  if (first === undefined || last === undefined) {
+    return undefined;
+  }
+  if (LETTERS.test(text)) {
     return sequence(first.charCodeAt(0), last.charCodeAt(0), Number(step)).map((code) => String.fromCharCode(code));
+  }
 
   const isPadded = [first, last].some((end) => /^-?0\d/.test(end));
   const width = isPadded ? Math.max(first.length, last.length) : 0;
@@ -77,6 +99,8 @@ function rangeOf([text, ...more]: readonly Token[]): readonly string[] | undefin
 function sequence(first: number, last: number, step: number): readonly number[] {
   const stride = Math.abs(step) || 1;
   const length = Math.floor(Math.abs(last - first) / stride) + 1;
-  if (length > RANGE_MAX) throw new NotSimulated(`a range of more than ${RANGE_MAX} words`);
+  if (length > RANGE_MAX) {
+    throw new NotSimulated(`a range of more than ${RANGE_MAX} words`);
+  }
   return Array.from({ length }, (_, index) => first + index * stride * Math.sign(last - first));
 }

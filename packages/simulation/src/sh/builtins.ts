@@ -39,8 +39,12 @@ const jump =
   (kind: Jump['kind']): Builtin =>
   ([number], _, { state }) => {
     const isLoop = kind === 'break' || kind === 'continue';
-    if (number === undefined) throw new Jump(kind, isLoop ? 1 : state.status);
-    if (!/^\d+$/.test(number)) throw new Jump('exit', MISUSE);
+    if (number === undefined) {
+      throw new Jump(kind, isLoop ? 1 : state.status);
+    }
+    if (!/^\d+$/.test(number)) {
+      throw new Jump('exit', MISUSE);
+    }
     throw new Jump(kind, Number(number) % EXIT_CODES);
   };
 
@@ -48,21 +52,33 @@ const declare =
   (exports: boolean): Builtin =>
   (args, { stdout }, { state }) => {
     if (args.length === 0) {
-      for (const [name, value] of state.environment) stdout(`export ${name}='${value}'\n`);
+      for (const [name, value] of state.environment) {
+        stdout(`export ${name}='${value}'\n`);
+      }
     }
     for (const arg of readOptions('export', args, '').operands) {
       const [, name, value] = /^([A-Za-z_]\w*)(?:=(.*))?$/s.exec(arg) ?? [];
-      if (name === undefined) throw new ProgramError(`${arg}: bad variable name`, MISUSE);
-      if (!exports && !state.hidden.has(name)) state.hidden.set(name, state.variables.get(name));
-      if (value !== undefined) state.set(name, value);
-      if (exports) state.exported.add(name);
+      if (name === undefined) {
+        throw new ProgramError(`${arg}: bad variable name`, MISUSE);
+      }
+      if (!exports && !state.hidden.has(name)) {
+        state.hidden.set(name, state.variables.get(name));
+      }
+      if (value !== undefined) {
+        state.set(name, value);
+      }
+      if (exports) {
+        state.exported.add(name);
+      }
     }
     return 0;
   };
 
 const source: Builtin = ([name = ''], process, shell) => {
   const path = resolvePath(process.directory, name);
-  if (process.system.files.status(path)?.kind !== 'file') throw new ProgramError(`can't open '${name}'`, MISUSE);
+  if (process.system.files.status(path)?.kind !== 'file') {
+    throw new ProgramError(`can't open '${name}'`, MISUSE);
+  }
   return shell.source(process.system.files.read(path), process);
 };
 
@@ -79,7 +95,9 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   eval: (args, process, shell) => shell.source(args.join(' '), process),
   echo: (args, process, { state }) => (state.dialect === 'dash' ? dashEcho : echo)(args, process),
   unset(args, _, { state }) {
-    for (const name of readOptions('unset', args, 'v').operands) state.variables.delete(name);
+    for (const name of readOptions('unset', args, 'v').operands) {
+      state.variables.delete(name);
+    }
     return 0;
   },
   shift([count = '1'], _, { state }) {
@@ -87,14 +105,20 @@ export const builtins: Readonly<Record<string, Builtin>> = {
     return 0;
   },
   set(args, _, { state }) {
-    if (args.length === 0) throw new NotSimulated('"set" without arguments');
+    if (args.length === 0) {
+      throw new NotSimulated('"set" without arguments');
+    }
     const rest = readShellOptions(args, state.options);
-    if (rest.length > 0 || args.includes('--')) state.positional = rest;
+    if (rest.length > 0 || args.includes('--')) {
+      state.positional = rest;
+    }
     return 0;
   },
   cd([name], { system }, { state }) {
     const path = resolvePath(state.directory, name ?? state.get('HOME') ?? '/');
-    if (system.files.status(path)?.kind !== 'directory') throw new ProgramError(`can't cd to ${name ?? path}`, MISUSE);
+    if (system.files.status(path)?.kind !== 'directory') {
+      throw new ProgramError(`can't cd to ${name ?? path}`, MISUSE);
+    }
     state.directory = path;
     state.set('PWD', path);
     return 0;
@@ -114,9 +138,14 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   },
   trap([action = '', ...signals], _, shell) {
     for (const name of signals.map(signalName)) {
-      if (name === 'ERR' || name === 'DEBUG') throw new NotSimulated(`a trap for ${name}`);
-      if (action === '-') shell.state.traps.delete(name);
-      else shell.state.traps.set(name, action);
+      if (name === 'ERR' || name === 'DEBUG') {
+        throw new NotSimulated(`a trap for ${name}`);
+      }
+      if (action === '-') {
+        shell.state.traps.delete(name);
+      } else {
+        shell.state.traps.set(name, action);
+      }
       shell.catchSignal(name);
     }
     return 0;
@@ -138,13 +167,20 @@ export function readShellOptions(args: readonly string[], options: Set<string>):
   const rest = [...args];
   while (/^[-+]./.test(rest[0] ?? '')) {
     const [sign, ...letters] = rest.shift() ?? '';
-    if (letters.join('') === '-') break;
+    if (letters.join('') === '-') {
+      break;
+    }
     for (const letter of letters) {
       const name = letter === 'o' ? (rest.shift() ?? '') : letter;
       const option = name.replace('errexit', 'e').replace('nounset', 'u').replace('xtrace', 'x');
-      if (!/^([euxfcil]|pipefail)$/.test(option)) throw new NotSimulated(`the shell's option "${name}"`);
-      if (sign === '-') options.add(option);
-      else options.delete(option);
+      if (!/^([euxfcil]|pipefail)$/.test(option)) {
+        throw new NotSimulated(`the shell's option "${name}"`);
+      }
+      if (sign === '-') {
+        options.add(option);
+      } else {
+        options.delete(option);
+      }
     }
   }
   return rest;

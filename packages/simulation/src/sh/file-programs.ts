@@ -19,7 +19,9 @@ export function forEachFile(
     try {
       act(resolvePath(directory, name), name);
     } catch (error) {
-      if (!(error instanceof FileProblem)) throw error;
+      if (!(error instanceof FileProblem)) {
+        throw error;
+      }
       stderr(`${failures[system.isBusybox ? 0 : 1].replace('%', () => name)}: ${error.message}\n`);
       code = 1;
     }
@@ -29,7 +31,9 @@ export function forEachFile(
 
 function existing(files: Files, path: string) {
   const status = files.status(path);
-  if (status === undefined) throw new FileProblem(NO_SUCH_FILE);
+  if (status === undefined) {
+    throw new FileProblem(NO_SUCH_FILE);
+  }
   return status;
 }
 
@@ -40,10 +44,16 @@ const ls: Program = (args, process) => {
   const print = (path: string, name: string): void =>
     process.stdout(options.has('l') ? `${longEntry(files, path)} ${name}\n` : `${name}\n`);
   const code = forEachFile(names, process, ['ls: %', "ls: cannot access '%'"], (path, name) => {
-    if (existing(files, path).kind === 'file') return print(path, name);
-    if (names.length > 1) process.stdout(`${name === names[0] ? '' : '\n'}${name}:\n`);
+    if (existing(files, path).kind === 'file') {
+      return print(path, name);
+    }
+    if (names.length > 1) {
+      process.stdout(`${name === names[0] ? '' : '\n'}${name}:\n`);
+    }
     const entries = files.list(path).filter((entry) => options.has('a') || options.has('A') || !entry.startsWith('.'));
-    for (const entry of options.has('a') ? ['.', '..', ...entries] : entries) print(resolvePath(path, entry), entry);
+    for (const entry of options.has('a') ? ['.', '..', ...entries] : entries) {
+      print(resolvePath(path, entry), entry);
+    }
   });
   // GNU's ls exits with 2 where that of BusyBox exits with 1.
   return isBusybox ? code : 2 * code;
@@ -58,7 +68,9 @@ function longEntry(files: Files, path: string): string {
 
 const touch: Program = (args, process) =>
   forEachFile(readOptions('touch', args, '').operands, process, ['touch: %', "touch: cannot touch '%'"], (path) => {
-    if (process.system.files.status(path)?.kind !== 'directory') process.system.files.write(path, '', 'append');
+    if (process.system.files.status(path)?.kind !== 'directory') {
+      process.system.files.write(path, '', 'append');
+    }
   });
 
 const mkdir: Program = (args, process) => {
@@ -74,15 +86,21 @@ const rm: Program = (args, process) => {
   const { files } = process.system;
   const options = readOptions('rm', args, 'f|force r|R|recursive');
   return forEachFile(options.operands, process, ["rm: can't remove '%'", "rm: cannot remove '%'"], (path) => {
-    if (options.has('f') && files.status(path) === undefined) return;
-    if (existing(files, path).kind === 'directory' && !options.has('r')) throw new FileProblem('Is a directory');
+    if (options.has('f') && files.status(path) === undefined) {
+      return;
+    }
+    if (existing(files, path).kind === 'directory' && !options.has('r')) {
+      throw new FileProblem('Is a directory');
+    }
     files.remove(path);
   });
 };
 
 const chmod: Program = ([change = '', ...names], process) => {
   const { files } = process.system;
-  if (!/^([0-7]{3,4}|[ua]?\+x)$/.test(change)) throw new NotSimulated(`"chmod ${change}"`);
+  if (!/^([0-7]{3,4}|[ua]?\+x)$/.test(change)) {
+    throw new NotSimulated(`"chmod ${change}"`);
+  }
   return forEachFile(names, process, ['chmod: %', "chmod: cannot access '%'"], (path) =>
     files.setMode(path, change.endsWith('x') ? existing(files, path).mode | 0o111 : Number.parseInt(change, 8)),
   );
@@ -90,15 +108,21 @@ const chmod: Program = ([change = '', ...names], process) => {
 
 function copy(files: Files, from: string, to: string): void {
   const { kind, mode } = existing(files, from);
-  if (`${to}/`.startsWith(`${from}/`) || from === '/') throw new FileProblem('Invalid argument');
+  if (`${to}/`.startsWith(`${from}/`) || from === '/') {
+    throw new FileProblem('Invalid argument');
+  }
   if (kind === 'file') {
     const isNew = files.status(to) === undefined;
     files.write(to, files.read(from), 'replace');
-    if (isNew) files.setMode(to, mode);
+    if (isNew) {
+      files.setMode(to, mode);
+    }
     return;
   }
   makeDirectories(files, to);
-  for (const name of files.list(from)) copy(files, resolvePath(from, name), resolvePath(to, name));
+  for (const name of files.list(from)) {
+    copy(files, resolvePath(from, name), resolvePath(to, name));
+  }
 }
 
 const copyOrMove =
@@ -107,7 +131,9 @@ const copyOrMove =
     const { files } = process.system;
     const options = readOptions(program, args, 'f r|R|a L p');
     const sources = options.operands.slice(0, -1);
-    if (sources.length === 0) throw new ProgramError('missing file operand');
+    if (sources.length === 0) {
+      throw new ProgramError('missing file operand');
+    }
     const target = resolvePath(process.directory, options.operands.at(-1) ?? '');
     const verb = program === 'cp' ? 'copy' : 'rename';
     return forEachFile(
@@ -115,10 +141,13 @@ const copyOrMove =
       process,
       [`${program}: can't ${verb} '%'`, `${program}: cannot ${verb} '%'`],
       (path, name) => {
-        if (program === 'cp' && !options.has('r') && existing(files, path).kind === 'directory')
+        if (program === 'cp' && !options.has('r') && existing(files, path).kind === 'directory') {
           throw new FileProblem('Is a directory');
+        }
         copy(files, path, files.status(target)?.kind === 'directory' ? resolvePath(target, baseName(name)) : target);
-        if (program === 'mv') files.remove(path);
+        if (program === 'mv') {
+          files.remove(path);
+        }
       },
     );
   };

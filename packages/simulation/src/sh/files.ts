@@ -24,8 +24,11 @@ export const NO_SUCH_FILE = 'No such file or directory';
 export function resolvePath(directory: string, path: string): string {
   const names: string[] = [];
   for (const name of (path.startsWith('/') ? path : `${directory}/${path}`).split('/')) {
-    if (name === '..') names.pop();
-    else if (name !== '' && name !== '.') names.push(name);
+    if (name === '..') {
+      names.pop();
+    } else if (name !== '' && name !== '.') {
+      names.push(name);
+    }
   }
   return `/${names.join('/')}`;
 }
@@ -36,7 +39,9 @@ export const baseName = (path: string): string => path.replace(/\/+$/, '').repla
 
 /** Like `mkdir -p`. */
 export function makeDirectories(files: Files, path: string): void {
-  if (files.status(path)?.kind === 'directory') return;
+  if (files.status(path)?.kind === 'directory') {
+    return;
+  }
   makeDirectories(files, parentOf(path));
   files.makeDirectory(path);
 }

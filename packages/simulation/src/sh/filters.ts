@@ -25,7 +25,9 @@ const mapLines = (text: string, change: (lines: string[]) => readonly string[]):
 
 const cat: Program = async (args, process) => {
   const { input, code } = await inputOf('cat', readOptions('cat', args, '').operands, process);
-  for (let text = await input.read(); text !== undefined; text = await input.read()) process.stdout(text);
+  for (let text = await input.read(); text !== undefined; text = await input.read()) {
+    process.stdout(text);
+  }
   return code;
 };
 
@@ -38,7 +40,9 @@ const head: Program = async (args, process) => {
   const { input, code } = await inputOf('head', options.operands, process);
   for (let left = countOf(options.value('n') ?? '10'); left > 0; left--) {
     const line = await readLine(input);
-    if (line === undefined) break;
+    if (line === undefined) {
+      break;
+    }
     process.stdout(line);
   }
   return code;
@@ -56,11 +60,15 @@ const tail: Program = async (args, process) => {
   for await (const line of linesOf(input)) {
     lineNumber++;
     if (countsFromStart) {
-      if (lineNumber >= count) process.stdout(line);
+      if (lineNumber >= count) {
+        process.stdout(line);
+      }
       continue;
     }
     last.push(line);
-    if (last.length > count) last.shift();
+    if (last.length > count) {
+      last.shift();
+    }
   }
   process.stdout(last.join(''));
   const follows = options.operands.length > 0 && (options.has('F') || (options.has('f') && code === 0));
@@ -69,7 +77,9 @@ const tail: Program = async (args, process) => {
 
 async function follow(names: readonly string[], { system, directory, stdout, signal }: Process): Promise<never> {
   const paths = names.map((name) => resolvePath(directory, name)).filter((path) => path !== '/dev/null');
-  if (paths.length === 0) return untilKilled(signal);
+  if (paths.length === 0) {
+    return untilKilled(signal);
+  }
   const textOf = (path: string): string => (system.files.status(path)?.kind === 'file' ? system.files.read(path) : '');
   const shown = new Map(paths.map((path) => [path, textOf(path).length]));
   for (;;) {
@@ -87,14 +97,18 @@ const wc = whole('wc', 'l|lines w|words c|bytes', (text, options) => {
   const chosen = Object.entries(counts).filter(([letter]) => options.has(letter));
   const numbers = (chosen.length > 0 ? chosen : Object.entries(counts)).map(([, count]) => String(count));
   const columns = numbers.length === 1 ? numbers : numbers.map((number) => number.padStart(9));
-  if (options.operands.length > 1) throw new NotSimulated('wc with several files');
+  if (options.operands.length > 1) {
+    throw new NotSimulated('wc with several files');
+  }
   return `${[...columns, ...options.operands].join(' ')}\n`;
 });
 
 const sort = whole('sort', 'r|reverse n|numeric-sort u|unique', (text, options) =>
   mapLines(text, (lines) => {
     const sorted = (options.has('u') ? [...new Set(lines)] : lines).sort();
-    if (options.has('n')) sorted.sort((one, other) => (Number.parseFloat(one) || 0) - (Number.parseFloat(other) || 0));
+    if (options.has('n')) {
+      sorted.sort((one, other) => (Number.parseFloat(one) || 0) - (Number.parseFloat(other) || 0));
+    }
     return options.has('r') ? sorted.reverse() : sorted;
   }),
 );
@@ -122,7 +136,9 @@ const cut = whole('cut', 'd|delimiter= f|fields=', (text, options) => {
 });
 
 const base64 = whole('base64', 'd|D|decode w|wrap=', (text, options) => {
-  if (options.has('d')) return Buffer.from(text, 'base64').toString();
+  if (options.has('d')) {
+    return Buffer.from(text, 'base64').toString();
+  }
   const encoded = Buffer.from(text).toString('base64');
   const width = Math.min(countOf(options.value('w') ?? '76'), encoded.length);
   return width === 0 ? encoded : encoded.replace(new RegExp(`.{1,${width}}`, 'g'), '$&\n');
@@ -130,14 +146,18 @@ const base64 = whole('base64', 'd|D|decode w|wrap=', (text, options) => {
 
 const tr: Program = async (args, { stdin, stdout }) => {
   const options = readOptions('tr', args, 'd|delete');
-  if (options.operands.some((set) => /\[:|^.{200}/.test(set))) throw new NotSimulated('tr with a class of characters');
+  if (options.operands.some((set) => /\[:|^.{200}/.test(set))) {
+    throw new NotSimulated('tr with a class of characters');
+  }
   const range = (_: string, first: string, last: string): string => {
     const from = first.charCodeAt(0);
     return String.fromCharCode(...Array.from({ length: last.charCodeAt(0) - from + 1 }, (_, at) => from + at));
   };
   const [from = '', to = ''] = options.operands.map((set) => unescaped(set).replace(/([ -~])-([ -~])/g, range));
   const translate = (letter: string): string => {
-    if (!from.includes(letter)) return letter;
+    if (!from.includes(letter)) {
+      return letter;
+    }
     return options.has('d') ? '' : (to[from.indexOf(letter)] ?? to.slice(-1));
   };
   stdout((await readAll(stdin)).replace(/./gs, translate));
@@ -148,7 +168,9 @@ const tee: Program = async (args, process) => {
   const options = readOptions('tee', args, 'a|append');
   const outputs = [process.stdout, ...options.operands.map((name) => openForWriting(process, name, options.has('a')))];
   for (let text = await process.stdin?.read(); text !== undefined; text = await process.stdin?.read()) {
-    for (const write of outputs) write(text);
+    for (const write of outputs) {
+      write(text);
+    }
   }
   return 0;
 };

@@ -35,11 +35,17 @@ export function readOptions(program: string, args: readonly string[], known: str
     }
     const [, dashes, name = '', attached] = LONG_OPTION.exec(arg) ?? SHORT_OPTION.exec(arg) ?? [];
     const spec = specs.find(({ names }) => names.includes(name));
-    if (spec === undefined) throw new NotSimulated(`the option ${dashes}${name} of ${program}`);
+    if (spec === undefined) {
+      throw new NotSimulated(`the option ${dashes}${name} of ${program}`);
+    }
     // `-ab` is `-a -b`, unless `-a` takes a value.
-    if (!spec.hasValue && attached !== undefined) rest.unshift(`-${attached}`);
+    if (!spec.hasValue && attached !== undefined) {
+      rest.unshift(`-${attached}`);
+    }
     const value = spec.hasValue ? (attached ?? rest.shift()) : '';
-    if (value === undefined) throw new ProgramError(`option requires an argument -- '${name}'`);
+    if (value === undefined) {
+      throw new ProgramError(`option requires an argument -- '${name}'`);
+    }
     given.push({ letter: spec.names[0], value });
   }
   const values = (letter: string) => given.filter((each) => each.letter === letter).map(({ value }) => value);
@@ -48,6 +54,8 @@ export function readOptions(program: string, args: readonly string[], known: str
 
 /** @throws ProgramError unless it is a whole number that is not negative */
 export function countOf(text: string): number {
-  if (!/^\d+$/.test(text)) throw new ProgramError(`invalid number '${text}'`);
+  if (!/^\d+$/.test(text)) {
+    throw new ProgramError(`invalid number '${text}'`);
+  }
   return Number(text);
 }

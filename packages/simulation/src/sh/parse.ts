@@ -18,7 +18,9 @@ export const SCRIPT_CHARACTERS_MAX = 256 << 10;
 
 /** @throws SyntaxProblem */
 export function parse(text: string): Script {
-  if (text.length > SCRIPT_CHARACTERS_MAX) throw new SyntaxProblem('unsupported', 'a script of more than 256 KiB');
+  if (text.length > SCRIPT_CHARACTERS_MAX) {
+    throw new SyntaxProblem('unsupported', 'a script of more than 256 KiB');
+  }
   return new Parser(text, 0).whole();
 }
 
@@ -28,7 +30,9 @@ export function isIncomplete(text: string): boolean {
     parse(text);
     return false;
   } catch (error) {
-    if (error instanceof SyntaxProblem) return error.kind === 'incomplete';
+    if (error instanceof SyntaxProblem) {
+      return error.kind === 'incomplete';
+    }
     throw error;
   }
 }
@@ -59,7 +63,9 @@ class Parser extends WordReader {
 
   whole(): Script {
     const script = this.#script();
-    if (!this.isAtEnd) this.#unexpected('a command');
+    if (!this.isAtEnd) {
+      this.#unexpected('a command');
+    }
     this.#readHereDocuments();
     return script;
   }
@@ -88,13 +94,17 @@ class Parser extends WordReader {
   }
 
   #unexpected(wanted: string): never {
-    if (this.isAtEnd) throw new SyntaxProblem('incomplete', `${wanted} is missing at the end`);
+    if (this.isAtEnd) {
+      throw new SyntaxProblem('incomplete', `${wanted} is missing at the end`);
+    }
     const found = JSON.stringify(this.peek(/&&|\|\||;;|\w+|[\s\S]/y));
     throw new SyntaxProblem('wrong', `${wanted} is missing before ${found}`);
   }
 
   #newlines(): void {
-    while (this.#token(/\n/y) !== undefined) this.#readHereDocuments();
+    while (this.#token(/\n/y) !== undefined) {
+      this.#readHereDocuments();
+    }
   }
 
   #script(): Script {
@@ -104,7 +114,9 @@ class Parser extends WordReader {
         const pipelines = this.#pipelines();
         const separator = this.#token(/;(?!;)|&|(?=\n)/y);
         lists.push({ pipelines, isBackground: separator === '&' });
-        if (separator === undefined) break;
+        if (separator === undefined) {
+          break;
+        }
       }
       return lists;
     });
@@ -140,7 +152,9 @@ class Parser extends WordReader {
   #command(): Command {
     const redirections: Redirection[] = [];
     const compound = this.#compound();
-    if (compound === undefined) return { ...this.#simple(redirections), redirections };
+    if (compound === undefined) {
+      return { ...this.#simple(redirections), redirections };
+    }
     while (this.#readRedirection(redirections)) {
       // A compound command may have any number of them.
     }
@@ -148,7 +162,9 @@ class Parser extends WordReader {
   }
 
   #compound(): CompoundCommand | undefined {
-    if (this.#token(/(?:for *)?\(\(/y) !== undefined) throw new SyntaxProblem('unsupported', 'the command "(( ))"');
+    if (this.#token(/(?:for *)?\(\(/y) !== undefined) {
+      throw new SyntaxProblem('unsupported', 'the command "(( ))"');
+    }
     const head = this.take(/function +[\w-]+(?: *\(\))?|[A-Za-z_][\w-]* *\(\)/y);
     if (head !== undefined) {
       this.#newlines();
@@ -188,7 +204,9 @@ class Parser extends WordReader {
       return { kind: 'if', condition, body, otherwise };
     }
     const otherwise = next === 'else' ? this.#body() : [];
-    if (next === 'else') this.#keyword('fi');
+    if (next === 'else') {
+      this.#keyword('fi');
+    }
     return { kind: 'if', condition, body, otherwise };
   }
 
@@ -206,7 +224,9 @@ class Parser extends WordReader {
     if (this.#token(reserved('in')) === undefined) {
       words.push([{ kind: 'parameter', name: '@', isQuoted: true }]);
     } else {
-      for (let word = this.#nextWord(); word.length > 0; word = this.#nextWord()) words.push(word);
+      for (let word = this.#nextWord(); word.length > 0; word = this.#nextWord()) {
+        words.push(word);
+      }
     }
     this.#token(/;/y);
     this.#newlines();
@@ -221,7 +241,9 @@ class Parser extends WordReader {
     for (this.#newlines(); this.#token(reserved('esac')) === undefined; this.#newlines()) {
       this.#token(/\(/y);
       const patterns = [this.#requiredWord()];
-      while (this.#token(/\|/y) !== undefined) patterns.push(this.#requiredWord());
+      while (this.#token(/\|/y) !== undefined) {
+        patterns.push(this.#requiredWord());
+      }
       this.#expect(/\)/y, '")"');
       branches.push({ patterns, body: this.#script() });
       this.#expect(/;;|(?=esac)/y, '";;"');
@@ -241,24 +263,37 @@ class Parser extends WordReader {
 
   #simple(redirections: Redirection[]): SimpleCommand {
     while (this.#countedTo < this.at) {
-      if (this.text[this.#countedTo] === '\n') this.#line++;
+      if (this.text[this.#countedTo] === '\n') {
+        this.#line++;
+      }
       this.#countedTo++;
     }
     const line = this.#line;
-    if (this.take(reserved('\\[\\[')) !== undefined)
+    if (this.take(reserved('\\[\\[')) !== undefined) {
       return { kind: 'simple', line, assignments: [], words: this.#test() };
+    }
     const assignments: { name: string; value: Word }[] = [];
     const words: Word[] = [];
     for (;;) {
-      if (this.#readRedirection(redirections)) continue;
+      if (this.#readRedirection(redirections)) {
+        continue;
+      }
       const name = words.length === 0 ? this.take(/[A-Za-z_]\w*=/y)?.slice(0, -1) : undefined;
-      if (name !== undefined && this.peek(/\(/y) !== undefined) throw new SyntaxProblem('unsupported', 'an array');
+      if (name !== undefined && this.peek(/\(/y) !== undefined) {
+        throw new SyntaxProblem('unsupported', 'an array');
+      }
       const word = this.word();
-      if (name !== undefined) assignments.push({ name, value: word });
-      else if (word.length > 0) words.push(word);
-      else break;
+      if (name !== undefined) {
+        assignments.push({ name, value: word });
+      } else if (word.length > 0) {
+        words.push(word);
+      } else {
+        break;
+      }
     }
-    if (assignments.length + words.length + redirections.length === 0) this.#unexpected('a command');
+    if (assignments.length + words.length + redirections.length === 0) {
+      this.#unexpected('a command');
+    }
     return { kind: 'simple', line, assignments, words };
   }
 
@@ -267,7 +302,9 @@ class Parser extends WordReader {
     const literal = (text: string): Word => [{ kind: 'text', text, isQuoted: true }];
     const words = [literal('[[')];
     while (this.#token(reserved('\\]\\]')) === undefined) {
-      if (this.peek(/=~|[()<>]/y) !== undefined) throw new SyntaxProblem('unsupported', 'this use of "[[ ]]"');
+      if (this.peek(/=~|[()<>]/y) !== undefined) {
+        throw new SyntaxProblem('unsupported', 'this use of "[[ ]]"');
+      }
       const operator = this.take(/&&|\|\|/y);
       const word = operator === undefined ? this.#requiredWord() : literal(operator);
       words.push(word.map((part) => ({ ...part, isQuoted: true })));
@@ -280,11 +317,16 @@ class Parser extends WordReader {
    * @returns whether there was one
    */
   #readRedirection(redirections: Redirection[]): boolean {
-    if (this.#token(/[<>]\(|<>|\d?<&|[3-9][<>]/y) !== undefined)
+    if (this.#token(/[<>]\(|<>|\d?<&|[3-9][<>]/y) !== undefined) {
       throw new SyntaxProblem('unsupported', 'a redirection of other than the three standard streams');
+    }
     const token = this.take(/&>>?|[012]?(?:>[>&|]?|<<[<-]?|<)/y);
-    if (token === undefined) return false;
-    if (this.#token(/$/y) !== undefined) throw new SyntaxProblem('wrong', `a word is missing after "${token}"`);
+    if (token === undefined) {
+      return false;
+    }
+    if (this.#token(/$/y) !== undefined) {
+      throw new SyntaxProblem('wrong', `a word is missing after "${token}"`);
+    }
     const word = this.#requiredWord();
     const operator = token.replace(/^[&\d]|\|$/g, '');
     const descriptor = Number(/^\d/.exec(token)?.[0] ?? (operator.startsWith('<') ? 0 : 1));
@@ -297,8 +339,9 @@ class Parser extends WordReader {
     } else {
       redirections.push({ descriptor, operator: operator as Redirection['operator'], word });
     }
-    if (token.startsWith('&'))
+    if (token.startsWith('&')) {
       redirections.push({ descriptor: 2, operator: '>&', word: [{ kind: 'text', text: '1', isQuoted: false }] });
+    }
     return true;
   }
 
@@ -307,10 +350,14 @@ class Parser extends WordReader {
       const end = textOf(delimiter);
       let text = '';
       for (;;) {
-        if (this.isAtEnd) throw new SyntaxProblem('incomplete', `the line "${end}" is missing at the end`);
+        if (this.isAtEnd) {
+          throw new SyntaxProblem('incomplete', `the line "${end}" is missing at the end`);
+        }
         const line = this.take(/[^\n]*\n?/y) ?? '';
         const stripped = stripsTabs ? line.replace(/^\t+/, '') : line;
-        if (stripped.replace(/\r?\n$/, '') === end) break;
+        if (stripped.replace(/\r?\n$/, '') === end) {
+          break;
+        }
         text += stripped;
       }
       redirection.word = delimiter.some(({ isQuoted }) => isQuoted)

@@ -87,7 +87,9 @@ export class Pace {
 
   /** @throws NotSimulated if too many jobs run in the background */
   inBackground<T>(job: () => Promise<T>): Promise<T> {
-    if (this.#jobs >= JOBS_MAX) throw new NotSimulated(`a script with more than ${JOBS_MAX} jobs`);
+    if (this.#jobs >= JOBS_MAX) {
+      throw new NotSimulated(`a script with more than ${JOBS_MAX} jobs`);
+    }
     this.#jobs++;
     return job().finally(() => this.#jobs--);
   }
@@ -99,7 +101,9 @@ export class Pace {
     const refilled = ((nowMs - this.#atMs) * COMMANDS_PER_SECOND) / 1000;
     this.#left = Math.min(COMMANDS_AT_ONCE, this.#left + refilled) - 1;
     this.#atMs = nowMs;
-    if (this.#left < 0) await this.#clock.sleep(Math.ceil((-this.#left * 1000) / COMMANDS_PER_SECOND), signal);
+    if (this.#left < 0) {
+      await this.#clock.sleep(Math.ceil((-this.#left * 1000) / COMMANDS_PER_SECOND), signal);
+    }
   }
 }
 
@@ -107,7 +111,9 @@ const TEXT_CHARACTERS_MAX = 4 << 20;
 
 /** @throws NotSimulated if a variable, a pipe or a word has grown too long */
 export function limited(text: string): string {
-  if (text.length > TEXT_CHARACTERS_MAX) throw new NotSimulated('a text of more than 4 MiB');
+  if (text.length > TEXT_CHARACTERS_MAX) {
+    throw new NotSimulated('a text of more than 4 MiB');
+  }
   return text;
 }
 
@@ -128,7 +134,9 @@ export class Pipe implements Input {
   }
 
   readonly write: Write = (text) => {
-    if (!this.#hasReader) return this.onBroken?.();
+    if (!this.#hasReader) {
+      return this.onBroken?.();
+    }
     this.#isUsed ||= text !== '';
     this.#text = limited(this.#text + text);
     this.#onChange.resolve();
@@ -137,7 +145,9 @@ export class Pipe implements Input {
   /** A writer that has begun is ended at once, so that `get pods -w | head` does not wait for another change. */
   stopReading(): void {
     this.#hasReader = false;
-    if (this.#isUsed) this.onBroken?.();
+    if (this.#isUsed) {
+      this.onBroken?.();
+    }
   }
 
   close(): void {
@@ -162,7 +172,9 @@ export class Pipe implements Input {
 
 export async function readAll(input: Input | undefined): Promise<string> {
   let all = '';
-  for (let text = await input?.read(); text !== undefined; text = await input?.read()) all = limited(all + text);
+  for (let text = await input?.read(); text !== undefined; text = await input?.read()) {
+    all = limited(all + text);
+  }
   return all;
 }
 
@@ -184,7 +196,9 @@ export async function readLine(input: Input | undefined): Promise<string | undef
 export function unlessKilled<T>(work: Promise<T>, signal: AbortSignal): Promise<T> {
   return new Promise((resolve, reject) => {
     const onAbort = (): void => reject(signal.reason);
-    if (signal.aborted) onAbort();
+    if (signal.aborted) {
+      onAbort();
+    }
     signal.addEventListener('abort', onAbort, { once: true });
     void work.then(resolve, reject).finally(() => signal.removeEventListener('abort', onAbort));
   });
@@ -201,7 +215,9 @@ export async function runProgram(
   try {
     return await program(args, process);
   } catch (error) {
-    if (!(error instanceof ProgramError)) throw error;
+    if (!(error instanceof ProgramError)) {
+      throw error;
+    }
     process.stderr(`${name.replace(/.*\//, '')}: ${error.message}\n`);
     return error.code;
   }
@@ -212,7 +228,9 @@ export function childOf(parent: Process): { readonly process: Process; kill(): v
   // AbortSignal.any would keep every child of a long loop until the parent ends.
   const own = new AbortController();
   const kill = (): void => own.abort();
-  if (parent.signal.aborted) kill();
+  if (parent.signal.aborted) {
+    kill();
+  }
   parent.signal.addEventListener('abort', kill, { once: true });
   return {
     process: { ...parent, signal: own.signal, handlers: undefined },

@@ -26,8 +26,12 @@ export async function redirected(
 }
 
 function duplicate({ stdout, stderr }: Process, descriptor: string): Write {
-  if (descriptor === '1') return stdout;
-  if (descriptor === '2') return stderr;
+  if (descriptor === '1') {
+    return stdout;
+  }
+  if (descriptor === '2') {
+    return stderr;
+  }
   throw new NotSimulated(`the redirection >&${descriptor}`);
 }
 
@@ -35,7 +39,9 @@ function read({ system, directory }: Process, name: string): string {
   try {
     return name === '/dev/null' ? '' : system.files.read(resolvePath(directory, name));
   } catch (error) {
-    if (!(error instanceof FileProblem)) throw error;
+    if (!(error instanceof FileProblem)) {
+      throw error;
+    }
     throw new ProgramError(`can't open ${name}: ${error.message === NO_SUCH_FILE ? 'no such file' : error.message}`);
   }
 }
@@ -44,9 +50,15 @@ function read({ system, directory }: Process, name: string): string {
 export function openForWriting(process: Process, name: string, appends: boolean): Write {
   const { files, isBusybox } = process.system;
   const path = resolvePath(process.directory, name);
-  if (path === '/dev/null') return () => undefined;
-  if (path === '/dev/stdout') return process.stdout;
-  if (path === '/dev/stderr') return process.stderr;
+  if (path === '/dev/null') {
+    return () => undefined;
+  }
+  if (path === '/dev/stdout') {
+    return process.stdout;
+  }
+  if (path === '/dev/stderr') {
+    return process.stderr;
+  }
   const write = (text: string, how: 'replace' | 'append', describe: (reason: string) => string): void => {
     try {
       files.write(path, text, how);
@@ -55,7 +67,9 @@ export function openForWriting(process: Process, name: string, appends: boolean)
     }
   };
   write('', appends ? 'append' : 'replace', (reason) => {
-    if (!isBusybox) return `cannot create ${name}: ${reason}`;
+    if (!isBusybox) {
+      return `cannot create ${name}: ${reason}`;
+    }
     return `can't create ${name}: ${reason === NO_SUCH_FILE ? 'nonexistent directory' : reason}`;
   });
   return (text) => write(text, 'append', (reason) => `write error: ${reason}`);

@@ -25,14 +25,17 @@ export async function sh(kind: ShellKind, args: readonly string[], parent: Proce
   const [first, ...rest] = readShellOptions(args, state.options);
   let text: string;
   if (state.options.has('c')) {
-    if (first === undefined) throw new ProgramError('-c requires an argument', MISUSE);
+    if (first === undefined) {
+      throw new ProgramError('-c requires an argument', MISUSE);
+    }
     text = first;
     state.name = rest[0] ?? state.name;
     state.positional = rest.slice(1);
   } else if (first !== undefined) {
     const path = resolvePath(process.directory, first);
-    if (process.system.files.status(path)?.kind !== 'file')
+    if (process.system.files.status(path)?.kind !== 'file') {
       throw new ProgramError(`can't open '${first}': No such file or directory`, MISUSE);
+    }
     text = process.system.files.read(path);
     state.name = first;
     state.positional = rest;
@@ -44,7 +47,9 @@ export async function sh(kind: ShellKind, args: readonly string[], parent: Proce
   try {
     return await shell.runToExit(shell.parse(text, process), process);
   } catch (error) {
-    if (error instanceof Jump) return error.value;
+    if (error instanceof Jump) {
+      return error.value;
+    }
     throw error;
   }
 }
@@ -54,7 +59,9 @@ async function interact(shell: Shell, kind: ShellKind, process: Process, keyboar
   state.options.add('i');
   for (;;) {
     const text = await unlessKilled(keyboard.readLine(kind.prompt(state.directory)), process.signal);
-    if (text === undefined) return state.status;
+    if (text === undefined) {
+      return state.status;
+    }
     if (isIncomplete(text)) {
       process.stderr(`${state.name}: syntax error: unexpected end of file\n`);
       continue;
@@ -69,9 +76,14 @@ async function interact(shell: Shell, kind: ShellKind, process: Process, keyboar
       await shell.run(script, child.process);
     } catch (error) {
       process.signal.throwIfAborted();
-      if (error instanceof Jump && error.kind === 'exit' && isParsed) return error.value;
-      if (error instanceof NotSimulated) process.stderr(`simulation: ${error.message} is not simulated\n`);
-      else if (!(error instanceof Jump || child.process.signal.aborted)) throw error;
+      if (error instanceof Jump && error.kind === 'exit' && isParsed) {
+        return error.value;
+      }
+      if (error instanceof NotSimulated) {
+        process.stderr(`simulation: ${error.message} is not simulated\n`);
+      } else if (!(error instanceof Jump || child.process.signal.aborted)) {
+        throw error;
+      }
       state.status = child.process.signal.aborted ? AFTER_SIGINT : MISUSE;
     } finally {
       ended.abort();

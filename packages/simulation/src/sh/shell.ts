@@ -61,7 +61,9 @@ export class Shell implements ShellOfBuiltin {
   async runToExit(script: Script, process: Process): Promise<number> {
     const code = await this.#untilExit(() => this.#script(script, process, { isTested: false, isLast: true }));
     const trap = this.state.traps.get('EXIT');
-    if (trap === undefined) return code;
+    if (trap === undefined) {
+      return code;
+    }
     this.state.status = code;
     return this.#untilExit(() => this.source(trap, process).then(() => code));
   }
@@ -83,8 +85,12 @@ export class Shell implements ShellOfBuiltin {
     try {
       return parse(text);
     } catch (error) {
-      if (!(error instanceof SyntaxProblem)) throw error;
-      if (error.kind === 'unsupported') throw new NotSimulated(error.message);
+      if (!(error instanceof SyntaxProblem)) {
+        throw error;
+      }
+      if (error.kind === 'unsupported') {
+        throw new NotSimulated(error.message);
+      }
       stderr(`${this.state.name}: syntax error: ${error.message}\n`);
       throw new Jump('exit', MISUSE);
     }
@@ -111,7 +117,9 @@ export class Shell implements ShellOfBuiltin {
     try {
       return await work();
     } catch (error) {
-      if (!(error instanceof Jump)) throw error;
+      if (!(error instanceof Jump)) {
+        throw error;
+      }
       return error.kind === 'exit' || error.kind === 'return' ? error.value : 0;
     }
   }
@@ -139,12 +147,16 @@ export class Shell implements ShellOfBuiltin {
   #startJob(list: List, process: Process): number {
     const { state } = this;
     const { onJobError } = this.#host;
-    if (onJobError === undefined) throw new NotSimulated('a job in the background');
+    if (onJobError === undefined) {
+      throw new NotSimulated('a job in the background');
+    }
     const child = childOf({ ...deeper(process), stdin: undefined, keyboard: undefined });
     const ended = process.pace
       .inBackground(() => this.#subshell().runToExit([{ ...list, isBackground: false }], child.process))
       .catch((error: unknown) => {
-        if (!child.process.signal.aborted) onJobError(error);
+        if (!child.process.signal.aborted) {
+          onJobError(error);
+        }
         return AFTER_SIGTERM;
       })
       .finally(child.end);
@@ -159,16 +171,22 @@ export class Shell implements ShellOfBuiltin {
     const { state } = this;
     let code = 0;
     for (const pipeline of pipelines) {
-      if ((pipeline.operator === '&&' && code !== 0) || (pipeline.operator === '||' && code === 0)) continue;
+      if ((pipeline.operator === '&&' && code !== 0) || (pipeline.operator === '||' && code === 0)) {
+        continue;
+      }
       const own = pipeline.isNegated || pipeline !== pipelines.at(-1) ? TESTED : place;
       code = await this.#pipeline(pipeline, process, own);
-      if (pipeline.isNegated) code = code === 0 ? 1 : 0;
+      if (pipeline.isNegated) {
+        code = code === 0 ? 1 : 0;
+      }
       await this.#runTraps(process);
       state.status = code;
       // A compound command has applied `set -e` to its own commands.
       const isCompound =
         pipeline.commands.length === 1 && !/^(simple|subshell)$/.test(pipeline.commands[0]?.kind ?? '');
-      if (code !== 0 && state.options.has('e') && !own.isTested && !isCompound) throw new Jump('exit', code);
+      if (code !== 0 && state.options.has('e') && !own.isTested && !isCompound) {
+        throw new Jump('exit', code);
+      }
     }
     return code;
   }
@@ -182,7 +200,9 @@ export class Shell implements ShellOfBuiltin {
 
   async #pipeline({ commands }: Pipeline, process: Process, place: Place): Promise<number> {
     const [only] = commands;
-    if (only !== undefined && commands.length === 1) return this.#command(only, process, place);
+    if (only !== undefined && commands.length === 1) {
+      return this.#command(only, process, place);
+    }
     const stages = commands.map((command) => ({ command, child: childOf(process), output: new Pipe() }));
     const running = stages.map(async ({ command, child, output }, index) => {
       const before = stages[index - 1];
@@ -193,8 +213,12 @@ export class Shell implements ShellOfBuiltin {
       try {
         return await shell.#untilExit(() => shell.#command(command, { ...child.process, stdin, stdout }, place));
       } catch (error) {
-        if (child.process.signal.aborted && !process.signal.aborted) return AFTER_SIGPIPE;
-        for (const other of stages) other.child.kill();
+        if (child.process.signal.aborted && !process.signal.aborted) {
+          return AFTER_SIGPIPE;
+        }
+        for (const other of stages) {
+          other.child.kill();
+        }
         throw error;
       } finally {
         child.end();
@@ -210,14 +234,20 @@ export class Shell implements ShellOfBuiltin {
     await process.pace.take(process.signal);
     const here = { ...process, directory: this.state.directory };
     try {
-      if (command.kind === 'simple') return await this.#simple(command, here, place);
+      if (command.kind === 'simple') {
+        return await this.#simple(command, here, place);
+      }
       const own = await this.#redirected(command, here);
       return own === undefined ? 1 : await this.#compound(command, own, { ...place, isLast: false });
     } catch (error) {
       // An expansion has failed.
-      if (!(error instanceof ProgramError)) throw error;
+      if (!(error instanceof ProgramError)) {
+        throw error;
+      }
       this.#complain(process, error.message);
-      if (this.state.options.has('i')) return error.code;
+      if (this.state.options.has('i')) {
+        return error.code;
+      }
       throw new Jump('exit', error.code);
     }
   }
@@ -227,7 +257,9 @@ export class Shell implements ShellOfBuiltin {
     try {
       return await redirected(process, redirections, this.#scope(process));
     } catch (error) {
-      if (!(error instanceof ProgramError)) throw error;
+      if (!(error instanceof ProgramError)) {
+        throw error;
+      }
       this.#complain(process, error.message);
       return undefined;
     }
@@ -279,7 +311,9 @@ export class Shell implements ShellOfBuiltin {
         const values = (await expandFields(command.words, this.#scope(process))).toReversed();
         const goesOn = async (): Promise<boolean> => {
           const value = values.pop();
-          if (value !== undefined) this.state.set(command.name, value);
+          if (value !== undefined) {
+            this.state.set(command.name, value);
+          }
           return value !== undefined;
         };
         return this.#loop(goesOn, command.body, process, place);
@@ -289,7 +323,9 @@ export class Shell implements ShellOfBuiltin {
         const text = await expandText(command.word, scope);
         for (const { patterns, body } of command.branches) {
           for (const word of patterns) {
-            if ((await expandPattern(word, scope)).matches(text)) return this.#script(body, process, place);
+            if ((await expandPattern(word, scope)).matches(text)) {
+              return this.#script(body, process, place);
+            }
           }
         }
         return 0;
@@ -303,10 +339,16 @@ export class Shell implements ShellOfBuiltin {
       try {
         code = await this.#script(body, process, place);
       } catch (error) {
-        if (!(error instanceof Jump) || error.kind === 'exit' || error.kind === 'return') throw error;
-        if (error.value > 1) throw new Jump(error.kind, error.value - 1);
+        if (!(error instanceof Jump) || error.kind === 'exit' || error.kind === 'return') {
+          throw error;
+        }
+        if (error.value > 1) {
+          throw new Jump(error.kind, error.value - 1);
+        }
         code = 0;
-        if (error.kind === 'break') break;
+        if (error.kind === 'break') {
+          break;
+        }
       }
     }
     return code;
@@ -323,25 +365,40 @@ export class Shell implements ShellOfBuiltin {
     const assigned = new Map<string, string>();
     for (const { name, value } of command.assignments) {
       const text = await expandText(value, scope);
-      if (words.length === 0) state.set(name, text);
+      if (words.length === 0) {
+        state.set(name, text);
+      }
       assigned.set(name, text);
     }
-    if (state.options.has('x')) process.stderr(traceLine(assigned, words));
+    if (state.options.has('x')) {
+      process.stderr(traceLine(assigned, words));
+    }
     const own = await this.#redirected(command, process);
-    if (own === undefined) return 1;
-    if (words.length === 0) return substituted;
+    if (own === undefined) {
+      return 1;
+    }
+    if (words.length === 0) {
+      return substituted;
+    }
     const environment = new Map([...state.environment, ...assigned]);
-    if (words[0] !== 'exec' || this.#host.notBuiltIn?.includes('exec'))
+    if (words[0] !== 'exec' || this.#host.notBuiltIn?.includes('exec')) {
       return this.#call(words, { ...own, environment }, place);
-    if (words.length === 1) throw new NotSimulated('"exec" without a command');
-    for (const name of state.traps.keys()) this.#handlers?.delete(name);
+    }
+    if (words.length === 1) {
+      throw new NotSimulated('"exec" without a command');
+    }
+    for (const name of state.traps.keys()) {
+      this.#handlers?.delete(name);
+    }
     state.traps.clear();
     throw new Jump('exit', await this.#call(words.slice(1), { ...own, environment }, { ...place, isLast: true }));
   }
 
   /** The assignments after `export` are not split into fields. */
   async #words({ words }: SimpleCommand, scope: Scope): Promise<readonly string[]> {
-    if (!['export', 'local'].includes(textOf(words[0] ?? []))) return expandFields(words, scope);
+    if (!['export', 'local'].includes(textOf(words[0] ?? []))) {
+      return expandFields(words, scope);
+    }
     const isAssignment = (word: SimpleCommand['words'][number]) => /^\w+=/.test(textOf(word));
     const quoted = words.map((word) => (isAssignment(word) ? word.map((part) => ({ ...part, isQuoted: true })) : word));
     return expandFields(quoted, scope);
@@ -351,9 +408,13 @@ export class Shell implements ShellOfBuiltin {
     const { state } = this;
     const [name = '', ...args] = words;
     const body = state.functions.get(name);
-    if (body !== undefined) return this.#function(body, args, process, place);
+    if (body !== undefined) {
+      return this.#function(body, args, process, place);
+    }
     const builtin = this.#host.notBuiltIn?.includes(name) ? undefined : ownValue(builtins, name);
-    if (builtin !== undefined) return runProgram(() => builtin(args, process, this), words, process);
+    if (builtin !== undefined) {
+      return runProgram(() => builtin(args, process, this), words, process);
+    }
     const job = name === 'kill' && !args.includes('-0') ? state.jobs.get(Number(args.at(-1))) : undefined;
     if (job !== undefined) {
       job.kill();
@@ -377,12 +438,17 @@ export class Shell implements ShellOfBuiltin {
     try {
       return await this.#script(body, deeper(process), { ...place, isLast: false });
     } catch (error) {
-      if (error instanceof Jump && error.kind === 'return') return error.value;
+      if (error instanceof Jump && error.kind === 'return') {
+        return error.value;
+      }
       throw error;
     } finally {
       for (const [name, value] of state.hidden) {
-        if (value === undefined) state.variables.delete(name);
-        else state.set(name, value);
+        if (value === undefined) {
+          state.variables.delete(name);
+        } else {
+          state.set(name, value);
+        }
       }
       state.positional = positional;
       state.hidden = outerLocals;
@@ -391,7 +457,9 @@ export class Shell implements ShellOfBuiltin {
 }
 
 export function deeper(process: Process): Process {
-  if (process.depth >= DEPTH_MAX) throw new NotSimulated(`a recursion of more than ${DEPTH_MAX} levels`);
+  if (process.depth >= DEPTH_MAX) {
+    throw new NotSimulated(`a recursion of more than ${DEPTH_MAX} levels`);
+  }
   return { ...process, depth: process.depth + 1 };
 }
 

@@ -48,18 +48,31 @@ export class ShellState {
   }
 
   get(name: string): string | undefined {
-    if (/^\d/.test(name)) return name === '0' ? this.name : this.positional[Number(name) - 1];
-    if (name === '@' || name === '*') return this.positional.join(' ');
-    if (name === '#') return String(this.positional.length);
-    if (name === '?') return String(this.status);
-    if (name === '!') return this.lastJob?.toString();
+    if (/^\d/.test(name)) {
+      return name === '0' ? this.name : this.positional[Number(name) - 1];
+    }
+    if (name === '@' || name === '*') {
+      return this.positional.join(' ');
+    }
+    if (name === '#') {
+      return String(this.positional.length);
+    }
+    if (name === '?') {
+      return String(this.status);
+    }
+    if (name === '!') {
+      return this.lastJob?.toString();
+    }
     return this.variables.get(name);
   }
 
   set(name: string, value: string): void {
-    if (name === 'IFS' && value !== '') throw new NotSimulated('the variable IFS');
-    if (!this.variables.has(name) && this.variables.size >= VARIABLES_MAX)
+    if (name === 'IFS' && value !== '') {
+      throw new NotSimulated('the variable IFS');
+    }
+    if (!this.variables.has(name) && this.variables.size >= VARIABLES_MAX) {
       throw new NotSimulated(`a shell with more than ${VARIABLES_MAX} variables`);
+    }
     this.variables.set(name, limited(value));
   }
 

@@ -70,18 +70,30 @@ export const textOf = (word: Word): string => word.map((part) => (part.kind === 
 export function* commandsOf(script: Script): Generator<Command> {
   for (const command of script.flatMap(({ pipelines }) => pipelines.flatMap(({ commands }) => commands))) {
     yield command;
-    for (const inner of scriptsOf(command)) yield* commandsOf(inner);
+    for (const inner of scriptsOf(command)) {
+      yield* commandsOf(inner);
+    }
   }
 }
 
 function scriptsOf(command: Command): readonly Script[] {
   const words = command.redirections.map(({ word }) => word);
   const scripts: Script[] = [];
-  if ('words' in command) words.push(...command.words);
-  if ('condition' in command) scripts.push(command.condition);
-  if ('body' in command) scripts.push(command.body);
-  if (command.kind === 'simple') words.push(...command.assignments.map(({ value }) => value));
-  if (command.kind === 'if') scripts.push(command.otherwise);
+  if ('words' in command) {
+    words.push(...command.words);
+  }
+  if ('condition' in command) {
+    scripts.push(command.condition);
+  }
+  if ('body' in command) {
+    scripts.push(command.body);
+  }
+  if (command.kind === 'simple') {
+    words.push(...command.assignments.map(({ value }) => value));
+  }
+  if (command.kind === 'if') {
+    scripts.push(command.otherwise);
+  }
   if (command.kind === 'case') {
     words.push(command.word);
     scripts.push(...command.branches.map(({ body }) => body));
@@ -91,7 +103,9 @@ function scriptsOf(command: Command): readonly Script[] {
 
 function substitutionsOf(word: Word): readonly Script[] {
   return word.flatMap((part) => {
-    if (part.kind === 'text') return [];
+    if (part.kind === 'text') {
+      return [];
+    }
     return part.kind === 'command' ? [part.script] : substitutionsOf(part.word ?? []);
   });
 }

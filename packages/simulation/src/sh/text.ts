@@ -27,10 +27,16 @@ export const dashEcho: Program = (args, { stdout }) => {
 
 export const printf: Program = ([format = '', ...args], { stdout }) => {
   const convert = (all: string, flag: string, width: string, letter: string): string => {
-    if (letter === '%') return '%';
-    if (!'sdib'.includes(letter)) throw new NotSimulated(`the format ${all} of printf`);
+    if (letter === '%') {
+      return '%';
+    }
+    if (!'sdib'.includes(letter)) {
+      throw new NotSimulated(`the format ${all} of printf`);
+    }
     const arg = args.shift() ?? '';
-    if ('di'.includes(letter) && !/^-?\d*$/.test(arg)) throw new ProgramError(`invalid number '${arg}'`);
+    if ('di'.includes(letter) && !/^-?\d*$/.test(arg)) {
+      throw new ProgramError(`invalid number '${arg}'`);
+    }
     const text = formatArgument(letter, arg);
     return flag === '-' ? text.padEnd(Number(width)) : text.padStart(Number(width), flag || ' ');
   };
@@ -44,19 +50,26 @@ export const printf: Program = ([format = '', ...args], { stdout }) => {
 };
 
 function formatArgument(letter: string, arg: string): string {
-  if (letter === 's') return arg;
-  if (letter === 'b') return unescaped(arg);
+  if (letter === 's') {
+    return arg;
+  }
+  if (letter === 'b') {
+    return unescaped(arg);
+  }
   return String(Number(arg));
 }
 
 export const seq: Program = (args, { stdout }) => {
-  if (args.length === 0 || args.length > 3 || !args.every((arg) => /^-?\d+$/.test(arg)))
+  if (args.length === 0 || args.length > 3 || !args.every((arg) => /^-?\d+$/.test(arg))) {
     throw new NotSimulated('seq with other than one to three whole numbers');
+  }
   const numbers = args.map(Number);
   const first = numbers.length > 1 ? (numbers[0] ?? 1) : 1;
   const step = numbers.length > 2 ? (numbers[1] ?? 1) : 1;
   const length = Math.floor(((numbers.at(-1) ?? 0) - first) / step) + 1;
-  if (!(length <= FIELDS_MAX)) throw new NotSimulated(`seq with more than ${FIELDS_MAX} numbers`);
+  if (!(length <= FIELDS_MAX)) {
+    throw new NotSimulated(`seq with more than ${FIELDS_MAX} numbers`);
+  }
   stdout(Array.from({ length }, (_, index) => `${first + index * step}\n`).join(''));
   return 0;
 };
@@ -87,14 +100,18 @@ export function formatTime(format: string, atMs: number): string {
   };
   return format.replace(/%(.)/g, (all, letter: string) => {
     const text = ownValue<string>(fields, letter);
-    if (text === undefined) throw new NotSimulated(`the format ${all} of date`);
+    if (text === undefined) {
+      throw new NotSimulated(`the format ${all} of date`);
+    }
     return text;
   });
 }
 
 export const date: Program = (args, { system, stdout }) => {
   const [format = '+%a %b %e %T %Z %Y'] = readOptions('date', args, 'u|utc').operands;
-  if (!format.startsWith('+')) throw new NotSimulated('setting the date');
+  if (!format.startsWith('+')) {
+    throw new NotSimulated('setting the date');
+  }
   stdout(`${formatTime(format.slice(1), system.clock.now())}\n`);
   return 0;
 };

@@ -50,7 +50,9 @@ export function notingReads(files: Files, command: ChangingCommand): Files {
 export function noteWrite(command: ChangingCommand, request: ApiRequest, response: ApiResponse, atMs: number): void {
   const { method } = request;
   const [path = '', query = ''] = request.path.split('?');
-  if (method === 'GET' || response.status >= 300 || query.includes('dryRun=')) return;
+  if (method === 'GET' || response.status >= 300 || query.includes('dryRun=')) {
+    return;
+  }
   const { headers, body } = response;
   const isJson = headers['content-type'] === 'application/json' && body instanceof WholeBody;
   const { kind, metadata }: ApiObject = isJson ? JSON.parse(Buffer.from(body.bytes).toString()) : {};

@@ -15,6 +15,8 @@ export const PROGRAM_NAMES: readonly string[] = ['kubectl', 'k', 'wherry'];
 /** The arguments of `wherry`, which may be called by another name or left out. Without any, it shows its help. */
 export function argumentsOf(words: readonly string[]): readonly string[] {
   const rest = PROGRAM_NAMES.includes(words[0] ?? '') ? words.slice(1) : words;
-  if (rest[0] === 'help') return [...rest.slice(1), '--help'];
+  if (rest[0] === 'help') {
+    return [...rest.slice(1), '--help'];
+  }
   return rest.length === 0 ? ['--help'] : rest;
 }

@@ -46,21 +46,35 @@ type CommandInfos = ReadonlyMap<string, ReturnType<typeof describeCommands>[numb
 
 function candidates(words: readonly string[], current: string, known: KnownNames): readonly string[] {
   const infos: CommandInfos = new Map(describeCommands(commandTree(), '').map((info) => [info.path, info]));
-  if (FILE_PROGRAMS.includes(words[0] ?? '') || /^>>?$/.test(words.at(-1) ?? '')) return known.files;
-  if (words[0] === 'curl') return known.names(words.at(-1) === '--from' ? 'pods' : 'services', 'default');
+  if (FILE_PROGRAMS.includes(words[0] ?? '') || /^>>?$/.test(words.at(-1) ?? '')) {
+    return known.files;
+  }
+  if (words[0] === 'curl') {
+    return known.names(words.at(-1) === '--from' ? 'pods' : 'services', 'default');
+  }
   const { path, args, namespace, flag } = readWords(words[0] === 'help' ? words.slice(1) : words, infos);
   const { commands = [], flags = [], argumentKind } = infos.get(path) ?? {};
   const typed = { path, args, namespace, current };
   const [, joined] = /^(-[\w-]+)=/.exec(current) ?? [];
-  if (flag !== undefined) return flagValues(flag, typed, known);
-  if (joined !== undefined) return flagValues(joined, typed, known).map((value) => `${joined}=${value}`);
-  if (current.startsWith('-')) return flags;
+  if (flag !== undefined) {
+    return flagValues(flag, typed, known);
+  }
+  if (joined !== undefined) {
+    return flagValues(joined, typed, known).map((value) => `${joined}=${value}`);
+  }
+  if (current.startsWith('-')) {
+    return flags;
+  }
   if (commands.length === 0) {
     const takesObjects = argumentKind === 'type' || /^set |^why$/.test(path);
     return takesObjects ? objects(typed, known) : otherArguments(typed, known);
   }
-  if (args.length > 0) return [];
-  if (path !== '') return commands;
+  if (args.length > 0) {
+    return [];
+  }
+  if (path !== '') {
+    return commands;
+  }
   const simulated = commands.filter((name) => !Object.hasOwn(unsimulatedCommands, name));
   return [...simulated, 'help', ...(known.commands ?? [])];
 }
@@ -74,7 +88,9 @@ function readWords(words: readonly string[], infos: CommandInfos) {
   for (const word of words.flatMap(splitFlag)) {
     const { commands = [], valueFlags = [] } = infos.get(path) ?? {};
     if (flag !== undefined) {
-      if (isNamespaceFlag(flag)) namespace = word;
+      if (isNamespaceFlag(flag)) {
+        namespace = word;
+      }
       flag = undefined;
     } else if (valueFlags.includes(word) || isNamespaceFlag(word)) {
       flag = word;
@@ -93,10 +109,18 @@ const splitFlag = (word: string): readonly string[] => /^(-[\w-]+)=(.*)/.exec(wo
 const isNamespaceFlag = (flag: string): boolean => flag === '-n' || flag === '--namespace';
 
 function flagValues(flag: string, { path }: Typed, known: KnownNames): readonly string[] {
-  if (isNamespaceFlag(flag)) return known.names('namespaces', '');
-  if (FILE_FLAGS.includes(flag)) return known.files;
-  if (flag === '--dry-run') return ['client', 'server', 'none'];
-  if (flag !== '-o' && flag !== '--output') return [];
+  if (isNamespaceFlag(flag)) {
+    return known.names('namespaces', '');
+  }
+  if (FILE_FLAGS.includes(flag)) {
+    return known.files;
+  }
+  if (flag === '--dry-run') {
+    return ['client', 'server', 'none'];
+  }
+  if (flag !== '-o' && flag !== '--output') {
+    return [];
+  }
   return /^(why|status|store)\b/.test(path) ? ['json'] : OUTPUTS;
 }
 
@@ -107,8 +131,12 @@ function objects({ path, args: [first], namespace, current }: Typed, known: Know
     return found === undefined ? [] : known.names(found.resource, found.namespaced ? namespace : '');
   };
   const [type = '', name] = current.split('/');
-  if (name !== undefined) return namesOf(type).map((each) => `${type}/${each}`);
-  if (first !== undefined) return namesOf(first);
+  if (name !== undefined) {
+    return namesOf(type).map((each) => `${type}/${each}`);
+  }
+  if (first !== undefined) {
+    return namesOf(first);
+  }
   return [...types(current), ...(path === 'why' ? namesOf('pods') : [])];
 }
 
@@ -124,21 +152,35 @@ const types = (current: string): readonly string[] =>
 
 function otherArguments(typed: Typed, known: KnownNames): readonly string[] {
   const { path, args, namespace, current } = typed;
-  if (['cordon', 'uncordon', 'drain'].includes(path)) return known.names('nodes', '');
-  if (path === 'fault add') return args.length === 0 ? allFaultNames : faultTargets(current, known);
-  if (args.length > 0) return [];
-  if (['logs', 'exec', 'attach', 'top pod'].includes(path))
+  if (['cordon', 'uncordon', 'drain'].includes(path)) {
+    return known.names('nodes', '');
+  }
+  if (path === 'fault add') {
+    return args.length === 0 ? allFaultNames : faultTargets(current, known);
+  }
+  if (args.length > 0) {
+    return [];
+  }
+  if (['logs', 'exec', 'attach', 'top pod'].includes(path)) {
     return current.includes('/') ? objects(typed, known) : known.names('pods', namespace);
-  if (path === 'top node') return known.names('nodes', '');
-  if (path === 'explain') return types(current);
-  if (/^store (move-leader|member (remove|promote))$/.test(path))
+  }
+  if (path === 'top node') {
+    return known.names('nodes', '');
+  }
+  if (path === 'explain') {
+    return types(current);
+  }
+  if (/^store (move-leader|member (remove|promote))$/.test(path)) {
     return known.daemons.filter((name) => name.startsWith('store-'));
+  }
   return /^daemon (?!list)/.test(path) ? known.daemons : [];
 }
 
 function faultTargets(current: string, known: KnownNames): readonly string[] {
   const podsIn = (namespace: string) => known.names('pods', namespace).map((name) => `pods/${namespace}/${name}`);
-  if (current.startsWith('pods/')) return known.names('namespaces', '').flatMap(podsIn);
+  if (current.startsWith('pods/')) {
+    return known.names('namespaces', '').flatMap(podsIn);
+  }
   const kinds = known.daemons.map((name) => name.replace(/(-node)?-\d+$/, ''));
   const roles = kinds
     .filter((kind) => ['store', 'scheduler', 'controller-manager'].includes(kind))

@@ -15,13 +15,17 @@ export class EditorFiles implements Files {
   }
 
   status(path: string): FileStatus | undefined {
-    if (path === '/') return { kind: 'directory', mode: 0o755 };
+    if (path === '/') {
+      return { kind: 'directory', mode: 0o755 };
+    }
     return this.texts.has(path.slice(1)) ? { kind: 'file', mode: 0o644 } : undefined;
   }
 
   read(path: string): string {
     const text = this.texts.get(path.slice(1));
-    if (text === undefined) throw new FileProblem(NO_SUCH_FILE);
+    if (text === undefined) {
+      throw new FileProblem(NO_SUCH_FILE);
+    }
     return text;
   }
 
@@ -32,13 +36,19 @@ export class EditorFiles implements Files {
   write(path: string, text: string, how: 'replace' | 'append'): void {
     const name = path.slice(1);
     const before = this.texts.get(name);
-    if (name.includes('/')) throw new FileProblem(NO_FOLDERS);
-    if (before === undefined && !/^\w[\w.-]{0,79}$/.test(name))
+    if (name.includes('/')) {
+      throw new FileProblem(NO_FOLDERS);
+    }
+    if (before === undefined && !/^\w[\w.-]{0,79}$/.test(name)) {
       throw new FileProblem('a name has at most 80 letters, digits, dots and dashes');
-    if (before === undefined && this.texts.size >= FILES_MAX)
+    }
+    if (before === undefined && this.texts.size >= FILES_MAX) {
       throw new FileProblem(`the editor holds at most ${FILES_MAX} files`);
+    }
     const after = how === 'append' ? (before ?? '') + text : text;
-    if (after.length > FILE_CHARACTERS_MAX) throw new FileProblem('a file has at most 256 KiB');
+    if (after.length > FILE_CHARACTERS_MAX) {
+      throw new FileProblem('a file has at most 256 KiB');
+    }
     this.texts.set(name, after);
     this.changed.add(name);
   }
@@ -51,7 +61,9 @@ export class EditorFiles implements Files {
   setMode(): void {}
 
   remove(path: string): void {
-    if (!this.texts.delete(path.slice(1))) throw new FileProblem(NO_FOLDERS);
+    if (!this.texts.delete(path.slice(1))) {
+      throw new FileProblem(NO_FOLDERS);
+    }
     this.changed.add(path.slice(1));
   }
 }

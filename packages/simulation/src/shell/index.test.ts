@@ -74,7 +74,9 @@ describe('runCommand', () => {
     await wherry('fault add clock apiserver --skew 2s');
     expect(cluster.process('apiserver').host.clock.now() - cluster.world.clock.now()).toBe(3_000);
     await wherry('create configmap late');
-    for (const user of ['a', 'b', 'd']) await wherry(`get secrets --as ${user}`);
+    for (const user of ['a', 'b', 'd']) {
+      await wherry(`get secrets --as ${user}`);
+    }
     const lastColumn = (await wherry('fault list')).stdout.match(/\S+$/gm);
     expect(lastColumn).toEqual(['HITS', '2', '0', expect.stringMatching(/^[1-9]\d*$/), '1', '1']);
     await wherry('fault clear --all');

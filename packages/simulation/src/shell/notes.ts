@@ -23,26 +23,43 @@ export function notesOn(
   response: ApiResponse,
   hasMachines: boolean,
 ): readonly string[] {
-  if (response.status >= 300) return [];
-  if (/^\/api\/v1\/namespaces\/kube-system\/pods(\?|$)/.test(path) && method === 'GET') return [CONTROL_PLANE];
-  if (/^\/apis\/metrics\.k8s\.io\/.*\/(pods|nodes)/.test(path)) return [USAGE];
+  if (response.status >= 300) {
+    return [];
+  }
+  if (/^\/api\/v1\/namespaces\/kube-system\/pods(\?|$)/.test(path) && method === 'GET') {
+    return [CONTROL_PLANE];
+  }
+  if (/^\/apis\/metrics\.k8s\.io\/.*\/(pods|nodes)/.test(path)) {
+    return [USAGE];
+  }
   const isJson = response.headers['content-type'] === 'application/json';
-  if (!['POST', 'PUT', 'PATCH'].includes(method) || !isJson || !(response.body instanceof WholeBody)) return [];
+  if (!['POST', 'PUT', 'PATCH'].includes(method) || !isJson || !(response.body instanceof WholeBody)) {
+    return [];
+  }
   const object: ApiObject = JSON.parse(Buffer.from(response.body.bytes).toString());
   const subject = `Warning: ${object.kind?.toLowerCase()}/${object.metadata?.name}`;
   const request = Buffer.from(sent ?? '').toString();
   const effect = ownValue<string>(withoutEffect, object.kind ?? '');
-  if (effect !== undefined) return [`${subject}: ${effect}`];
-  if ((object as Service).spec?.type === 'LoadBalancer' && request.includes('LoadBalancer'))
+  if (effect !== undefined) {
+    return [`${subject}: ${effect}`];
+  }
+  if ((object as Service).spec?.type === 'LoadBalancer' && request.includes('LoadBalancer')) {
     return [`${subject}: the simulation has no load balancer, so its external IP stays pending`];
+  }
   // A change of the labels or the replicas would only repeat the warning.
-  if (!/\b(image|command|args)\b/.test(request)) return [];
+  if (!/\b(image|command|args)\b/.test(request)) {
+    return [];
+  }
   const pod = podOf(object) ?? {};
   return allContainers(pod.spec).flatMap((container) => {
     // Whoever writes these annotations knows that no program runs.
-    if (hasHollowBehaviour(pod, container.name)) return [];
+    if (hasHollowBehaviour(pod, container.name)) {
+      return [];
+    }
     const what = hasMachines ? whatIsNotSimulated(container) : 'a program on a hollow node';
-    if (what === undefined) return [];
+    if (what === undefined) {
+      return [];
+    }
     return `${subject}, container "${container.name}": ${standIn(what, '\n  ')}`;
   });
 }
@@ -53,7 +70,9 @@ interface Workload {
 
 /** A pod, or a workload's template. */
 function podOf(object: ApiObject): Pod | undefined {
-  if (!/^(apps\/|batch\/)?v1$/.test(object.apiVersion ?? '')) return undefined;
+  if (!/^(apps\/|batch\/)?v1$/.test(object.apiVersion ?? '')) {
+    return undefined;
+  }
   const { spec } = object as Workload;
   return object.kind === 'Pod' ? (object as Pod) : (spec?.jobTemplate?.spec ?? spec)?.template;
 }

@@ -50,17 +50,25 @@ export function onlyReads(line: string): boolean {
     );
   } catch (error) {
     // The shell refuses the whole line.
-    if (error instanceof SyntaxProblem) return true;
+    if (error instanceof SyntaxProblem) {
+      return true;
+    }
     throw error;
   }
 }
 
 export function isReading(words: readonly string[]): boolean {
   const args = normalizeArguments(argumentsOf(words), commandTree());
-  if (reading.some((path) => path.split(' ').every((name, index) => args[index] === name))) return true;
-  if (!commandNames.includes(args[0] ?? '')) return false;
+  if (reading.some((path) => path.split(' ').every((name, index) => args[index] === name))) {
+    return true;
+  }
+  if (!commandNames.includes(args[0] ?? '')) {
+    return false;
+  }
   const flags = args.includes('--') ? args.slice(0, args.indexOf('--')) : args;
-  if (flags.includes('--help') || flags.includes('-h')) return true;
+  if (flags.includes('--help') || flags.includes('-h')) {
+    return true;
+  }
   const dryRun = lastDryRun(flags);
   return dryRun === 'client' || dryRun === 'server';
 }
@@ -70,8 +78,11 @@ function lastDryRun(flags: readonly string[]): string | undefined {
   let value: string | undefined;
   for (const [index, flag] of flags.entries()) {
     const attached = /^--dry-run=(.*)/.exec(flag)?.[1];
-    if (attached !== undefined) value = attached;
-    else if (flag === '--dry-run') value = flags[index + 1];
+    if (attached !== undefined) {
+      value = attached;
+    } else if (flag === '--dry-run') {
+      value = flags[index + 1];
+    }
   }
   return value;
 }

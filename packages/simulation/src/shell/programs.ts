@@ -29,10 +29,12 @@ const curl =
     }
     const namespace = options.value('n') ?? 'default';
     const from = options.has('from') ? `${namespace}/${options.value('from')}` : { namespace };
-    if (settings.nodes === 0)
+    if (settings.nodes === 0) {
       throw new ProgramError('the nodes of this cluster are hollow, so no pod runs a program that could answer');
-    if (typeof from === 'string' && nodes.uidOf(from) === undefined)
+    }
+    if (typeof from === 'string' && nodes.uidOf(from) === undefined) {
       throw new ProgramError(`the pod ${from} does not run`);
+    }
     const network: ClientNetwork = {
       request: (url, details, signal) => nodes.request({ ...details, url: url.href, from, signal }),
     };
@@ -42,7 +44,9 @@ const curl =
 /** It also takes Go's durations. */
 const sleep: Program = async ([time = ''], { system, signal }) => {
   const ms = parseDuration(/^[\d.]+$/.test(time) ? `${time}s` : time) ?? -1;
-  if (ms < 0) throw new ProgramError(`cannot sleep for "${time}": want seconds, or a duration such as 2m`);
+  if (ms < 0) {
+    throw new ProgramError(`cannot sleep for "${time}": want seconds, or a duration such as 2m`);
+  }
   await system.clock.sleep(ms, signal);
   return 0;
 };

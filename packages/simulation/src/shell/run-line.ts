@@ -101,7 +101,9 @@ export async function runLine(cluster: SimulatedCluster, line: string, options: 
   const { clock, timeline, random } = cluster.world;
   const { signal, keyboard } = options;
   const writer = (stream: 'stdout' | 'stderr') => (text: string) => {
-    if (!signal.aborted && text !== '') options.write(escapeControls(text.replaceAll('\r\n', '\n')), stream);
+    if (!signal.aborted && text !== '') {
+      options.write(escapeControls(text.replaceAll('\r\n', '\n')), stream);
+    }
   };
   const stderr = writer('stderr');
   const files = new EditorFiles(options.files);
@@ -131,13 +133,19 @@ export async function runLine(cluster: SimulatedCluster, line: string, options: 
     const code = await shell.run(parse(line), process);
     return signal.aborted ? AFTER_SIGINT : code;
   } catch (error) {
-    if (signal.aborted) return AFTER_SIGINT;
-    if (error instanceof Jump) return error.value;
+    if (signal.aborted) {
+      return AFTER_SIGINT;
+    }
+    if (error instanceof Jump) {
+      return error.value;
+    }
     const isLacking = error instanceof NotSimulated || (error instanceof SyntaxProblem && error.kind === 'unsupported');
     stderr(isLacking ? `simulation: ${error.message} is not simulated\n` : `sh: ${describeError(error)}\n`);
     return MISUSE;
   } finally {
-    for (const name of files.changed) options.onFile?.(name, files.texts.get(name));
+    for (const name of files.changed) {
+      options.onFile?.(name, files.texts.get(name));
+    }
   }
 }
 
@@ -151,11 +159,17 @@ interface Terminal {
 function programOf(name: string, terminal: Terminal): Program {
   const programs = terminalPrograms(terminal.cluster);
   const refusal = ownValue(refusals, name);
-  if (EDITORS.includes(name)) return (args, process) => editFile(args, process, terminal);
+  if (EDITORS.includes(name)) {
+    return (args, process) => editFile(args, process, terminal);
+  }
   const program = ownValue(programs, name);
-  if (program !== undefined) return program;
+  if (program !== undefined) {
+    return program;
+  }
   return (args, process) => {
-    if (refusal !== undefined) throw new ProgramError(refusal, MISUSE);
+    if (refusal !== undefined) {
+      throw new ProgramError(refusal, MISUSE);
+    }
     const [first = '', ...rest] = argumentsOf([name, ...args]);
     // `help` or the name of `wherry` may come before these.
     const own = ['curl', 'sleep', 'echo', 'cat'].includes(first) ? programs[first] : undefined;
@@ -164,8 +178,9 @@ function programOf(name: string, terminal: Terminal): Program {
 }
 
 async function editFile([name]: readonly string[], process: Process, { options, files }: Terminal): Promise<number> {
-  if (name === undefined || options.edit === undefined)
+  if (name === undefined || options.edit === undefined) {
     throw new ProgramError("name a file, to open it in the playground's editor");
+  }
   const before = files.texts.get(resolvePath('/', name).slice(1)) ?? '';
   // A name that cannot be written is refused before anything is typed.
   openForWriting(process, name, true);
@@ -186,7 +201,9 @@ async function runWherry(
   const texts = Object.fromEntries(files.texts);
   const { clock } = cluster.world;
   const change: ChangingCommand = { args: withNameFirst(args), manifests: [], files: new Map(), writes: [] };
-  if (!isReading(args)) options.onChange?.(change);
+  if (!isReading(args)) {
+    options.onChange?.(change);
+  }
   const notes = new Set<string>();
   const { edit, commands = {} } = options;
   const keep = (name: string, text: string): void => options.onFile?.(name, text);
@@ -197,7 +214,9 @@ async function runWherry(
     write: (text, stream) => (stream === 'stdout' ? stdout(text) : stderr(text)),
     onResponse(request, response) {
       noteWrite(change, request, response, clock.now());
-      for (const note of notesOn(request, response, cluster.settings.nodes > 0)) notes.add(note);
+      for (const note of notesOn(request, response, cluster.settings.nodes > 0)) {
+        notes.add(note);
+      }
     },
     columns: options.columns,
     status: options.status,
@@ -210,7 +229,9 @@ async function runWherry(
   const outcome = code === 0 ? 'succeeded' : 'failed';
   change.end = { atMs: clock.now(), outcome: signal.aborted ? 'interrupted' : outcome };
   signal.throwIfAborted();
-  for (const note of notes) stderr(`${note}\n`);
+  for (const note of notes) {
+    stderr(`${note}\n`);
+  }
   return code;
 }
 
@@ -234,6 +255,8 @@ function callerCommand(name: string, { summary, run }: CallerCommand, args: read
           void terminal.write(text);
         };
         const code = await run(words, write, signal);
-        if (code !== 0) throw new Exit(code);
+        if (code !== 0) {
+          throw new Exit(code);
+        }
       });
 }

@@ -27,8 +27,11 @@ export class SimulatedChannel implements Channel {
     this.#connection.toServer(({ methods }) =>
       this.#connection.toClient(() => {
         this.#isConnected = true;
-        if (methods === undefined) this.#fail('this is no client port of the store');
-        else this.#connected.resolve(undefined);
+        if (methods === undefined) {
+          this.#fail('this is no client port of the store');
+        } else {
+          this.#connected.resolve(undefined);
+        }
       }),
     );
   }
@@ -50,7 +53,9 @@ export class SimulatedChannel implements Channel {
     value: Q,
     onMessage: (message: Buffer) => void | Promise<void>,
   ): Promise<void> {
-    for (const message of await this.#call(path, encode(request, value))) await onMessage(message);
+    for (const message of await this.#call(path, encode(request, value))) {
+      await onMessage(message);
+    }
   }
 
   timeout(ms: number): AbortSignal {
@@ -60,7 +65,9 @@ export class SimulatedChannel implements Channel {
   }
 
   failUnlessConnected({ message }: Error): void {
-    if (!this.#isConnected) this.#fail(message);
+    if (!this.#isConnected) {
+      this.#fail(message);
+    }
   }
 
   close(): void {

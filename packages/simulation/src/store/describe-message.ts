@@ -12,7 +12,9 @@ export function summarizeMessage(message: Message): string {
       return about(message.granted ? 'granted' : 'refused');
     case 'appendEntries': {
       const [first, ...more] = message.entries;
-      if (first === undefined) return about(`no entries, commit ${message.commit}`);
+      if (first === undefined) {
+        return about(`no entries, commit ${message.commit}`);
+      }
       return about(
         `entry ${first.index} (${describeEntry(first)})${more.length > 0 ? ` and ${more.length} more` : ''}`,
       );
@@ -37,7 +39,11 @@ export function summarizeMessage(message: Message): string {
 
 /** Its fields, with what each entry does in place of its bytes. */
 export function messageFields(message: Message): object {
-  if (message.kind === 'propose') return { ...message, data: message.data.map((data) => describeEntry({ data })) };
-  if (message.kind !== 'appendEntries') return message;
+  if (message.kind === 'propose') {
+    return { ...message, data: message.data.map((data) => describeEntry({ data })) };
+  }
+  if (message.kind !== 'appendEntries') {
+    return message;
+  }
   return { ...message, entries: message.entries.map((entry) => ({ ...entry, data: describeEntry(entry) })) };
 }

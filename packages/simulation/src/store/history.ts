@@ -30,13 +30,18 @@ export class WriteFollower {
   attach(name: string, member: RunningMember): void {
     this.#stops.get(name)?.();
     const { replica } = member;
-    if (this.#needsState) this.#reportState(member);
+    if (this.#needsState) {
+      this.#reportState(member);
+    }
     const read = (): void => {
       const { watches } = replica.mvcc;
       for (let batch = watches.take(watcher); batch !== undefined; batch = watches.take(watcher)) {
         // The member has skipped these revisions with a snapshot, or they were compacted before anybody followed.
-        if ('refused' in batch) this.attach(name, member);
-        else this.#report(batch.events);
+        if ('refused' in batch) {
+          this.attach(name, member);
+        } else {
+          this.#report(batch.events);
+        }
       }
     };
     const startRevision = Math.max(this.#nextRevision, replica.mvcc.compactRevision);
@@ -46,7 +51,9 @@ export class WriteFollower {
   }
 
   stop(): void {
-    for (const stop of this.#stops.values()) stop();
+    for (const stop of this.#stops.values()) {
+      stop();
+    }
   }
 
   /** The store is replaced by one that has this revision. */
@@ -58,9 +65,13 @@ export class WriteFollower {
 
   #reportState({ replica: { mvcc } }: RunningMember): void {
     this.#needsState = false;
-    if (this.#onState === undefined) return;
+    if (this.#onState === undefined) {
+      return;
+    }
     const found = range(mvcc, { key: '\0', rangeEnd: '\0' });
-    if ('refused' in found) throw new Error(`Cannot read the store's state: ${found.refused}`);
+    if ('refused' in found) {
+      throw new Error(`Cannot read the store's state: ${found.refused}`);
+    }
     this.#nextRevision = found.revision + 1;
     const writes = found.kvs.map(({ key, value, modRevision }) => ({ key: String(key), value, revision: modRevision }));
     this.#onState(found.revision, writes);
@@ -69,7 +80,9 @@ export class WriteFollower {
   #report(events: readonly WatchEvent[]): void {
     const from = this.#nextRevision;
     for (const { kind, kv } of events) {
-      if (kv.modRevision < from) continue;
+      if (kv.modRevision < from) {
+        continue;
+      }
       this.#nextRevision = kv.modRevision + 1;
       this.#onWrite({ key: String(kv.key), value: kind === 'put' ? kv.value : undefined, revision: kv.modRevision });
     }

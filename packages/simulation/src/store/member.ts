@@ -84,7 +84,9 @@ export class SimulatedMember {
     host.health.addReady('recovery', () => 'the member does not serve yet');
     const running = await runMember(parseFlags(flags, args), host, this.adjust(this.#platform(host)));
     host.health = running.health;
-    if (host.life.isDead) return;
+    if (host.life.isDead) {
+      return;
+    }
     this.#running = running;
     this.id = running.replica.options.memberId;
     this.onStart(running);

@@ -40,29 +40,44 @@ export class RaftMessages {
   wrap(peers: Peers, member: object, life: Life): Peers {
     /** Tells the observers of a message, and draws whether it is lost. */
     const offer = (message: Message): 'passes' | 'lost' => {
-      if (life.isDead) return 'lost';
+      if (life.isDead) {
+        return 'lost';
+      }
       this.observer?.sends(message, member);
-      if (!this.onSend(message)) return 'lost';
+      if (!this.onSend(message)) {
+        return 'lost';
+      }
       return this.#draw(this.faults.loss) ? 'lost' : 'passes';
     };
     return {
       setMembers: (cluster) => peers.setMembers(cluster),
       send: (message) => {
         // The sender does not learn of the loss.
-        if (offer(message) === 'lost') return true;
+        if (offer(message) === 'lost') {
+          return true;
+        }
         return peers.send(this.#truncated(message));
       },
       sendSnapshot: async (message, chunks) => {
-        if (offer(message) === 'lost') return false;
+        if (offer(message) === 'lost') {
+          return false;
+        }
         return peers.sendSnapshot(message, chunks);
       },
       start: (events) => {
-        if (!life.isDead) this.#receivers.set(member, { life, events });
+        if (!life.isDead) {
+          this.#receivers.set(member, { life, events });
+        }
         const message = (arrived: Message): void => {
           // A duplicated proposal would be applied twice.
-          if (arrived.kind !== 'propose' && this.#draw(this.faults.duplication)) this.#delay(member, arrived);
-          if (this.#draw(this.faults.reordering)) this.#delay(member, arrived);
-          else this.onArrival(arrived, life, () => this.#deliver(member, events, arrived));
+          if (arrived.kind !== 'propose' && this.#draw(this.faults.duplication)) {
+            this.#delay(member, arrived);
+          }
+          if (this.#draw(this.faults.reordering)) {
+            this.#delay(member, arrived);
+          } else {
+            this.onArrival(arrived, life, () => this.#deliver(member, events, arrived));
+          }
         };
         peers.start({ ...events, message });
       },
@@ -83,8 +98,12 @@ export class RaftMessages {
   }
 
   #truncated(message: Message): Message {
-    if (message.kind !== 'appendEntries' || message.entries.length < 2) return message;
-    if (!this.#draw(this.faults.truncation)) return message;
+    if (message.kind !== 'appendEntries' || message.entries.length < 2) {
+      return message;
+    }
+    if (!this.#draw(this.faults.truncation)) {
+      return message;
+    }
     const entries = message.entries.slice(0, 1 + this.#world.random.integer(message.entries.length - 1));
     const commit = Math.min(message.commit, message.prevIndex + entries.length) as typeof message.commit;
     return { ...message, entries, commit };

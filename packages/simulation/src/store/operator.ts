@@ -32,8 +32,9 @@ export class SimulatedOperator implements OperatorMachine {
 
   openFile: OperatorMachine['openFile'] = async (path) => {
     const bytes = this.files.get(path);
-    if (bytes === undefined)
+    if (bytes === undefined) {
       throw new Error(`Cannot read ${path}: a simulated cluster has only the backups that it saved`);
+    }
     return {
       read: async (position, sizeBytes) => bytes.subarray(position, position + sizeBytes),
       size: async () => bytes.length,

@@ -46,7 +46,9 @@ test('a member restarts with its vote and with the entries that it has acknowled
 test('a leader commits what a majority has, and its successor has that too', () => {
   const checker = new RaftChecker();
   const leader = member(1, 1, [1, 1], { role: 'leader' });
-  for (const id of [2, 3]) checker.sends(ack(id, 1, 1), member(id, 1, [1]));
+  for (const id of [2, 3]) {
+    checker.sends(ack(id, 1, 1), member(id, 1, [1]));
+  }
   leader.log.committed = 1;
   expect(checker.sends(heartbeat(1, 1), leader)).toBeUndefined();
   leader.log.committed = 2;

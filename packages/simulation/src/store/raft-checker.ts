@@ -31,16 +31,23 @@ export class RaftChecker {
   /** A member has read its disk. */
   started({ config: { id }, term, vote, log }: MemberState): string | undefined {
     const promised = this.#promises.get(id);
-    if (promised === undefined) return undefined;
-    if (term < promised.term) return `member ${id} restarts in term ${term}, and has answered in term ${promised.term}`;
-    if (promised.vote?.term === term && promised.vote.candidate !== vote)
+    if (promised === undefined) {
+      return undefined;
+    }
+    if (term < promised.term) {
+      return `member ${id} restarts in term ${term}, and has answered in term ${promised.term}`;
+    }
+    if (promised.vote?.term === term && promised.vote.candidate !== vote) {
       return `member ${id} restarts without its vote of term ${term}`;
-    if (promised.match?.term === term && log.lastIndex < promised.match.index)
+    }
+    if (promised.match?.term === term && log.lastIndex < promised.match.index) {
       return `member ${id} restarts with entries up to ${log.lastIndex}, and has acknowledged ${promised.match.index}`;
+    }
     for (let index = log.firstIndex; index <= log.committed; index++) {
       const committedTerm = this.#committedTerms.get(index);
-      if (committedTerm !== undefined && committedTerm !== log.termAt(index))
+      if (committedTerm !== undefined && committedTerm !== log.termAt(index)) {
         return `member ${id} restarts with another entry ${index} than the one that was committed`;
+      }
     }
     return undefined;
   }
@@ -53,7 +60,9 @@ export class RaftChecker {
   /** Call before the member sees the message. */
   arrives(message: Message, state: MemberState): void {
     this.#reads.arrives(message, state);
-    if (message.kind !== 'preVote' && message.kind !== 'requestVote') return;
+    if (message.kind !== 'preVote' && message.kind !== 'requestVote') {
+      return;
+    }
     const { log } = state;
     const lastTerm = log.termAt(log.lastIndex) ?? 0;
     const isUpToDate = message.lastTerm === lastTerm ? message.lastIndex >= log.lastIndex : message.lastTerm > lastTerm;
@@ -72,12 +81,18 @@ export class RaftChecker {
   }
 
   #checkLeader({ kind, from, term }: Message, state: MemberState): string | undefined {
-    if (kind !== 'appendEntries' && kind !== 'heartbeat') return undefined;
+    if (kind !== 'appendEntries' && kind !== 'heartbeat') {
+      return undefined;
+    }
     const known = this.#leaders.get(term);
-    if (known !== undefined) return known === from ? undefined : `members ${known} and ${from} both lead term ${term}`;
+    if (known !== undefined) {
+      return known === from ? undefined : `members ${known} and ${from} both lead term ${term}`;
+    }
     this.#leaders.set(term, from);
     const { index, inTerm } = this.#committed;
-    if (term <= inTerm || this.#hasCommitted(state)) return undefined;
+    if (term <= inTerm || this.#hasCommitted(state)) {
+      return undefined;
+    }
     return `member ${from} leads term ${term} without the committed entry ${index}`;
   }
 
@@ -89,25 +104,38 @@ export class RaftChecker {
   #checkCommit(state: MemberState): string | undefined {
     const { config, log, role, term, configuration } = state;
     const before = this.#committed;
-    if (log.committed < before.index) return undefined;
-    if (!this.#hasCommitted(state))
+    if (log.committed < before.index) {
+      return undefined;
+    }
+    if (!this.#hasCommitted(state)) {
       return `member ${config.id} has committed another entry ${before.index} than the others`;
-    if (log.committed === before.index) return undefined;
+    }
+    if (log.committed === before.index) {
+      return undefined;
+    }
     const entryTerm = log.termAt(log.committed) ?? 0;
     this.#committed = { index: log.committed, term: entryTerm, inTerm: term };
-    for (let index = Math.max(before.index + 1, log.firstIndex); index <= log.committed; index++)
+    for (let index = Math.max(before.index + 1, log.firstIndex); index <= log.committed; index++) {
       remember(this.#committedTerms, index, log.termAt(index) ?? 0);
+    }
     // The quorum of a commit is not known if the configuration has just changed, or if this is the first that was seen.
-    if (role !== 'leader' || before.index === 0 || this.#configurations.get(state) !== configuration) return undefined;
-    if (entryTerm !== term)
+    if (role !== 'leader' || before.index === 0 || this.#configurations.get(state) !== configuration) {
+      return undefined;
+    }
+    if (entryTerm !== term) {
       return `the leader of term ${term} has committed entry ${log.committed} of term ${entryTerm}`;
+    }
     const hasEntry = (id: number) => {
       const match = this.#promises.get(id)?.match;
-      if (id === config.id) return log.persisted >= log.committed;
+      if (id === config.id) {
+        return log.persisted >= log.committed;
+      }
       return match === undefined || match.term > term || (match.term === term && match.index >= log.committed);
     };
     const { voters } = configuration;
-    if (2 * voters.filter(hasEntry).length > voters.length) return undefined;
+    if (2 * voters.filter(hasEntry).length > voters.length) {
+      return undefined;
+    }
     return `the leader of term ${term} has committed an entry that no majority has on disk`;
   }
 
@@ -119,11 +147,15 @@ export class RaftChecker {
       case 'preVoteReply':
         return message.granted ? this.#checkGrant('preVote', message) : undefined;
       case 'requestVoteReply': {
-        if (!message.granted) return undefined;
+        if (!message.granted) {
+          return undefined;
+        }
         const earlier = promised.vote;
         promised.term = Math.max(promised.term, term);
         promised.vote = { term, candidate: to };
-        if (earlier?.term === term && earlier.candidate !== to) return `member ${from} votes twice in term ${term}`;
+        if (earlier?.term === term && earlier.candidate !== to) {
+          return `member ${from} votes twice in term ${term}`;
+        }
         return this.#checkGrant('requestVote', message);
       }
       case 'appendEntriesReply': {
@@ -140,7 +172,9 @@ export class RaftChecker {
   }
 
   #checkGrant(request: 'preVote' | 'requestVote', { from, to, term }: Message): string | undefined {
-    if (this.#wasUpToDate.get(voteKey(request, to, from, term)) !== false) return undefined;
+    if (this.#wasUpToDate.get(voteKey(request, to, from, term)) !== false) {
+      return undefined;
+    }
     return `member ${from} grants a ${request} of term ${term} to member ${to}, whose log is older than its own`;
   }
 }

@@ -38,7 +38,9 @@ export class ReadChecker {
       rounds.answered.set(message.from, Math.max(before, message.round));
     } else if (message.kind === 'readIndex') {
       const key = `${term} ${readKey(message.from, message)}`;
-      if (!this.#arrivals.has(key)) remember(this.#arrivals, key, { round: rounds?.sent ?? 0, configuration });
+      if (!this.#arrivals.has(key)) {
+        remember(this.#arrivals, key, { round: rounds?.sent ?? 0, configuration });
+      }
     }
   }
 
@@ -52,7 +54,9 @@ export class ReadChecker {
       remember(this.#rounds, message.term, { sent: message.round, answered });
     } else if (message.kind === 'readIndex') {
       const key = readKey(message.from, message);
-      if (!this.#committed.has(key)) remember(this.#committed, key, committed);
+      if (!this.#committed.has(key)) {
+        remember(this.#committed, key, committed);
+      }
     } else if (message.kind === 'readIndexReply') {
       return this.#checkIndex(message) ?? this.#checkRound(message, state);
     }
@@ -61,7 +65,9 @@ export class ReadChecker {
 
   #checkIndex(reply: ReadReply): string | undefined {
     const committed = this.#committed.get(readKey(reply.to, reply)) ?? 0;
-    if (reply.index >= committed) return undefined;
+    if (reply.index >= committed) {
+      return undefined;
+    }
     return `member ${reply.from} allows a read at ${reply.index}, and ${committed} was committed`;
   }
 
@@ -69,18 +75,24 @@ export class ReadChecker {
   #checkRound(reply: ReadReply, { configuration }: MemberState): string | undefined {
     const arrival = this.#arrivals.get(`${reply.term} ${readKey(reply.to, reply)}`);
     // The quorum is not known if the configuration has changed meanwhile.
-    if (arrival?.configuration !== configuration) return undefined;
+    if (arrival?.configuration !== configuration) {
+      return undefined;
+    }
     const answered = this.#rounds.get(reply.term)?.answered;
     const confirms = (id: number) => id === reply.from || (answered?.get(id) ?? 0) > arrival.round;
     const { voters } = configuration;
-    if (2 * voters.filter(confirms).length > voters.length) return undefined;
+    if (2 * voters.filter(confirms).length > voters.length) {
+      return undefined;
+    }
     return `the leader of term ${reply.term} allows a read before a majority has answered a later heartbeat`;
   }
 }
 
 /** A new leader does not know what is committed before it has committed an entry of its own. */
 function checkOwnTerm({ role, term, log, pendingReads }: MemberState): string | undefined {
-  if (role !== 'leader' || pendingReads.length === 0 || log.termAt(log.committed) === term) return undefined;
+  if (role !== 'leader' || pendingReads.length === 0 || log.termAt(log.committed) === term) {
+    return undefined;
+  }
   return `the leader of term ${term} confirms a read before it has committed an entry of that term`;
 }
 

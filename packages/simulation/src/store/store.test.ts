@@ -9,7 +9,9 @@ function startStore(stores, more = {}) {
   const cluster = new SimulatedCluster({ seed: 1, nextTurn: setImmediate, stores, ...more });
   const { world } = cluster;
   const members = [...cluster.processes.values()].filter(({ spec }) => spec.kind === 'store');
-  for (const member of members) member.start();
+  for (const member of members) {
+    member.start();
+  }
   const client = createStoreClient({
     balancing: 'leaderOnly',
     endpoints: storeEndpoints(cluster.settings),
@@ -25,8 +27,12 @@ function startStore(stores, more = {}) {
 it.each([1, 3])('keeps the writes of %i members that are all killed', async (stores) => {
   const { cluster, members, client, put } = startStore(stores);
   await put('a');
-  for (const member of members) member.kill();
-  for (const member of members) member.start();
+  for (const member of members) {
+    member.kill();
+  }
+  for (const member of members) {
+    member.start();
+  }
   const { kvs } = await cluster.run(client.range({ key: 'a' }));
   expect(kvs.map(({ value }) => String(value))).toEqual(['a']);
 });
@@ -75,7 +81,9 @@ it('finds members at new addresses, and refuses one that has lost its data', asy
 it('serves no client until a starting member has reached a quorum', async () => {
   const { cluster, members, client, put } = startStore(3);
   await put('a');
-  for (const member of members) member.kill();
+  for (const member of members) {
+    member.kill();
+  }
   members[0].start();
   const read = () => cluster.run(client.range({ key: 'a', serializable: true }));
   await expect(read()).rejects.toMatchObject({ kind: 'unavailable' });

@@ -47,9 +47,13 @@ export class SimulatedStore {
       const name = `store-${index + 1}`;
       const machine = new SimulatedMember(world, this.messages);
       machine.onStart = (running) => {
-        for (const follower of this.#followers) follower.attach(name, running);
+        for (const follower of this.#followers) {
+          follower.attach(name, running);
+        }
         const problem = this.#raft?.checker.started(running.replica.raft.inspect);
-        if (problem !== undefined) this.#raft?.report(problem);
+        if (problem !== undefined) {
+          this.#raft?.report(problem);
+        }
       };
       return {
         name,
@@ -94,7 +98,9 @@ export class SimulatedStore {
   loseData(name: string): void {
     const { machine } = this.#slot(name);
     machine.loseData();
-    if (machine.id !== undefined) this.#raft?.checker.forget(machine.id);
+    if (machine.id !== undefined) {
+      this.#raft?.checker.forget(machine.id);
+    }
   }
 
   /** Gives a stopped member a new peer address without telling the other members. */
@@ -121,11 +127,18 @@ export class SimulatedStore {
     for (const slot of this.slots) {
       const draft = drafts.get(slot.name);
       slot.isMember = draft !== undefined;
-      if (draft === undefined) slot.machine.loseData();
-      else slot.machine.disk = draft;
+      if (draft === undefined) {
+        slot.machine.loseData();
+      } else {
+        slot.machine.disk = draft;
+      }
     }
-    for (const follower of this.#followers) follower.restart(revision);
-    if (this.#raft !== undefined) this.#raft.checker = new RaftChecker();
+    for (const follower of this.#followers) {
+      follower.restart(revision);
+    }
+    if (this.#raft !== undefined) {
+      this.#raft.checker = new RaftChecker();
+    }
     this.#joins = drafts.size < this.slots.length;
     drafts.clear();
     this.#onChange();
@@ -142,7 +155,9 @@ export class SimulatedStore {
   ): Promise<T> {
     const connection = { endpoints, ca: '', cert: '', key: '' };
     const result = await operate(this.operator, { connection, ...request } as Operation);
-    if ('error' in result) throw new Error(String(result.error));
+    if ('error' in result) {
+      throw new Error(String(result.error));
+    }
     return result as T;
   }
 
@@ -205,11 +220,15 @@ export class SimulatedStore {
     this.messages.observer = {
       sends(message, member) {
         const state = stateOf(member);
-        if (state !== undefined) report(raft.checker.sends(message, state));
+        if (state !== undefined) {
+          report(raft.checker.sends(message, state));
+        }
       },
       arrives(message, member) {
         const state = stateOf(member);
-        if (state !== undefined) raft.checker.arrives(message, state);
+        if (state !== undefined) {
+          raft.checker.arrives(message, state);
+        }
       },
     };
     return () => {
@@ -222,7 +241,9 @@ export class SimulatedStore {
     this.#followers.add(follower);
     const revisionOf = ({ machine }: Slot) => machine.running?.replica.mvcc.revision ?? 0;
     for (const { name, machine } of this.slots.toSorted((left, right) => revisionOf(right) - revisionOf(left))) {
-      if (machine.running !== undefined) follower.attach(name, machine.running);
+      if (machine.running !== undefined) {
+        follower.attach(name, machine.running);
+      }
     }
     return () => {
       this.#followers.delete(follower);
@@ -232,7 +253,9 @@ export class SimulatedStore {
 
   #slot(name: string): Slot {
     const slot = this.slots.find((each) => each.name === name);
-    if (slot === undefined) throw new Error(`${name} is no member of the store`);
+    if (slot === undefined) {
+      throw new Error(`${name} is no member of the store`);
+    }
     return slot;
   }
 }

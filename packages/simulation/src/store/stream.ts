@@ -21,8 +21,11 @@ export function openStream(network: Network, host: NetworkHost, address: string,
   server.other = client;
   connection.onServerReset = () => server.otherClosed();
   connection.onClientReset = (code) => {
-    if (code === 'ECONNRESET') client.otherClosed();
-    else client.destroy(connectionError(code, `connect ${code} ${address}`));
+    if (code === 'ECONNRESET') {
+      client.otherClosed();
+    } else {
+      client.destroy(connectionError(code, `connect ${code} ${address}`));
+    }
   };
   connection.toServer((listener) => {
     connection.toClient(() => {
@@ -65,7 +68,9 @@ class SimulatedStream implements ByteStream {
   }
 
   write(bytes: Buffer): boolean {
-    if (this.destroyed) return false;
+    if (this.destroyed) {
+      return false;
+    }
     this.#unreadBytes += bytes.length;
     this.#afterPaying(bytes, 0, () => this.#send(() => this.other.#receive(bytes)));
     this.#needsDrain ||= this.writableLength > 0;
@@ -78,11 +83,15 @@ class SimulatedStream implements ByteStream {
   }
 
   destroy(error?: Error): void {
-    if (this.destroyed) return;
+    if (this.destroyed) {
+      return;
+    }
     this.destroyed = true;
     this.#close();
     queueMicrotask(() => {
-      if (error !== undefined) this.emit('error', error);
+      if (error !== undefined) {
+        this.emit('error', error);
+      }
       this.emit('close');
     });
   }
@@ -101,7 +110,9 @@ class SimulatedStream implements ByteStream {
   }
 
   emit(event: string, value?: unknown): void {
-    for (const listener of this.#listeners.get(event) ?? []) listener(value as never);
+    for (const listener of this.#listeners.get(event) ?? []) {
+      listener(value as never);
+    }
   }
 
   otherClosed(): void {
@@ -123,7 +134,9 @@ class SimulatedStream implements ByteStream {
       await earlier;
       await budget.spend(requestMs);
       await budget.transfer({ objects: 0, sizeBytes: bytes.length });
-      if (this.#paying === paying) this.#paying = undefined;
+      if (this.#paying === paying) {
+        this.#paying = undefined;
+      }
       then();
     };
     const paying = pay(this.#paying);
@@ -138,8 +151,11 @@ class SimulatedStream implements ByteStream {
   #read(): void {
     while (this.#arrived.length > 0 && !this.#isPaused && !this.destroyed) {
       const bytes = this.#arrived.shift();
-      if (bytes === undefined) this.destroy();
-      else this.#take(bytes);
+      if (bytes === undefined) {
+        this.destroy();
+      } else {
+        this.#take(bytes);
+      }
     }
   }
 

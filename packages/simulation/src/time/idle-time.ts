@@ -58,8 +58,9 @@ export class IdleTime {
     this.#activeMs = this.#timeline.nowMs;
     this.#setSlowdown(1);
     this.#review?.cancel();
-    if (this.#untilMs - this.#activeMs > 2 * AWAKE_MS)
+    if (this.#untilMs - this.#activeMs > 2 * AWAKE_MS) {
       this.#review = this.#timeline.after(this.#awakeMs, () => this.#slowDown());
+    }
   }
 
   /** The routine clock of a process. */
@@ -105,13 +106,18 @@ export class IdleTime {
   }
 
   #setSlowdown(slowdown: number): void {
-    if (slowdown === this.#slowdown) return;
+    if (slowdown === this.#slowdown) {
+      return;
+    }
     this.#from = { routineMs: this.#routineMs, trueMs: this.#timeline.nowMs };
     this.#slowdown = slowdown;
     for (const timer of this.#timers) {
       timer.armed.cancel();
-      if (timer.life.isDead) this.#timers.delete(timer);
-      else timer.armed = timer.life.setTimer((timer.dueMs - this.#routineMs) * slowdown, timer.fire);
+      if (timer.life.isDead) {
+        this.#timers.delete(timer);
+      } else {
+        timer.armed = timer.life.setTimer((timer.dueMs - this.#routineMs) * slowdown, timer.fire);
+      }
     }
   }
 }

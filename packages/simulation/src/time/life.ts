@@ -47,10 +47,15 @@ export class Life implements Clock {
     let cancelled = false;
     const timer = this.#timeline.after(ms / this.#rate, () => {
       const fire = () => {
-        if (!cancelled) fn();
+        if (!cancelled) {
+          fn();
+        }
       };
-      if (this.#state === 'paused') this.#timersHeld.push(fire);
-      else if (this.#state === 'running') fire();
+      if (this.#state === 'paused') {
+        this.#timersHeld.push(fire);
+      } else if (this.#state === 'running') {
+        fire();
+      }
     });
     return {
       cancel: () => {
@@ -66,20 +71,29 @@ export class Life implements Clock {
 
   /** Delivers an external event: a message or a disk completion. */
   happen(fn: () => void): void {
-    if (this.#state === 'running') fn();
-    else if (this.#state === 'paused') this.#othersHeld.push(fn);
+    if (this.#state === 'running') {
+      fn();
+    } else if (this.#state === 'paused') {
+      this.#othersHeld.push(fn);
+    }
   }
 
   pause(): void {
-    if (this.#state === 'running') this.#state = 'paused';
+    if (this.#state === 'running') {
+      this.#state = 'paused';
+    }
   }
 
   /** As an event loop does: first the timers that are due, then what has arrived. */
   resume(): void {
-    if (this.#state !== 'paused') return;
+    if (this.#state !== 'paused') {
+      return;
+    }
     this.#state = 'running';
     const held = [...this.#timersHeld.splice(0), ...this.#othersHeld.splice(0)];
-    for (const fn of held) this.#timeline.after(0, () => this.happen(fn));
+    for (const fn of held) {
+      this.#timeline.after(0, () => this.happen(fn));
+    }
   }
 
   end(): void {

@@ -6,7 +6,9 @@ it('lets time pass for a delay that is only a rounding error', async () => {
   await timeline.advance(65_874.7);
   const startMs = timeline.nowMs;
   const firedMs = [];
-  for (const ms of [7e-12, 0]) timeline.after(ms, () => firedMs.push(timeline.nowMs));
+  for (const ms of [7e-12, 0]) {
+    timeline.after(ms, () => firedMs.push(timeline.nowMs));
+  }
   await timeline.advance(1);
   expect(firedMs.map((ms) => ms > startMs)).toEqual([false, true]);
 });
@@ -16,7 +18,9 @@ it('lets time pass only during run, and not while it is held', async () => {
   const fired = new Promise((resolve) => timeline.after(5, resolve));
   timeline.after(6, () => undefined);
   const turns = async () => {
-    for (let turn = 0; turn < 5; turn++) await new Promise(setImmediate);
+    for (let turn = 0; turn < 5; turn++) {
+      await new Promise(setImmediate);
+    }
     return timeline.nowMs;
   };
   expect(await turns()).toBe(0);
@@ -33,7 +37,9 @@ it.each([0, 1e-9])('fails a run in which a timer of %d ms is set again without e
   let left = 2_000_000;
   const again = () => {
     left--;
-    if (left > 0) timeline.after(ms, again);
+    if (left > 0) {
+      timeline.after(ms, again);
+    }
   };
   timeline.after(1_500, again);
   await expect(timeline.advance(2_000)).rejects.toThrow('Virtual time stands still at 1500 ms');

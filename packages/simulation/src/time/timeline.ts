@@ -61,7 +61,9 @@ export class Timeline {
     const pending = new Pending(this.nowMs + delayMs, this.#order, fn);
     this.#order++;
     this.#pending.push(pending);
-    if (this.#turns === 0) this.#wake();
+    if (this.#turns === 0) {
+      this.#wake();
+    }
     return pending;
   }
 
@@ -139,7 +141,9 @@ export class Timeline {
       fn();
       this.#countEvent();
     } catch (error) {
-      for (const reject of this.#waiting) reject(error);
+      for (const reject of this.#waiting) {
+        reject(error);
+      }
       this.#waiting.clear();
     }
   };
@@ -150,16 +154,21 @@ export class Timeline {
       this.#counted = 0;
     }
     this.#counted++;
-    if (this.#counted > EVENTS_PER_MS_MAX)
+    if (this.#counted > EVENTS_PER_MS_MAX) {
       throw new Error(`Virtual time stands still at ${Math.floor(this.nowMs)} ms: a daemon loops without waiting`);
+    }
   }
 
   /** Takes the earliest event that is not cancelled, and sets the time to that of the event. */
   #advanceToNext(): (() => void) | undefined {
     for (;;) {
       const first = this.#pending.pop();
-      if (first === undefined) return undefined;
-      if (first.fn === undefined) continue;
+      if (first === undefined) {
+        return undefined;
+      }
+      if (first.fn === undefined) {
+        continue;
+      }
       this.nowMs = first.atMs;
       return first.fn;
     }

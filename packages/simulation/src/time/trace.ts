@@ -29,14 +29,18 @@ export class Trace {
   note(facts: readonly number[], text: () => string): void {
     this.#events++;
     this.#mix(this.#timeline.nowMs);
-    for (const fact of facts) this.#mix(fact);
+    for (const fact of facts) {
+      this.#mix(fact);
+    }
     this.#print?.(`${(this.#timeline.nowMs / 1000).toFixed(4).padStart(9)}  ${text()}`);
   }
 
   /** An event that its text identifies. */
   line(text: string): void {
     let hash = 0;
-    for (let at = 0; at < text.length; at++) hash = (Math.imul(hash, 31) + text.charCodeAt(at)) | 0;
+    for (let at = 0; at < text.length; at++) {
+      hash = (Math.imul(hash, 31) + text.charCodeAt(at)) | 0;
+    }
     this.note([hash], () => text);
   }
 

@@ -30,7 +30,9 @@ export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
   }
 
   push(batch: WatchBatch): void {
-    if (this.#ended) return;
+    if (this.#ended) {
+      return;
+    }
     if (this.#waiting === undefined) {
       this.#batches.push(batch);
       return;
@@ -43,14 +45,21 @@ export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
 
   /** Ends the queue. A failure is thrown to the reader after the queued batches. */
   end(failure?: unknown): void {
-    if (this.#ended) return;
+    if (this.#ended) {
+      return;
+    }
     this.#ended = true;
     this.#failure = failure;
     const waiting = this.#waiting;
     this.#waiting = undefined;
-    if (waiting === undefined) return;
-    if (failure === undefined) waiting({ done: true, value: undefined });
-    else this.#reject?.(this.#takeFailure());
+    if (waiting === undefined) {
+      return;
+    }
+    if (failure === undefined) {
+      waiting({ done: true, value: undefined });
+    } else {
+      this.#reject?.(this.#takeFailure());
+    }
   }
 
   async next(): Promise<IteratorResult<WatchBatch, undefined>> {
@@ -60,10 +69,14 @@ export class BatchQueue implements AsyncIterator<WatchBatch, undefined> {
       return { done: false, value: batch };
     }
     if (this.#ended) {
-      if (this.#failure !== undefined) throw this.#takeFailure();
+      if (this.#failure !== undefined) {
+        throw this.#takeFailure();
+      }
       return { done: true, value: undefined };
     }
-    if (this.#waiting !== undefined) throw new Error('A watch can have one reader only');
+    if (this.#waiting !== undefined) {
+      throw new Error('A watch can have one reader only');
+    }
     return new Promise((resolve, reject) => {
       this.#waiting = resolve;
       this.#reject = reject;

@@ -84,7 +84,9 @@ function addressOf(endpoint: string): Address {
 
 /** Opens a TCP connection and closes it again. A refusal is an answer too. */
 async function probeHost(address: Address, faults: FaultInjector | undefined, signal: AbortSignal): Promise<boolean> {
-  if (faults?.registry.isCut(`${address.host}:${address.port}`) === true) return false;
+  if (faults?.registry.isCut(`${address.host}:${address.port}`) === true) {
+    return false;
+  }
   return new Promise((resolve) => {
     const socket = connectPlain({ ...address, signal });
     socket.once('error', (error) => resolve(hasCode(error, 'ECONNREFUSED')));

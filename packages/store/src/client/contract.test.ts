@@ -13,7 +13,9 @@ import type { StoreClient } from './types.ts';
 
 const closers: (() => Promise<void>)[] = [];
 afterEach(async () => {
-  for (const close of closers.splice(0).reverse()) await close();
+  for (const close of closers.splice(0).reverse()) {
+    await close();
+  }
 });
 
 type Protocol = Dialed['protocol'];
@@ -49,7 +51,9 @@ const implementations: readonly StoreUnderTest[] = [
   { name: "over etcd's gRPC", make: async () => clientOf(await running(), 'grpc'), tellsCompactRevision: false },
 ];
 
-for (const store of implementations) storeContract(store);
+for (const store of implementations) {
+  storeContract(store);
+}
 
 /** Not in the shared contract, because old etcd versions lack progress notifications. */
 describe.each(implementations)('a store $name', ({ make }) => {
@@ -57,7 +61,9 @@ describe.each(implementations)('a store $name', ({ make }) => {
     const store = await make();
     const watch = store.watch({ ...all, startRevision: 6 });
     watch.requestProgress();
-    for (const value of ['1', '2', '3', '4']) await store.put({ key: 'other', value });
+    for (const value of ['1', '2', '3', '4']) {
+      await store.put({ key: 'other', value });
+    }
     // etcd may drop a progress request that it cannot answer yet.
     watch.requestProgress();
     for await (const batch of watch) {
@@ -147,8 +153,9 @@ describe('the framed protocol', () => {
     stranger.write(frame(5, 99, Buffer.alloc(0)));
     stranger.write(frame(5 + REQUEST_BYTES_MAX + 1, 2, Buffer.alloc(REQUEST_BYTES_MAX + 1)));
     stranger.write(frame(5, 10, Buffer.alloc(0)));
-    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', STORE_VERSION])
+    for (const answer of ['invalidArgument', 'unknown request 99', 'requestTooLarge', STORE_VERSION]) {
       await expect.poll(() => Buffer.concat(heard).toString('latin1')).toContain(answer);
+    }
     expect(member.replica?.mvcc.revision).toBe(1);
   });
 });

@@ -14,7 +14,9 @@ export function connectFailure(endpoint: string, error: unknown): LogFields {
 }
 
 function stepOf(error: unknown, problem: string): string {
-  if (isStoreError(error)) return 'error reading server preface';
+  if (isStoreError(error)) {
+    return 'error reading server preface';
+  }
   return /tls/i.test(problem) ? 'transport: authentication handshake failed' : 'transport: Error while dialing';
 }
 
@@ -24,7 +26,9 @@ export function callFailure(error: unknown, hasEnded: boolean): LogFields {
     err: { message: `rpc error: code = ${code} desc = ${text}` },
   });
   const text = describeError(error);
-  if (!hasEnded) return status(isStoreError(error) ? grpcCodeNames[storeErrors[error.kind].grpcCode] : 'Unknown', text);
+  if (!hasEnded) {
+    return status(isStoreError(error) ? grpcCodeNames[storeErrors[error.kind].grpcCode] : 'Unknown', text);
+  }
   if (isStoreError(error) || /timeout|timed out|deadline/i.test(text)) {
     return status('DeadlineExceeded', `context deadline exceeded (${text})`);
   }

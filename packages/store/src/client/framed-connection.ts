@@ -141,34 +141,50 @@ export class FramedConnection implements StoreConnection {
 
   watchTaken(id: number): void {
     const watch = this.#watches.get(id);
-    if (watch === undefined || ++watch.taken < ACKNOWLEDGED_BATCHES) return;
-    for (; watch.taken > 0; watch.taken--) this.#send(requests.watchTaken, id);
+    if (watch === undefined || ++watch.taken < ACKNOWLEDGED_BATCHES) {
+      return;
+    }
+    for (; watch.taken > 0; watch.taken--) {
+      this.#send(requests.watchTaken, id);
+    }
   }
 
   watchProgress(id: number): void {
-    if (this.#watches.has(id)) this.#send(requests.watchProgress, id);
+    if (this.#watches.has(id)) {
+      this.#send(requests.watchProgress, id);
+    }
   }
 
   watchCancel(id: number): void {
-    if (!this.#watches.delete(id)) return;
+    if (!this.#watches.delete(id)) {
+      return;
+    }
     this.#send(requests.watchCancel, id);
     this.#closeIfIdle();
   }
 
   close(cause: unknown): void {
-    if (this.#failure !== undefined) return;
+    if (this.#failure !== undefined) {
+      return;
+    }
     this.#failure = new StoreError('connectionLost', { cause, detail: this.endpoint });
     this.#stream.destroy();
     const calls = this.#calls.takeAll();
     const watches = [...this.#watches.values()];
     this.#watches.clear();
-    for (const call of calls) call.reject(this.#failure);
-    for (const watch of watches) watch.events.ended(this.#failure);
+    for (const call of calls) {
+      call.reject(this.#failure);
+    }
+    for (const watch of watches) {
+      watch.events.ended(this.#failure);
+    }
     this.#onClose();
   }
 
   retire(): void {
-    if (this.#retired) return;
+    if (this.#retired) {
+      return;
+    }
     this.#retired = true;
     const moved = new StoreError('connectionLost', { detail: `${this.endpoint} does not lead any more` });
     for (const [id, watch] of [...this.#watches]) {
@@ -179,7 +195,9 @@ export class FramedConnection implements StoreConnection {
   }
 
   #closeIfIdle(): void {
-    if (this.#retired && this.#calls.size === 0 && this.#watches.size === 0) this.close(undefined);
+    if (this.#retired && this.#calls.size === 0 && this.#watches.size === 0) {
+      this.close(undefined);
+    }
   }
 
   #nextId(): number {
@@ -206,7 +224,9 @@ export class FramedConnection implements StoreConnection {
   #flush(): void {
     const writer = this.#writer;
     this.#writer = undefined;
-    if (writer !== undefined && this.#failure === undefined) this.#stream.write(writer.finish());
+    if (writer !== undefined && this.#failure === undefined) {
+      this.#stream.write(writer.finish());
+    }
   }
 
   #frame(kind: number, id: number, payload: Buffer): void {
@@ -220,8 +240,11 @@ export class FramedConnection implements StoreConnection {
       watch?.ended(error);
     } else if (kind === responses.watchCreated || kind === responses.watchBatch) {
       const batch = watchBatch.read(new ByteReader(payload));
-      if (kind === responses.watchCreated) watch?.created(batch.revision);
-      else watch?.batch(batch);
+      if (kind === responses.watchCreated) {
+        watch?.created(batch.revision);
+      } else {
+        watch?.batch(batch);
+      }
     }
     this.#closeIfIdle();
   }
@@ -233,6 +256,8 @@ function readError(payload: Buffer): StoreError {
     ...(detail === undefined ? {} : { detail }),
     ...(compactRevision === undefined ? {} : { compactRevision }),
   };
-  if (!Object.hasOwn(storeErrors, kind)) return new StoreError('unavailable', { detail: `unknown error "${kind}"` });
+  if (!Object.hasOwn(storeErrors, kind)) {
+    return new StoreError('unavailable', { detail: `unknown error "${kind}"` });
+  }
   return new StoreError(kind as StoreErrorKind, details);
 }

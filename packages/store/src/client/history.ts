@@ -27,24 +27,34 @@ export async function readHistory(
 ): Promise<History> {
   const { revision: current } = await client.range({ key: '\0' });
   const changes: History['changes'][number][] = [];
-  if (afterRevision >= current) return { afterRevision, untilRevision: current, changes };
+  if (afterRevision >= current) {
+    return { afterRevision, untilRevision: current, changes };
+  }
   // Every revision changes some key, so a watch on all keys shows when it has reached the current one.
   const watch = client.watch({ key: '\0', rangeEnd: TO_THE_END, startRevision: afterRevision + 1, prevKv: true });
   try {
     for await (const { revision: reached, events } of watch) {
       for (const { kind, kv, prevKv } of events) {
         const key = kv.key.toString();
-        if (!prefixes.some((prefix) => key.startsWith(prefix))) continue;
+        if (!prefixes.some((prefix) => key.startsWith(prefix))) {
+          continue;
+        }
         const value = kind === 'put' ? kv.value.toString() : undefined;
         changes.push({ key, revision: kv.modRevision, value, before: prevKv?.value.toString() });
       }
-      if (reached >= current) return { afterRevision, untilRevision: reached, changes };
-      if (changes.length >= CHANGES_MAX) return { afterRevision, untilRevision: reached, changes, isTruncated: true };
+      if (reached >= current) {
+        return { afterRevision, untilRevision: reached, changes };
+      }
+      if (changes.length >= CHANGES_MAX) {
+        return { afterRevision, untilRevision: reached, changes, isTruncated: true };
+      }
     }
     throw new Error('Cannot read the history: the client was closed');
   } catch (error) {
     const compacted = error instanceof StoreError ? error.compactRevision : undefined;
-    if (compacted === undefined || compacted <= afterRevision) throw error;
+    if (compacted === undefined || compacted <= afterRevision) {
+      throw error;
+    }
     return await readHistory(client, prefixes, compacted);
   } finally {
     watch.close();

@@ -24,7 +24,9 @@ describe('a store client with several endpoints', () => {
       endpoints: Object.keys(streams),
       connector: async (endpoint) => {
         const stream = streams[endpoint]?.();
-        if (stream === undefined) throw new Error('connection refused');
+        if (stream === undefined) {
+          throw new Error('connection refused');
+        }
         return { stream, protocol: 'frames' };
       },
       clock: stallFreeClock,
@@ -48,7 +50,9 @@ describe('a store client with several endpoints', () => {
     let tries = 0;
     const late = (): Duplex => {
       tries += 1;
-      if (tries < 5) throw new Error('connection refused');
+      if (tries < 5) {
+        throw new Error('connection refused');
+      }
       return member.connect();
     };
     await connectTo({ late }, { logger }).put({ key: '/a', value: 'x' });
@@ -76,7 +80,9 @@ describe('a store client with several endpoints', () => {
     let connections = 0;
     const mutable = (): Duplex => {
       connections += 1;
-      if (muted) return silent();
+      if (muted) {
+        return silent();
+      }
       const [here, there] = duplexPair();
       const mute = () => new Transform({ transform: (chunk, _, done) => (muted ? done() : done(null, chunk)) });
       const inner = member.connect();
@@ -87,7 +93,9 @@ describe('a store client with several endpoints', () => {
     let others = 0;
     const other = (): Duplex => {
       others += 1;
-      if (!muted) throw new Error('connection refused');
+      if (!muted) {
+        throw new Error('connection refused');
+      }
       return member.connect();
     };
     const store = connectTo({ first: mutable, second: other });
@@ -95,16 +103,24 @@ describe('a store client with several endpoints', () => {
     const seen: string[] = [];
     const watch = store.watch({ key: '/a/', rangeEnd: '/a0', startRevision: revision });
     const watching = (async () => {
-      for await (const { events } of watch) for (const { kv } of events) seen.push(kv.key.toString());
+      for await (const { events } of watch) {
+        for (const { kv } of events) {
+          seen.push(kv.key.toString());
+        }
+      }
     })();
-    while (seen.length < 1) await stallFreeClock.sleep(5);
+    while (seen.length < 1) {
+      await stallFreeClock.sleep(5);
+    }
     expect([connections, others]).toEqual([1, 1]);
     muted = true;
     // In flight when the member went silent: its outcome is unknown.
     const lost = store.put({ key: '/a/lost', value: '' });
     await expect(lost).rejects.toMatchObject({ kind: 'connectionLost', outcome: 'unknown' });
     await store.put({ key: '/a/1', value: '' });
-    while (seen.length < 2) await stallFreeClock.sleep(5);
+    while (seen.length < 2) {
+      await stallFreeClock.sleep(5);
+    }
     watch.close();
     await watching;
     expect(seen).toEqual(['/a/0', '/a/1']);

@@ -51,7 +51,9 @@ export class LeaderOnly implements Endpoints {
 
   /** Returns the active connection, connecting if needed. Rejects with the signal's reason, or when closed. */
   async connection(signal: AbortSignal): Promise<StoreConnection> {
-    if (this.#connection?.closed === false) return this.#connection;
+    if (this.#connection?.closed === false) {
+      return this.#connection;
+    }
     this.#stop.signal.throwIfAborted();
     this.#connecting ??= this.#connect();
     return orAborted(this.#connecting, signal);
@@ -64,7 +66,9 @@ export class LeaderOnly implements Endpoints {
   /** The connected member is not the leader: reconnect, unless it is the only endpoint. */
   notLeader(caller: Caller): void {
     const connection = this.#connection;
-    if (this.#parts.endpoints.length === 1 || connection === undefined || caller !== connection) return;
+    if (this.#parts.endpoints.length === 1 || connection === undefined || caller !== connection) {
+      return;
+    }
     this.#connection = undefined;
     this.#lost = this.#ids.get(connection.endpoint) ?? 0;
     connection.retire();
@@ -74,14 +78,18 @@ export class LeaderOnly implements Endpoints {
   retryDelayMs(method: RequestKind, error: StoreError, attempt: number): number | undefined {
     const notApplied = isStoreError(error, 'notLeader', 'noLeader', 'proposalDropped', 'unavailable');
     const interrupted = isStoreError(error, 'leaderChanged', 'connectionLost', 'stopped');
-    if (!notApplied && !(method.repeatable && interrupted)) return undefined;
+    if (!notApplied && !(method.repeatable && interrupted)) {
+      return undefined;
+    }
     // The first retry needs no backoff, because connecting waits for a leader.
     return attempt === 0 ? 0 : exponentialBackoffMs(RETRY_MS_MIN, RETRY_MS_MAX, attempt);
   }
 
   close(): void {
     this.#stop.abort(new StoreError('unavailable', { detail: 'the client is closed' }));
-    for (const connection of [...this.#open]) connection.close(this.#stop.signal.reason);
+    for (const connection of [...this.#open]) {
+      connection.close(this.#stop.signal.reason);
+    }
   }
 
   async #connect(): Promise<StoreConnection> {
@@ -108,7 +116,9 @@ export class LeaderOnly implements Endpoints {
     this.#standby.take(connection.endpoint);
     this.#monitor(connection);
     for (const endpoint of this.#parts.endpoints) {
-      if (endpoint === connection.endpoint) continue;
+      if (endpoint === connection.endpoint) {
+        continue;
+      }
       void this.#standby.maintain(endpoint, () => this.#connection?.endpoint !== endpoint);
     }
   }
@@ -129,10 +139,15 @@ export class LeaderOnly implements Endpoints {
       };
       const tries = endpoints.map(async (endpoint) => {
         const candidate = await this.#try(endpoint, attemptDone.signal);
-        if (candidate === undefined) return;
+        if (candidate === undefined) {
+          return;
+        }
         found.push(candidate);
-        if (candidate.isLeader || endpoints.length === 1) settle(candidate.connection);
-        else timer ??= clock.setTimer(OTHERS_MS_MAX, () => settle(undefined));
+        if (candidate.isLeader || endpoints.length === 1) {
+          settle(candidate.connection);
+        } else {
+          timer ??= clock.setTimer(OTHERS_MS_MAX, () => settle(undefined));
+        }
       });
       void Promise.all(tries).then(() => settle(undefined));
     });
@@ -153,13 +168,20 @@ export class LeaderOnly implements Endpoints {
       const status = await connection.leader(this.#lost, signal);
       this.#ids.set(endpoint, status.memberId);
       this.#standby.put(connection);
-      if (this.#unusable.delete(endpoint)) logger.info({ endpoint }, 'store endpoint is usable again');
+      if (this.#unusable.delete(endpoint)) {
+        logger.info({ endpoint }, 'store endpoint is usable again');
+      }
       return { connection, isLeader: status.leader === status.memberId };
     } catch (error) {
       // Another member was chosen before this one answered. Keep the connection as a standby.
-      if (attempt.aborted && connection !== undefined) this.#standby.put(connection);
-      else connection?.close(error);
-      if (!attempt.aborted) this.#logFailure(endpoint, error);
+      if (attempt.aborted && connection !== undefined) {
+        this.#standby.put(connection);
+      } else {
+        connection?.close(error);
+      }
+      if (!attempt.aborted) {
+        this.#logFailure(endpoint, error);
+      }
       return undefined;
     } finally {
       timer.cancel();
@@ -177,7 +199,9 @@ export class LeaderOnly implements Endpoints {
   async #dial(endpoint: string, signal: AbortSignal): Promise<StoreConnection> {
     const connection = await dial(this.#parts, endpoint, signal, (closed) => {
       this.#open.delete(closed);
-      if (closed === this.#connection) this.#lost = this.#ids.get(endpoint) ?? 0;
+      if (closed === this.#connection) {
+        this.#lost = this.#ids.get(endpoint) ?? 0;
+      }
     });
     if (signal.aborted) {
       connection.close(signal.reason);
@@ -193,11 +217,15 @@ export class LeaderOnly implements Endpoints {
    */
   #monitor(connection: StoreConnection): void {
     const { clock, endpoints, logger } = this.#parts;
-    if (endpoints.length === 1) return;
+    if (endpoints.length === 1) {
+      return;
+    }
     let silentTicks = 0;
     let received = connection.received;
     const tick = (): void => {
-      if (connection.closed) return;
+      if (connection.closed) {
+        return;
+      }
       silentTicks = connection.received === received ? silentTicks + 1 : 0;
       received = connection.received;
       if (silentTicks > SILENT_TICKS_MAX) {
@@ -205,7 +233,9 @@ export class LeaderOnly implements Endpoints {
         connection.close(new StoreError('timeout', { detail: `${connection.endpoint} went silent` }));
         return;
       }
-      if (silentTicks === 1) connection.ping();
+      if (silentTicks === 1) {
+        connection.ping();
+      }
       clock.setTimer(TICK_MS, tick);
     };
     clock.setTimer(TICK_MS, tick);

@@ -92,29 +92,39 @@ export class Liveness {
       return;
     }
     this.#silentTicks++;
-    if (this.#silentTicks === PING_AFTER_TICKS) this.#connection.ping();
+    if (this.#silentTicks === PING_AFTER_TICKS) {
+      this.#connection.ping();
+    }
     if (this.#silentTicks >= PING_AFTER_TICKS + TIMEOUT_TICKS) {
       this.#logSharedWatch();
       this.#giveUp(PING_FAILED);
       return;
     }
-    if (this.#userTimeout.isWaiting) this.#tickUserTimeout();
+    if (this.#userTimeout.isWaiting) {
+      this.#tickUserTimeout();
+    }
   }
 
   #tickUserTimeout(): void {
     const ticks = this.#userTimeout.tick();
     // The kernel may close the connection before the last tick.
-    if (ticks === TIMEOUT_TICKS / 2) this.#logSharedWatch();
+    if (ticks === TIMEOUT_TICKS / 2) {
+      this.#logSharedWatch();
+    }
     if (ticks >= TIMEOUT_TICKS) {
       this.#giveUp('error reading from server: read: connection timed out');
       return;
     }
     // The member logs each probe as a rejected connection, and at the first tick the request may be only just sent.
-    if (ticks > 1) this.#userTimeout.probe();
+    if (ticks > 1) {
+      this.#userTimeout.probe();
+    }
   }
 
   #logSharedWatch(): void {
-    if (this.#parts.endpoints.length > 1) logDifference(this.#parts.logger, SHARED_WATCH);
+    if (this.#parts.endpoints.length > 1) {
+      logDifference(this.#parts.logger, SHARED_WATCH);
+    }
   }
 
   #giveUp(reason: string): void {

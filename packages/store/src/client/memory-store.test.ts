@@ -34,14 +34,18 @@ describe('createMemoryStore', () => {
       for (const event of batch.events) {
         seen.push(`${event.kv.modRevision} ${event.kind} ${event.kv.key} ${event.prevKv?.value ?? '-'}`);
       }
-      if (batch.revision >= 4) abort.abort();
+      if (batch.revision >= 4) {
+        abort.abort();
+      }
     }
     expect(seen).toEqual(['2 put /a/0 -', '3 put /a/0 ', '3 put /a/1 -', '4 delete /a/0 new', '4 delete /a/1 x']);
   });
 
   it('ends a watch whose history is compacted with a typed error', async () => {
     const store = createMemoryStore({ clock: new VirtualClock() });
-    for (const value of ['1', '2', '3']) await store.put({ key: '/a/0', value });
+    for (const value of ['1', '2', '3']) {
+      await store.put({ key: '/a/0', value });
+    }
     await store.compact(4);
     const failure = await store
       .watch({ ...all, startRevision: 2 })
@@ -80,7 +84,9 @@ describe('createMemoryStore', () => {
     const store = createMemoryStore({ clock });
     const watch = store.watch({ ...all, startRevision: 6 });
     watch.requestProgress();
-    for (const value of ['1', '2', '3', '4']) await store.put({ key: 'other', value });
+    for (const value of ['1', '2', '3', '4']) {
+      await store.put({ key: 'other', value });
+    }
     await clock.advance(1000);
     for await (const batch of watch) {
       expect(batch).toMatchObject({ revision: 5, progress: true });

@@ -86,15 +86,18 @@ class MemoryStore implements StoreClient {
   async compact(revision: number, options?: CallOptions) {
     return this.#answer(options, () => {
       const refusal = this.#mvcc.compact(revision);
-      while (!this.#mvcc.prune(PRUNE_STEPS));
+      while (!this.#mvcc.prune(PRUNE_STEPS)) {}
       return refusal ?? { revision: this.#mvcc.revision };
     });
   }
 
   watch(request: WatchRequest, options?: { readonly signal?: AbortSignal }): StoreWatch {
     const watch = new MemoryWatch(this.#mvcc, this.#clock, request, () => this.#watches.delete(watch));
-    if (this.#closed || options?.signal?.aborted === true) watch.close();
-    else this.#watches.add(watch);
+    if (this.#closed || options?.signal?.aborted === true) {
+      watch.close();
+    } else {
+      this.#watches.add(watch);
+    }
     options?.signal?.addEventListener('abort', () => watch.close(), { once: true });
     return watch;
   }
@@ -103,7 +106,9 @@ class MemoryStore implements StoreClient {
     return this.#answer(options, () => {
       const id = toLeaseId(request.id !== undefined && request.id !== 0 ? request.id : ++this.#lastLease);
       const refusal = grantLease(this.#mvcc, id, request.ttlSeconds);
-      if (refusal !== undefined) return refusal;
+      if (refusal !== undefined) {
+        return refusal;
+      }
       this.#renew(id, request.ttlSeconds);
       return { revision: this.#mvcc.revision, id, ttlSeconds: request.ttlSeconds };
     });
@@ -119,7 +124,9 @@ class MemoryStore implements StoreClient {
   async leaseKeepAlive(id: number | bigint, options?: CallOptions): Promise<LeaseKeepAliveResponse> {
     return this.#answer(options, (): LeaseKeepAliveResponse | Refusal => {
       const lease = this.#mvcc.leases.get(id as LeaseId);
-      if (lease === undefined) return { refused: 'leaseNotFound' };
+      if (lease === undefined) {
+        return { refused: 'leaseNotFound' };
+      }
       this.#renew(lease.id, lease.ttlSeconds);
       return { revision: this.#mvcc.revision, id: lease.id, ttlSeconds: lease.ttlSeconds };
     });
@@ -158,8 +165,12 @@ class MemoryStore implements StoreClient {
 
   async close(): Promise<void> {
     this.#closed = true;
-    for (const { timer } of this.#expiries.values()) timer.cancel();
-    for (const watch of [...this.#watches]) watch.close();
+    for (const { timer } of this.#expiries.values()) {
+      timer.cancel();
+    }
+    for (const watch of [...this.#watches]) {
+      watch.close();
+    }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -168,9 +179,13 @@ class MemoryStore implements StoreClient {
 
   #answer<T extends object>(options: CallOptions | undefined, work: () => T | Refusal): T {
     options?.signal?.throwIfAborted();
-    if (this.#closed) throw new StoreError('unavailable', { detail: 'the client is closed' });
+    if (this.#closed) {
+      throw new StoreError('unavailable', { detail: 'the client is closed' });
+    }
     const outcome = work();
-    if (isRefusal(outcome)) throw new StoreError(outcome.refused, outcome);
+    if (isRefusal(outcome)) {
+      throw new StoreError(outcome.refused, outcome);
+    }
     return outcome;
   }
 
@@ -227,7 +242,9 @@ class MemoryWatch implements StoreWatch {
 
   close(): void {
     this.#progressTimer?.cancel();
-    if (this.#watcher !== undefined) this.#mvcc.watches.remove(this.#watcher);
+    if (this.#watcher !== undefined) {
+      this.#mvcc.watches.remove(this.#watcher);
+    }
     this.#queue.end();
     this.#onClose();
   }
@@ -241,11 +258,15 @@ class MemoryWatch implements StoreWatch {
   }
 
   #pump(): void {
-    if (this.#watcher === undefined || this.#queue.ended) return;
+    if (this.#watcher === undefined || this.#queue.ended) {
+      return;
+    }
     while (this.#queue.length < WATCH_WINDOW_BATCHES) {
       const taken = this.#mvcc.watches.take(this.#watcher);
       if (taken === undefined) {
-        if (this.#progressAsked) this.#progress();
+        if (this.#progressAsked) {
+          this.#progress();
+        }
         return;
       }
       if (isRefusal(taken)) {
@@ -253,7 +274,9 @@ class MemoryWatch implements StoreWatch {
         this.close();
         return;
       }
-      if (taken.events.length === 0) continue;
+      if (taken.events.length === 0) {
+        continue;
+      }
       this.#armProgress();
       this.#queue.push(plainBatch(taken));
     }
@@ -261,7 +284,9 @@ class MemoryWatch implements StoreWatch {
 
   #armProgress(): void {
     this.#progressTimer?.cancel();
-    if (!this.#progressNotify) return;
+    if (!this.#progressNotify) {
+      return;
+    }
     this.#progressTimer = this.#clock.setTimer(PROGRESS_INTERVAL_MS, () => {
       this.#armProgress();
       this.requestProgress();

@@ -48,12 +48,17 @@ export class RemoteWatch implements StoreWatch {
   }
 
   requestProgress(): void {
-    if (this.#attached === undefined) this.#progressAsked = true;
-    else this.#attached.connection.watchProgress(this.#attached.id, this.#progressKey);
+    if (this.#attached === undefined) {
+      this.#progressAsked = true;
+    } else {
+      this.#attached.connection.watchProgress(this.#attached.id, this.#progressKey);
+    }
   }
 
   close(): void {
-    if (this.#stop.signal.aborted) return;
+    if (this.#stop.signal.aborted) {
+      return;
+    }
     this.#stop.abort();
     this.#attached?.connection.watchCancel(this.#attached.id);
     this.#queue.end();
@@ -72,7 +77,9 @@ export class RemoteWatch implements StoreWatch {
     const { signal } = this.#stop;
     try {
       const connection = await this.#endpoints.connection(signal);
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       const request = this.#next > 0 ? { ...this.#request, startRevision: this.#next } : this.#request;
       const id = connection.watch(request, {
         created: (revision) => this.#created(revision),
@@ -84,13 +91,19 @@ export class RemoteWatch implements StoreWatch {
       this.#attached = { connection, id };
       this.#openedMs = this.#clock.monotonicMs();
     } catch (error) {
-      if (!signal.aborted) this.#fail(error);
+      if (!signal.aborted) {
+        this.#fail(error);
+      }
     }
   }
 
   #created(revision: Revision): void {
-    if (this.#next === 0) this.#next = revision + 1;
-    if (!this.#progressAsked) return;
+    if (this.#next === 0) {
+      this.#next = revision + 1;
+    }
+    if (!this.#progressAsked) {
+      return;
+    }
     this.#progressAsked = false;
     this.requestProgress();
   }
@@ -113,8 +126,12 @@ export class RemoteWatch implements StoreWatch {
   async #ended(error: StoreError): Promise<void> {
     const attached = this.#attached;
     this.#attached = undefined;
-    if (this.#stop.signal.aborted) return;
-    if (isStoreError(error, 'noLeader') && attached !== undefined) this.#endpoints.notLeader(attached.connection);
+    if (this.#stop.signal.aborted) {
+      return;
+    }
+    if (isStoreError(error, 'noLeader') && attached !== undefined) {
+      this.#endpoints.notLeader(attached.connection);
+    }
     if (!this.#mayReopen(error)) {
       this.#fail(error);
       return;
@@ -123,7 +140,9 @@ export class RemoteWatch implements StoreWatch {
       // Reconnecting already waits for a leader, so delay only after a refusal or a connection that broke quickly.
       const nowMs = this.#clock.monotonicMs();
       const retryNow = isStoreError(error, 'connectionLost') && nowMs - this.#openedMs > REOPEN_MS;
-      if (!retryNow) await this.#clock.sleep(REOPEN_MS, this.#stop.signal);
+      if (!retryNow) {
+        await this.#clock.sleep(REOPEN_MS, this.#stop.signal);
+      }
     } catch {
       // Closed during the delay; `close` has ended the queue.
       return;
@@ -132,7 +151,9 @@ export class RemoteWatch implements StoreWatch {
   }
 
   #mayReopen(error: StoreError): boolean {
-    if (error.kind === 'noLeader') return this.#request.requireLeader !== true;
+    if (error.kind === 'noLeader') {
+      return this.#request.requireLeader !== true;
+    }
     return isStoreError(error, 'connectionLost', 'unavailable', 'tooManyRequests');
   }
 

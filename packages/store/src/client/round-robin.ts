@@ -56,7 +56,9 @@ export class RoundRobin implements Endpoints {
       fixedPauseMs: () => fixedPauseMs,
     };
     this.#subchannels = parts.endpoints.map((endpoint) => new Subchannel(parts, endpoint, balancer));
-    for (const subchannel of this.#subchannels) void subchannel.run(this.#stop.signal);
+    for (const subchannel of this.#subchannels) {
+      void subchannel.run(this.#stop.signal);
+    }
   }
 
   get closed(): boolean {
@@ -71,14 +73,18 @@ export class RoundRobin implements Endpoints {
       const subchannel = ready[this.#turn % ready.length];
       this.#turn++;
       const next = subchannel?.use();
-      if (next !== undefined) return next;
+      if (next !== undefined) {
+        return next;
+      }
       await this.#change(signal);
     }
   }
 
   async caller(signal: AbortSignal, resource: string | undefined): Promise<Caller> {
     // A sole member has the watch of every resource, so all find its silence as the shared connection does.
-    if (resource === undefined || this.#subchannels.length === 1) return this.connection(signal);
+    if (resource === undefined || this.#subchannels.length === 1) {
+      return this.connection(signal);
+    }
     const client = this.#resources.get(resource) ?? this.#addResource(resource);
     for (;;) {
       this.#stop.signal.throwIfAborted();
@@ -86,7 +92,9 @@ export class RoundRobin implements Endpoints {
       const ready = client.connections.filter(({ isReady }) => isReady);
       const next = ready[client.turn % ready.length];
       client.turn++;
-      if (next !== undefined) return next;
+      if (next !== undefined) {
+        return next;
+      }
       await this.#change(signal);
     }
   }
@@ -106,11 +114,15 @@ export class RoundRobin implements Endpoints {
   notLeader(): void {}
 
   retryDelayMs(method: RequestKind, error: StoreError, attempt: number): number | undefined {
-    if (attempt + 1 >= ATTEMPTS_MAX || !mayRepeat(method, error)) return undefined;
+    if (attempt + 1 >= ATTEMPTS_MAX || !mayRepeat(method, error)) {
+      return undefined;
+    }
     const { endpoints, random } = this.#parts;
     const quorum = Math.floor(endpoints.length / 2) + 1;
     const hasTriedQuorum = (attempt + 1) % quorum === 0;
-    if (!hasTriedQuorum) return 0;
+    if (!hasTriedQuorum) {
+      return 0;
+    }
     const jitter = RETRY_JITTER * (2 * random.next() - 1);
     return RETRY.ms * (1 + jitter);
   }
@@ -137,13 +149,17 @@ export class RoundRobin implements Endpoints {
   }
 
   #wake(): void {
-    for (const done of [...this.#waiting]) done();
+    for (const done of [...this.#waiting]) {
+      done();
+    }
   }
 }
 
 function mayRepeat({ kind, repeatable }: RequestKind, error: StoreError): boolean {
   // The request was never sent, or the member held it for want of a leader until its own deadline.
-  if (isStoreError(error, 'unavailable', 'deadline')) return true;
+  if (isStoreError(error, 'unavailable', 'deadline')) {
+    return true;
+  }
   // A second grant only leaves an unused lease, which expires.
   const isHarmless = repeatable || kind === requests.leaseGrant || kind === requests.leaseRevoke;
   return isHarmless && isUnavailable(error);

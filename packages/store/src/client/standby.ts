@@ -33,7 +33,9 @@ export class Standby {
   put(connection: StoreConnection): void {
     const { endpoint } = connection;
     const present = this.#connections.get(endpoint);
-    if (connection.closed || present === connection) return;
+    if (connection.closed || present === connection) {
+      return;
+    }
     if (this.#signal.aborted) {
       connection.close(undefined);
       return;
@@ -44,17 +46,25 @@ export class Standby {
 
   /** Keeps a connection to the endpoint open while `wanted` returns true. */
   async maintain(endpoint: string, wanted: () => boolean): Promise<void> {
-    if (this.#maintained.has(endpoint)) return;
+    if (this.#maintained.has(endpoint)) {
+      return;
+    }
     this.#maintained.add(endpoint);
     try {
       while (wanted() && !this.#signal.aborted) {
         await this.#clock.sleep(RETRY_MS, this.#signal);
-        if (this.#connections.get(endpoint)?.closed === false || !wanted()) continue;
+        if (this.#connections.get(endpoint)?.closed === false || !wanted()) {
+          continue;
+        }
         const connection = await this.#open(endpoint).catch(() => undefined);
-        if (connection !== undefined) this.put(connection);
+        if (connection !== undefined) {
+          this.put(connection);
+        }
       }
     } catch (error) {
-      if (!this.#signal.aborted) throw error;
+      if (!this.#signal.aborted) {
+        throw error;
+      }
     } finally {
       this.#maintained.delete(endpoint);
     }

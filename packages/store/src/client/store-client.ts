@@ -50,7 +50,9 @@ class RemoteStore implements StoreClient {
   readonly #watches = new Set<RemoteWatch>();
 
   constructor(options: StoreClientOptions) {
-    if (options.endpoints.length === 0) throw new Error('Cannot make a store client without endpoints');
+    if (options.endpoints.length === 0) {
+      throw new Error('Cannot make a store client without endpoints');
+    }
     this.#options = options;
     this.#warn = limitedWarnings(options);
     this.#endpoints = options.balancing === 'leaderOnly' ? new LeaderOnly(options) : new RoundRobin(options);
@@ -100,13 +102,17 @@ class RemoteStore implements StoreClient {
     const forget = () => this.#watches.delete(watch);
     const watch = new RemoteWatch(this.#endpoints, this.#options.clock, request, options.progressKey, forget);
     this.#watches.add(watch);
-    if (options.signal?.aborted === true) watch.close();
+    if (options.signal?.aborted === true) {
+      watch.close();
+    }
     options.signal?.addEventListener('abort', () => watch.close(), { once: true });
     return watch;
   }
 
   async close(): Promise<void> {
-    for (const watch of [...this.#watches]) watch.close();
+    for (const watch of [...this.#watches]) {
+      watch.close();
+    }
     this.#endpoints.close();
   }
 
@@ -139,11 +145,15 @@ class RemoteStore implements StoreClient {
           return await connection.call(method, request, deadline.signal);
         } catch (error) {
           const delayMs = this.#retryDelayMs(method, connection, error, attempt);
-          if (delayMs === undefined) throw error;
+          if (delayMs === undefined) {
+            throw error;
+          }
           this.#logFailure(method.path, attempt, error, deadline.signal);
           lastFailure = error;
           sent = false;
-          if (delayMs > 0) await clock.sleep(delayMs, deadline.signal);
+          if (delayMs > 0) {
+            await clock.sleep(delayMs, deadline.signal);
+          }
         }
       }
     } catch (error) {
@@ -156,7 +166,9 @@ class RemoteStore implements StoreClient {
   }
 
   #logFailure(path: string, attempt: number, error: unknown, deadline: AbortSignal): void {
-    if (this.#endpoints.closed) return;
+    if (this.#endpoints.closed) {
+      return;
+    }
     const method = `/etcdserverpb.${path}`;
     const target = this.#options.endpoints.join();
     this.#warn(
@@ -166,7 +178,9 @@ class RemoteStore implements StoreClient {
   }
 
   #retryDelayMs(method: RequestKind, connection: Caller, error: unknown, attempt: number): number | undefined {
-    if (!(error instanceof StoreError) || this.#endpoints.closed) return undefined;
+    if (!(error instanceof StoreError) || this.#endpoints.closed) {
+      return undefined;
+    }
     if (isStoreError(error, 'notLeader', 'noLeader', 'leaderChanged', 'proposalDropped')) {
       this.#endpoints.notLeader(connection);
     }

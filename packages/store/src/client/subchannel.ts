@@ -97,10 +97,16 @@ export class Subchannel {
       try {
         this.#ready = await this.#connect(Math.max(CONNECT_TIMEOUT.ms, backoffMs), signal, () => closed.resolve());
       } catch (error) {
-        if (signal.aborted) return;
-        if (error instanceof Error && hasCode(error.cause, 'ECONNREFUSED')) this.isSilent = false;
+        if (signal.aborted) {
+          return;
+        }
+        if (error instanceof Error && hasCode(error.cause, 'ECONNREFUSED')) {
+          this.isSilent = false;
+        }
         logger.warn({ ...connectFailure(endpoint, error), backoffMs: Math.round(backoffMs) }, CONNECT_FAILED);
-        if (fixedMs === undefined) failures++;
+        if (fixedMs === undefined) {
+          failures++;
+        }
         await pause(clock, backoffMs, signal);
         // While another member is connected, the back-off holds up no request.
         paused = { ms: this.#balancer.isAnyReady() ? 0 : backoffMs, untilMs: clock.monotonicMs() };
@@ -114,7 +120,9 @@ export class Subchannel {
       failures = 0;
       this.isSilent = false;
       this.connectedMs = clock.monotonicMs();
-      if (signal.aborted) this.#ready.close(signal.reason);
+      if (signal.aborted) {
+        this.#ready.close(signal.reason);
+      }
       this.#liveness = new Liveness(this.#parts, this.#ready);
       this.#balancer.onReady();
       await closed.promise;
@@ -124,7 +132,9 @@ export class Subchannel {
   }
 
   #backoffMs(failures: number): number {
-    if (failures === 0) return BACKOFF_MS_MIN;
+    if (failures === 0) {
+      return BACKOFF_MS_MIN;
+    }
     const jitter = BACKOFF_JITTER * (2 * this.#parts.random.next() - 1);
     return Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * BACKOFF_FACTOR ** failures) * (1 + jitter);
   }

@@ -36,7 +36,9 @@ export class UserTimeout {
   probe(): void {
     this.#probes ??= new AbortController();
     void this.#probeHost?.(this.#connection.endpoint, this.#probes.signal).then((answered) => {
-      if (answered) this.acknowledged();
+      if (answered) {
+        this.acknowledged();
+      }
     });
   }
 

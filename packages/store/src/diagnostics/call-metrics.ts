@@ -65,7 +65,9 @@ export class CallMetrics {
     const labels = { grpc_method: method, grpc_service: service, grpc_type: streamTypes[method] ?? 'unary' };
     const handled = grpcCodeNames.map((name) => this.#handled.labels({ grpc_code: name, ...labels }));
     // Prometheus' rate() misses the first failures of a series that it has not seen at 0.
-    for (const count of handled) count.inc(0);
+    for (const count of handled) {
+      count.inc(0);
+    }
     const seconds = this.#seconds?.labels(labels);
     return { isUnary: labels.grpc_type === 'unary', started: this.#started.labels(labels), handled, seconds };
   }

@@ -49,7 +49,9 @@ test('all slow ranges are counted, and only the first are logged', async () => {
   const ends = Array.from({ length: 100 }, () => time({ key: 'a' }));
   ends.pop()({ kvs: [] });
   clock.nowMs = 101;
-  for (const end of ends) end({ refused: 'timeout' });
+  for (const end of ends) {
+    end({ refused: 'timeout' });
+  }
   expect(lines).toEqual(Array(20).fill('apply request took too long'));
   expect(await metrics.registry.metrics()).toContain('etcd_server_slow_apply_total 99');
 });

@@ -36,6 +36,8 @@ export function healthReports(parts: DiagnosticsParts): HealthReports {
 }
 
 function causeOf(reason: string): string {
-  if (reason.startsWith('ALARM')) return 'serving /health false due to an alarm';
+  if (reason.startsWith('ALARM')) {
+    return 'serving /health false due to an alarm';
+  }
   return reason.startsWith('RANGE') ? 'serving /health false; Range fails' : 'serving /health false; no leader';
 }

@@ -57,10 +57,14 @@ export class RaftEvents {
   stepped(raft: Raft): void {
     const { role, leader, term } = raft;
     const known = this.#known;
-    if (role === known.role && leader === known.leader && term === known.term) return;
+    if (role === known.role && leader === known.leader && term === known.term) {
+      return;
+    }
     this.#known = { role, leader, term };
     this.#heartbeatAtMs.clear();
-    if (leader !== NO_MEMBER) this.#publishDueMs = Number.POSITIVE_INFINITY;
+    if (leader !== NO_MEMBER) {
+      this.#publishDueMs = Number.POSITIVE_INFINITY;
+    }
     const isVoter = votersOf(raft.inspect.configuration).includes(this.#options.memberId);
     // Only CheckQuorum makes a voter give up the leadership within its term.
     if (known.role === 'leader' && term === known.term && isVoter) {
@@ -75,8 +79,11 @@ export class RaftEvents {
   }
 
   sending(message: Message): void {
-    if (message.kind === 'heartbeat') this.#heartbeat(message.to);
-    else if (message.kind === 'preVote' || message.kind === 'requestVote') this.#voteRequest();
+    if (message.kind === 'heartbeat') {
+      this.#heartbeat(message.to);
+    } else if (message.kind === 'preVote' || message.kind === 'requestVote') {
+      this.#voteRequest();
+    }
   }
 
   /** @param readWaitMs how long the oldest linearizable read has waited */
@@ -91,9 +98,13 @@ export class RaftEvents {
       this.#slowReadAtMs = nowMs;
       this.#warn({ waited: formatDuration(readWaitMs) }, 'waiting for ReadIndex response took too long, retrying');
       const { leader, term } = this.#known;
-      if (leader === NO_MEMBER) this.#warn({}, `${this.#id} no leader at term ${term}; dropping index reading msg`);
+      if (leader === NO_MEMBER) {
+        this.#warn({}, `${this.#id} no leader at term ${term}; dropping index reading msg`);
+      }
     }
-    if (nowMs < this.#publishDueMs) return;
+    if (nowMs < this.#publishDueMs) {
+      return;
+    }
     this.#publishDueMs = nowMs + requestTimeoutMs;
     const err = { message: `${storeErrors.timeout.message}: no leader since the start` };
     this.#warn({ err, 'local-member-id': this.#id }, 'failed to publish local member to cluster through raft');
@@ -102,7 +113,9 @@ export class RaftEvents {
   /** The requests of one election get one line. */
   #voteRequest(): void {
     const nowMs = this.#nowMs();
-    if (nowMs - this.#electionAtMs < this.#options.electionMs) return;
+    if (nowMs - this.#electionAtMs < this.#options.electionMs) {
+      return;
+    }
     this.#electionAtMs = nowMs;
     this.#logger.info({}, `${this.#id} is starting a new election at term ${this.#known.term}`);
   }
@@ -112,7 +125,9 @@ export class RaftEvents {
     const expectedMs = 2 * this.#options.heartbeatMs;
     const exceededMs = nowMs - (this.#heartbeatAtMs.get(to) ?? nowMs) - expectedMs;
     this.#heartbeatAtMs.set(to, nowMs);
-    if (exceededMs <= 0) return;
+    if (exceededMs <= 0) {
+      return;
+    }
     this.#lateHeartbeats.inc();
     this.#warn(
       {
@@ -126,7 +141,11 @@ export class RaftEvents {
 }
 
 function leaderChange(from: NodeId, to: NodeId): string {
-  if (from === NO_MEMBER) return `elected leader ${to.toString(16)}`;
-  if (to === NO_MEMBER) return `lost leader ${from.toString(16)}`;
+  if (from === NO_MEMBER) {
+    return `elected leader ${to.toString(16)}`;
+  }
+  if (to === NO_MEMBER) {
+    return `lost leader ${from.toString(16)}`;
+  }
   return `changed leader from ${from.toString(16)} to ${to.toString(16)}`;
 }

@@ -20,9 +20,13 @@ export function slowRanges(parts: DiagnosticsParts): TimeRange {
   return ({ key }) => {
     const startedMs = clock.monotonicMs();
     return (outcome) => {
-      if (isRefusal(outcome) && ['leaderChanged', 'timeout'].includes(outcome.refused)) failedReads.inc();
+      if (isRefusal(outcome) && ['leaderChanged', 'timeout'].includes(outcome.refused)) {
+        failedReads.inc();
+      }
       const tookMs = clock.monotonicMs() - startedMs;
-      if (tookMs <= APPLY_MS_MAX) return;
+      if (tookMs <= APPLY_MS_MAX) {
+        return;
+      }
       count.inc();
       const request = `key:"${key.toString().slice(0, KEY_LENGTH_MAX)}"`;
       const result = isRefusal(outcome)

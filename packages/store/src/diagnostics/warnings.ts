@@ -17,7 +17,9 @@ export function limitedWarnings({ clock, logger }: Omit<DiagnosticsParts, 'metri
   const limit = new RepeatLimit(RATE);
   return (fields, message) => {
     const admitted = limit.admit(fields, message, clock.monotonicMs());
-    if (admitted !== undefined) logger.warn(admitted, message);
+    if (admitted !== undefined) {
+      logger.warn(admitted, message);
+    }
   };
 }
 

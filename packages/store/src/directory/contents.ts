@@ -66,24 +66,34 @@ export async function readContents(dataDir: string, ignoresOthers = false): Prom
 /** Without the guard etcd may have served, so that its WAL may have writes that its database lacks. */
 async function namesLeftByEtcd(member: string, names: readonly string[]): Promise<readonly string[]> {
   const isRefused = names.includes(ETCD_SNAP) && (await isGuarded(member));
-  if (!isRefused || !(await isWithoutData(join(member, ETCD_SNAP)))) return [];
+  if (!isRefused || !(await isWithoutData(join(member, ETCD_SNAP)))) {
+    return [];
+  }
   return names.filter((name) => [ETCD_SNAP, ETCD_WAL, ETCD_WAL_DRAFT].includes(name));
 }
 
 function kindOfMember(dataDir: string, names: readonly string[]): Contents['kind'] {
   const hasLog = names.some(isSegmentName);
-  if (names.includes(IMPORT)) return hasLog && !names.includes(ETCD_SNAP) ? 'imported' : 'etcd';
+  if (names.includes(IMPORT)) {
+    return hasLog && !names.includes(ETCD_SNAP) ? 'imported' : 'etcd';
+  }
   if (names.includes(ETCD_SNAP) || names.includes(ETCD_WAL)) {
-    if (!hasLog && !names.some(isSnapshotName)) return 'etcd';
+    if (!hasLog && !names.some(isSnapshotName)) {
+      return 'etcd';
+    }
     throw refusal(
       dataDir,
       `"${MEMBER}" has both etcd's data (snap, wal) and this store's (*.snap, *.wal). Move away the one that you do not want`,
     );
   }
-  if (hasLog) return 'own';
+  if (hasLog) {
+    return 'own';
+  }
   // A first start that was killed leaves new.tmp. All other files are written after the log.
   const remains = names.filter((name) => isOwnFile(name) && name !== 'new.tmp');
-  if (remains.length === 0) return 'empty';
+  if (remains.length === 0) {
+    return 'empty';
+  }
   throw new LogIsMissing(
     `Cannot use ${dataDir}: the log is missing in "${MEMBER}", which has no *.wal but still has ${listed(remains)}. ` +
       `Nothing was changed: ${WAYS_OUT}`,
@@ -123,7 +133,9 @@ async function listUnless(path: string, code: string): Promise<readonly string[]
   try {
     return await readdir(path);
   } catch (error) {
-    if (hasCode(error, code)) return [];
+    if (hasCode(error, code)) {
+      return [];
+    }
     throw error;
   }
 }

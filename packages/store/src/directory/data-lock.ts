@@ -36,7 +36,9 @@ export async function lockDirectory(dataDir: string, parts: LockParts): Promise<
   const { pid, clock, random } = parts;
   const folder = join(dataDir, MEMBER);
   const formerHolder = await removeFormerLock(dataDir, pid, parts.platform);
-  if (formerHolder !== undefined) throw inUse(dataDir, formerHolder);
+  if (formerHolder !== undefined) {
+    throw inUse(dataDir, formerHolder);
+  }
   await makeFolders(folder, 0o700);
   for (let attempt = 1; ; attempt++) {
     const own = `lock-${pid}-${random.integer(2 ** 48).toString(16)}`;
@@ -46,12 +48,18 @@ export async function lockDirectory(dataDir: string, parts: LockParts): Promise<
     const holder = living.find((name) => name !== own);
     // A socket looks dead until it listens, so an earlier holder may have removed this one.
     if (holder === undefined && (await readdir(folder)).includes(own)) {
-      for (const name of dead) if (name !== own) await rm(join(folder, name), { force: true });
+      for (const name of dead) {
+        if (name !== own) {
+          await rm(join(folder, name), { force: true });
+        }
+      }
       const held = claimed.move();
       return () => held.disposeAsync();
     }
     await claimed.disposeAsync();
-    if (attempt === ATTEMPTS_MAX) throw inUse(dataDir, lockName.exec(holder ?? '')?.[1]);
+    if (attempt === ATTEMPTS_MAX) {
+      throw inUse(dataDir, lockName.exec(holder ?? '')?.[1]);
+    }
     // The other process may have withdrawn its claim too.
     await clock.sleep(random.integer(RETRY_MS_MAX));
   }
@@ -63,9 +71,12 @@ export async function waitForDirectory(dataDir: string, parts: LockParts): Promi
     try {
       return await lockDirectory(dataDir, parts);
     } catch (error) {
-      if (!(error instanceof DirectoryInUse)) throw error;
-      if (attempt === 1)
+      if (!(error instanceof DirectoryInUse)) {
+        throw error;
+      }
+      if (attempt === 1) {
         parts.logger.info({ reason: error.message }, 'db file is flocked by another process, or taking too long');
+      }
     }
     await parts.clock.sleep(WAIT_MS);
   }
@@ -84,7 +95,9 @@ async function claim(path: string, { pid, platform, logger }: LockParts): Promis
     try {
       return await listenAt(path, logger);
     } catch (error) {
-      if (!hasCode(error, ...NO_SOCKETS)) throw error;
+      if (!hasCode(error, ...NO_SOCKETS)) {
+        throw error;
+      }
       logger.warn({ err: error, path }, 'cannot lock with a socket, so processes in other containers are not excluded');
     }
   }
@@ -116,9 +129,14 @@ async function readClaims(folder: string, parts: LockParts): Promise<Record<'liv
   const dead: string[] = [];
   for (const name of await readdir(folder)) {
     const pid = lockName.exec(name)?.[1];
-    if (pid === undefined) continue;
-    if (await isLiving(join(folder, name), Number(pid), parts)) living.push(name);
-    else dead.push(name);
+    if (pid === undefined) {
+      continue;
+    }
+    if (await isLiving(join(folder, name), Number(pid), parts)) {
+      living.push(name);
+    } else {
+      dead.push(name);
+    }
   }
   return { living, dead };
 }
@@ -126,11 +144,15 @@ async function readClaims(folder: string, parts: LockParts): Promise<Record<'liv
 async function isLiving(path: string, pid: number, { platform }: LockParts): Promise<boolean> {
   try {
     const found = await lstat(path);
-    if (found.isSocket()) return platform === 'linux' && (await isListening(path));
+    if (found.isSocket()) {
+      return platform === 'linux' && (await isListening(path));
+    }
     const running = found.isSymbolicLink() ? readProcess(pid, platform) : undefined;
     return running !== undefined && (await readlink(path)) === (await linkTarget(path, running.startTime));
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return false;
+    if (hasCode(error, 'ENOENT')) {
+      return false;
+    }
     throw error;
   }
 }
@@ -142,9 +164,13 @@ async function isListening(path: string): Promise<boolean> {
     await once(socket, 'connect');
     return true;
   } catch (error) {
-    if (hasCode(error, 'ECONNREFUSED')) return false;
+    if (hasCode(error, 'ECONNREFUSED')) {
+      return false;
+    }
     // The backlog of a paused process is full, or the socket is just being closed.
-    if (hasCode(error, 'EAGAIN', 'ECONNRESET')) return true;
+    if (hasCode(error, 'EAGAIN', 'ECONNRESET')) {
+      return true;
+    }
     throw error;
   } finally {
     socket.destroy();

@@ -30,7 +30,9 @@ export async function isGuarded(member: string): Promise<boolean> {
   try {
     return (await lstat(join(member, ETCD_GUARD))).isDirectory();
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return false;
+    if (hasCode(error, 'ENOENT')) {
+      return false;
+    }
     throw error;
   }
 }
@@ -40,15 +42,21 @@ export async function isGuarded(member: string): Promise<boolean> {
  * an empty WAL, before they make their test.
  */
 export async function isWithoutData(snap: string): Promise<boolean> {
-  if (!(await stat(snap)).isDirectory()) return false;
+  if (!(await stat(snap)).isDirectory()) {
+    return false;
+  }
   const names = await readdir(snap);
-  if (names.some((name) => name !== 'db')) return false;
+  if (names.some((name) => name !== 'db')) {
+    return false;
+  }
   return names.length === 0 || (await hasNoKey(join(snap, 'db')));
 }
 
 async function hasNoKey(database: string): Promise<boolean> {
   await using file = await open(database, 'r');
-  if ((await file.stat()).size === 0) return true;
+  if ((await file.stat()).size === 0) {
+    return true;
+  }
   try {
     const bolt = await BoltFile.open(async (position, sizeBytes) => {
       const { buffer, bytesRead } = await file.read(Buffer.alloc(sizeBytes), { position });
@@ -57,7 +65,9 @@ async function hasNoKey(database: string): Promise<boolean> {
     return (await bolt.items(KEY_BUCKET).next()).done === true;
   } catch (error) {
     // A damaged database may have keys.
-    if (error instanceof MalformedBytes) return false;
+    if (error instanceof MalformedBytes) {
+      return false;
+    }
     throw error;
   }
 }

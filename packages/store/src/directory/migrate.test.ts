@@ -68,7 +68,9 @@ describe('a log without cluster state', () => {
       let operations = 0;
       const onOperation = () => {
         operations++;
-        if (operations !== step) return;
+        if (operations !== step) {
+          return;
+        }
         disk.crash();
         crashes++;
         crashed.resolve();

@@ -29,12 +29,16 @@ export async function removeFormerLock(
   try {
     text = (await lstat(path)).isSymbolicLink() ? await readlink(path) : await readFile(path, 'utf8');
   } catch (error) {
-    if (hasCode(error, 'ENOENT')) return undefined;
+    if (hasCode(error, 'ENOENT')) {
+      return undefined;
+    }
     throw error;
   }
   const [, holder, startTime] = /^(\d+) (.*)$/.exec(text) ?? [];
   const running = holder === undefined || Number(holder) === ownPid ? undefined : readProcess(Number(holder), platform);
-  if (running !== undefined && (startTime === running.startTime || startTime === '')) return holder;
+  if (running !== undefined && (startTime === running.startTime || startTime === '')) {
+    return holder;
+  }
   await rm(path, { force: true });
   return undefined;
 }
@@ -54,7 +58,9 @@ export function migrateClusterState(flags: ClusterFlags, owner: WalIdentity): Bo
   for (const token of [flags.initialClusterToken ?? INITIAL_CLUSTER_TOKEN, INITIAL_CLUSTER_TOKEN]) {
     const bootstrap = bootstrapWithIds(flags, (member) => `${member.name} ${member.peerUrl} ${token}`);
     const { memberId, clusterId } = bootstrap.identity;
-    if (owner.memberId === memberId && owner.clusterId === clusterId) return bootstrap;
+    if (owner.memberId === memberId && owner.clusterId === clusterId) {
+      return bootstrap;
+    }
   }
   throw new ForeignData(
     `Cannot use ${flags.dataDir}: it belongs to member ${owner.memberId.toString(16)} of cluster ` +

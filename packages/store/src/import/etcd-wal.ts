@@ -59,15 +59,23 @@ export function readRestoredWal(start: Buffer): RestoredCluster | 'used' | 'unfi
       identity = { memberId: shortId(member), clusterId: shortId(cluster) };
     } else if (type === recordTypes.entry) {
       const added = entry.read(reader);
-      if (added.type !== CONF_CHANGE) return 'used';
+      if (added.type !== CONF_CHANGE) {
+        return 'used';
+      }
       const { member, context } = confChange.read(new ByteReader(added.data));
       members.push({ id: shortId(member) as NodeId, ...parseMember(context), clientUrls: [] });
     } else if (type === recordTypes.snapshot) {
       const { index } = snapshot.read(reader);
       // Every WAL begins with one of index 0.
-      if (index === 0) continue;
-      if (index !== members.length || start.subarray(end).some((byte) => byte !== 0)) return 'used';
-      if (identity === undefined) throw new MalformedBytes('it does not name its member');
+      if (index === 0) {
+        continue;
+      }
+      if (index !== members.length || start.subarray(end).some((byte) => byte !== 0)) {
+        return 'used';
+      }
+      if (identity === undefined) {
+        throw new MalformedBytes('it does not name its member');
+      }
       return { identity, members };
     }
   }
@@ -78,12 +86,18 @@ function* records(segment: Buffer): Generator<WalRecord & { readonly end: number
   let crc = 0;
   for (let at = 0; at + WORD_BYTES <= segment.length;) {
     const length = segment.readUInt32LE(at);
-    if (length === 0) return;
+    if (length === 0) {
+      return;
+    }
     const start = at + WORD_BYTES;
-    if (start + length > segment.length) throw new MalformedBytes(`the record at byte ${at} is cut off`);
+    if (start + length > segment.length) {
+      throw new MalformedBytes(`the record at byte ${at} is cut off`);
+    }
     const record = walRecord.read(new ByteReader(segment, start, start + length));
     crc = crc32c(record.data, undefined, undefined, crc);
-    if (crc !== record.crc) throw new MalformedBytes(`the record at byte ${at} has a wrong checksum`);
+    if (crc !== record.crc) {
+      throw new MalformedBytes(`the record at byte ${at} has a wrong checksum`);
+    }
     at = start + Math.ceil(length / WORD_BYTES) * WORD_BYTES;
     yield { ...record, end: at };
   }

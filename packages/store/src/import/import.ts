@@ -48,7 +48,11 @@ export async function finishImport(disk: Disk): Promise<void> {
 /** No client has seen these files: a member serves only once `etcd-import` is gone. */
 async function undoImport(disk: Disk): Promise<void> {
   await removeDurably(disk, ETCD_GUARD);
-  for (const name of await disk.list()) if (isOwnFile(name)) await removeDurably(disk, name);
+  for (const name of await disk.list()) {
+    if (isOwnFile(name)) {
+      await removeDurably(disk, name);
+    }
+  }
   await removeDurably(disk, IMPORT);
 }
 

@@ -34,32 +34,48 @@ export interface RestoredDirectory extends Bootstrap {
 export async function readRestoredDirectory(flags: ClusterFlags): Promise<RestoredDirectory> {
   const { dataDir } = flags;
   const restored = await readWal(join(dataDir, MEMBER, ETCD_WAL));
-  if (typeof restored === 'string') throw refusal(dataDir, problems[restored]);
+  if (typeof restored === 'string') {
+    throw refusal(dataDir, problems[restored]);
+  }
   const folder = join(dataDir, MEMBER, ETCD_SNAP);
   const names = await listWithoutSystemFiles(folder);
   const snapshot = names.find((name) => snapshotName.test(name));
-  if (snapshot === undefined || !names.includes('db')) throw refusal(dataDir, problems.unfinished);
+  if (snapshot === undefined || !names.includes('db')) {
+    throw refusal(dataDir, problems.unfinished);
+  }
   // etcdutl has verified the checksum, and cut it off.
   await using database = await BackupFile.open(nodeMachine, join(folder, 'db'), true);
   const { consistentIndex, isAuthEnabled, alarms } = await database.serverState();
   const snapshotIndex = Number.parseInt(snapshotName.exec(snapshot)?.[1] ?? '', 16);
   // With --wal-dir the WAL is elsewhere. etcd never leads in term 1, which is the term of a restore.
   const isAsRestored = Number.parseInt(snapshot, 16) === 1 && consistentIndex === snapshotIndex;
-  if (restored === undefined && !isAsRestored) throw refusal(dataDir, problems.used);
-  if (isAuthEnabled) throw refusal(dataDir, problems.auth);
+  if (restored === undefined && !isAsRestored) {
+    throw refusal(dataDir, problems.used);
+  }
+  if (isAuthEnabled) {
+    throw refusal(dataDir, problems.auth);
+  }
   const others = names.filter((name) => name !== 'db' && name !== snapshot);
-  if (others.length > 0) throw refusal(dataDir, `member/snap has ${listed(others)}, which etcdutl did not write`);
+  if (others.length > 0) {
+    throw refusal(dataDir, `member/snap has ${listed(others)}, which etcdutl did not write`);
+  }
   // Without a WAL, etcd too takes the members from its flags.
   const bootstrap = restored === undefined ? bootstrapFromFlags(flags) : bootstrapFromWal(flags, restored);
-  for (const alarm of alarms) bootstrap.cluster.raise(alarm);
+  for (const alarm of alarms) {
+    bootstrap.cluster.raise(alarm);
+  }
   return { ...bootstrap, mvcc: await database.restore(0) };
 }
 
 /** @returns undefined if there is no WAL */
 async function readWal(folder: string): Promise<ReturnType<typeof readRestoredWal> | undefined> {
   const names = await listWithoutSystemFiles(folder);
-  if (names.length === 0) return undefined;
-  if (names.some((name) => name !== FIRST_SEGMENT)) return 'used';
+  if (names.length === 0) {
+    return undefined;
+  }
+  if (names.some((name) => name !== FIRST_SEGMENT)) {
+    return 'used';
+  }
   const path = join(folder, FIRST_SEGMENT);
   const file = await nodeMachine.openFile(path);
   try {
@@ -72,7 +88,9 @@ async function readWal(folder: string): Promise<ReturnType<typeof readRestoredWa
 /** As in etcd, the restore has decided who the members are, and this one takes the name in its flags. */
 function bootstrapFromWal(flags: ClusterFlags, { identity, members }: RestoredCluster): Bootstrap {
   const own = members.find(({ id }) => id === identity.memberId);
-  if (own === undefined) throw refusal(flags.dataDir, problems.unfinished);
+  if (own === undefined) {
+    throw refusal(flags.dataDir, problems.unfinished);
+  }
   if (members.some((member) => member !== own && member.name === flags.name)) {
     throw refusal(flags.dataDir, `etcdutl restored it for member "${own.name}", but --name says "${flags.name}"`);
   }
@@ -85,8 +103,12 @@ function bootstrapFromWal(flags: ClusterFlags, { identity, members }: RestoredCl
 /** etcdutl's default is http://localhost:2380, and members connect only with TLS. */
 function withUsableUrls({ dataDir, initialCluster }: ClusterFlags, member: Member): Member {
   const usable = member.peerUrls.filter(isValidUrl);
-  if (usable.length > 0) return { ...member, peerUrls: usable };
+  if (usable.length > 0) {
+    return { ...member, peerUrls: usable };
+  }
   const given = initialCluster.find(({ name }) => name === member.name);
-  if (given !== undefined) return { ...member, peerUrls: [given.peerUrl] };
+  if (given !== undefined) {
+    return { ...member, peerUrls: [given.peerUrl] };
+  }
   throw refusal(dataDir, `neither etcdutl nor --initial-cluster was given an https URL for member "${member.name}"`);
 }

@@ -30,8 +30,11 @@ export class History {
     let high = this.length;
     while (low < high) {
       const middle = (low + high) >> 1;
-      if (this.#versions.modRevision(this.at(middle)) < revision) low = middle + 1;
-      else high = middle;
+      if (this.#versions.modRevision(this.at(middle)) < revision) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
     }
     return low;
   }

@@ -9,7 +9,9 @@ const facts = { modRevision: 2 as Revision, sub: 0, createRevision: 2 as Revisio
 
 function add(mvcc: Mvcc, name: string): void {
   const key = mvcc.index.ensure(name);
-  if (mvcc.keys.head(key) === 0) mvcc.restoreVersion(key, facts, mvcc.versions.values.add(Buffer.alloc(0)));
+  if (mvcc.keys.head(key) === 0) {
+    mvcc.restoreVersion(key, facts, mvcc.versions.values.add(Buffer.alloc(0)));
+  }
 }
 
 function walked({ index, keys }: Mvcc, start: string, end: string | undefined): string[] {
@@ -43,10 +45,16 @@ describe('KeyIndex', () => {
         for (const each of steps) {
           const key = mvcc.index.find(each.name);
           expect(key !== NO_KEY).toBe(expected.has(each.name));
-          if (!each.remove) add(mvcc, each.name);
-          else if (key !== NO_KEY) mvcc.index.remove(key);
-          if (each.remove) expected.delete(each.name);
-          else expected.add(each.name);
+          if (!each.remove) {
+            add(mvcc, each.name);
+          } else if (key !== NO_KEY) {
+            mvcc.index.remove(key);
+          }
+          if (each.remove) {
+            expected.delete(each.name);
+          } else {
+            expected.add(each.name);
+          }
         }
         const within = [...expected].sort().filter((each) => each >= start);
         expect(walked(mvcc, start, undefined)).toEqual(within);
@@ -61,9 +69,15 @@ describe('KeyIndex', () => {
     const names = collidingNames(400);
     expect(new Set(names.map(hashName)).size).toBe(1);
     const [missing = '', ...others] = names;
-    for (const name of others) add(mvcc, name);
+    for (const name of others) {
+      add(mvcc, name);
+    }
     expect(mvcc.index.find(missing)).toBe(NO_KEY);
-    for (const [i, name] of others.entries()) if (i % 2 === 0) mvcc.index.remove(mvcc.index.find(name));
+    for (const [i, name] of others.entries()) {
+      if (i % 2 === 0) {
+        mvcc.index.remove(mvcc.index.find(name));
+      }
+    }
     expect(others.filter((name) => mvcc.index.find(name) !== NO_KEY)).toEqual(others.filter((_, i) => i % 2 === 1));
   });
 });

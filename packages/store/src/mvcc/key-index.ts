@@ -64,7 +64,9 @@ export class KeyIndex {
     page.count--;
     this.#map.remove(key);
     // The first page is kept even when empty, so that every key has a page.
-    if (page.count > 0 || page.from === '') return;
+    if (page.count > 0 || page.from === '') {
+      return;
+    }
     this.#pages.splice(this.#pages.indexOf(page), 1);
     this.#numbered[page.number] = undefined;
     this.#freeNumbers.push(page.number);
@@ -77,7 +79,9 @@ export class KeyIndex {
   changed(key: KeyRow, revision: number, live: number): void {
     const page = this.#pageOf(key);
     page.live += live;
-    if (revision > page.maxRevision) page.maxRevision = revision;
+    if (revision > page.maxRevision) {
+      page.maxRevision = revision;
+    }
   }
 
   /**
@@ -87,9 +91,15 @@ export class KeyIndex {
   walk(start: ByteString, end: ByteString | undefined, visit: (key: KeyRow) => boolean): void {
     for (let p = this.#pageAt(start); p < this.#pages.length; p++) {
       const page = this.#pages[p] as Page;
-      if (end !== undefined && page.from >= end) return;
+      if (end !== undefined && page.from >= end) {
+        return;
+      }
       const to = this.#endIn(p, end);
-      for (let i = this.#startIn(page, start); i < to; i++) if (!visit(page.keys[i] as KeyRow)) return;
+      for (let i = this.#startIn(page, start); i < to; i++) {
+        if (!visit(page.keys[i] as KeyRow)) {
+          return;
+        }
+      }
     }
   }
 
@@ -101,18 +111,29 @@ export class KeyIndex {
     let count = 0;
     for (let p = this.#pageAt(start); p < this.#pages.length; p++) {
       const page = this.#pages[p] as Page;
-      if (end !== undefined && page.from >= end) break;
+      if (end !== undefined && page.from >= end) {
+        break;
+      }
       const from = this.#startIn(page, start);
       const to = this.#endIn(p, end);
-      if (from === 0 && to === page.count && page.maxRevision <= revision) count += page.live;
-      else for (let i = from; i < to; i++) if (exists(page.keys[i] as KeyRow)) count++;
+      if (from === 0 && to === page.count && page.maxRevision <= revision) {
+        count += page.live;
+      } else {
+        for (let i = from; i < to; i++) {
+          if (exists(page.keys[i] as KeyRow)) {
+            count++;
+          }
+        }
+      }
     }
     return count;
   }
 
   #find(name: ByteString, hash: number): KeyRow {
     const found = this.#map.find(name, hash);
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
     const page = this.#pages[this.#pageAt(name)] as Page;
     const at = this.#lowerBound(page, name);
     const candidate = at < page.count ? (page.keys[at] as KeyRow) : NO_KEY;
@@ -150,7 +171,9 @@ export class KeyIndex {
     for (let i = 0; i < upper.count; i++) {
       const key = upper.keys[i] as KeyRow;
       this.#keys.set(key, keyColumns.page, upper.number);
-      if (!this.#versions.isDeleted(this.#keys.head(key))) upper.live++;
+      if (!this.#versions.isDeleted(this.#keys.head(key))) {
+        upper.live++;
+      }
     }
     page.live -= upper.live;
     this.#pages.splice(index + 1, 0, upper);
@@ -174,8 +197,11 @@ export class KeyIndex {
     let high = this.#pages.length - 1;
     while (low < high) {
       const middle = (low + high + 1) >> 1;
-      if ((this.#pages[middle] as Page).from <= name) low = middle;
-      else high = middle - 1;
+      if ((this.#pages[middle] as Page).from <= name) {
+        low = middle;
+      } else {
+        high = middle - 1;
+      }
     }
     return low;
   }
@@ -195,11 +221,15 @@ export class KeyIndex {
     const keys = this.#keys;
     let low = 0;
     let high = page.count;
-    if (high === 0) return 0;
+    if (high === 0) {
+      return 0;
+    }
     // Fast path: keys are often inserted in ascending order.
     const last = page.keys[high - 1] as KeyRow;
     const lastCommon = keys.commonLength(last, name, 0);
-    if (keys.isBefore(last, name, lastCommon)) return high;
+    if (keys.isBefore(last, name, lastCommon)) {
+      return high;
+    }
     high--;
     // A key between two bounds shares their common prefix with `name`, so comparisons can skip it.
     let lowCommon = 0;

@@ -35,10 +35,16 @@ export class KeyMap {
     const mask = keys.length - 1;
     let collisions = 0;
     for (let slot = homeSlot(hash, mask); keys[slot] !== NO_KEY; slot = (slot + 1) & mask) {
-      if (hashes[slot] !== hash) continue;
+      if (hashes[slot] !== hash) {
+        continue;
+      }
       const key = keys[slot] as KeyRow;
-      if (this.#keys.isNamed(key, name)) return key;
-      if (++collisions === COLLISIONS_MAX) return undefined;
+      if (this.#keys.isNamed(key, name)) {
+        return key;
+      }
+      if (++collisions === COLLISIONS_MAX) {
+        return undefined;
+      }
     }
     return NO_KEY;
   }
@@ -47,7 +53,9 @@ export class KeyMap {
   add(key: KeyRow, hash: number): void {
     const shard = this.#shardFor(hash);
     // Maximum load factor: 3/4.
-    if (4 * shard.count >= 3 * shard.keys.length) grow(shard);
+    if (4 * shard.count >= 3 * shard.keys.length) {
+      grow(shard);
+    }
     insert(shard, key, hash);
     shard.count++;
     this.#size++;
@@ -60,10 +68,14 @@ export class KeyMap {
     const { keys, hashes } = shard;
     const mask = keys.length - 1;
     let empty = homeSlot(hash, mask);
-    while (keys[empty] !== key) empty = (empty + 1) & mask;
+    while (keys[empty] !== key) {
+      empty = (empty + 1) & mask;
+    }
     for (let slot = (empty + 1) & mask; keys[slot] !== NO_KEY; slot = (slot + 1) & mask) {
       const home = homeSlot(hashes[slot] as number, mask);
-      if (((slot - home) & mask) < ((slot - empty) & mask)) continue;
+      if (((slot - home) & mask) < ((slot - empty) & mask)) {
+        continue;
+      }
       keys[empty] = keys[slot] as number;
       hashes[empty] = hashes[slot] as number;
       empty = slot;
@@ -91,7 +103,9 @@ export function hashName(name: ByteString): number {
       (name.charCodeAt(i + 3) << 24);
     hash = mix(hash ^ four);
   }
-  for (; i < length; i++) hash = mix(hash ^ name.charCodeAt(i));
+  for (; i < length; i++) {
+    hash = mix(hash ^ name.charCodeAt(i));
+  }
   return hash ^ (hash >>> 16);
 }
 
@@ -110,14 +124,18 @@ function grow(shard: Shard): void {
   shard.hashes = new Int32Array(2 * keys.length);
   for (let slot = 0; slot < keys.length; slot++) {
     const key = keys[slot] as KeyRow;
-    if (key !== NO_KEY) insert(shard, key, hashes[slot] as number);
+    if (key !== NO_KEY) {
+      insert(shard, key, hashes[slot] as number);
+    }
   }
 }
 
 function insert({ keys, hashes }: Shard, key: KeyRow, hash: number): void {
   const mask = keys.length - 1;
   let slot = homeSlot(hash, mask);
-  while (keys[slot] !== NO_KEY) slot = (slot + 1) & mask;
+  while (keys[slot] !== NO_KEY) {
+    slot = (slot + 1) & mask;
+  }
   keys[slot] = key;
   hashes[slot] = hash;
 }

@@ -31,7 +31,9 @@ export class KeyTable {
 
   add(name: ByteString, hash: number): KeyRow {
     const row = this.#rows.add() as KeyRow;
-    for (let column = keyColumns.head; column < WIDTH; column++) this.#rows.setWord(row, column, NONE);
+    for (let column = keyColumns.head; column < WIDTH; column++) {
+      this.#rows.setWord(row, column, NONE);
+    }
     this.#rows.setWord(row, keyColumns.hash, hash);
     this.#place(row, this.#names.addLatin1(name));
     return row;
@@ -82,7 +84,9 @@ export class KeyTable {
     const offset = this.offset(row);
     const end = Math.min(this.length(row), other.length);
     let common = known;
-    while (common < end && bytes[offset + common] === other.charCodeAt(common)) common++;
+    while (common < end && bytes[offset + common] === other.charCodeAt(common)) {
+      common++;
+    }
     return common;
   }
 
@@ -92,7 +96,9 @@ export class KeyTable {
 
   /** Whether the key sorts before `other`, given the length of their common prefix. */
   isBefore(row: KeyRow, other: ByteString, common: number): boolean {
-    if (common === other.length) return false;
+    if (common === other.length) {
+      return false;
+    }
     return (
       common === this.length(row) || (this.bytes(row)[this.offset(row) + common] as number) < other.charCodeAt(common)
     );
@@ -106,7 +112,9 @@ export class KeyTable {
   /** Moves the name out of a sparse slab. */
   defragment(row: KeyRow): void {
     const slab = this.#rows.word(row, keyColumns.slab);
-    if (!this.#names.isSparse(slab)) return;
+    if (!this.#names.isSparse(slab)) {
+      return;
+    }
     const place = this.#names.addLatin1(this.name(row));
     this.#names.release(slab, place.length);
     this.#place(row, place);

@@ -54,17 +54,25 @@ export class LeaseTable {
 
   /** Moves a key from one lease to another; 0 means none. */
   move(key: KeyRow, from: LeaseId, to: LeaseId): void {
-    if (from === to) return;
+    if (from === to) {
+      return;
+    }
     const left = this.#leases.get(from);
-    if (left !== undefined) this.#detach(left, key);
+    if (left !== undefined) {
+      this.#detach(left, key);
+    }
     const joined = this.#leases.get(to);
-    if (joined !== undefined) this.#attach(joined, key);
+    if (joined !== undefined) {
+      this.#attach(joined, key);
+    }
   }
 
   #attach(lease: LeaseEntry, key: KeyRow): void {
     this.#keys.set(key, keyColumns.leaseNext, lease.first);
     this.#keys.set(key, keyColumns.leasePrevious, NO_KEY);
-    if (lease.first !== NO_KEY) this.#keys.set(lease.first, keyColumns.leasePrevious, key);
+    if (lease.first !== NO_KEY) {
+      this.#keys.set(lease.first, keyColumns.leasePrevious, key);
+    }
     lease.first = key;
   }
 
@@ -72,10 +80,17 @@ export class LeaseTable {
     const next = this.#next(key);
     const previous = this.#keys.get(key, keyColumns.leasePrevious) as KeyRow;
     // A restored key may name a lease that was missing from the backup and granted later; it is not in that list.
-    if (previous === NO_KEY && lease.first !== key) return;
-    if (previous === NO_KEY) lease.first = next;
-    else this.#keys.set(previous, keyColumns.leaseNext, next);
-    if (next !== NO_KEY) this.#keys.set(next, keyColumns.leasePrevious, previous);
+    if (previous === NO_KEY && lease.first !== key) {
+      return;
+    }
+    if (previous === NO_KEY) {
+      lease.first = next;
+    } else {
+      this.#keys.set(previous, keyColumns.leaseNext, next);
+    }
+    if (next !== NO_KEY) {
+      this.#keys.set(next, keyColumns.leasePrevious, previous);
+    }
     this.#keys.set(key, keyColumns.leaseNext, NO_KEY);
     this.#keys.set(key, keyColumns.leasePrevious, NO_KEY);
   }

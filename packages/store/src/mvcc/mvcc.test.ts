@@ -15,7 +15,9 @@ const everything = { key: '\0', rangeEnd: '\0' };
 
 function read(mvcc: Mvcc, request: RangeRequest): string {
   const response = range(mvcc, request);
-  if (isRefusal(response)) return response.refused;
+  if (isRefusal(response)) {
+    return response.refused;
+  }
   const kvs = response.kvs.map((kv) => `${kv.key}=${kv.value}@${kv.createRevision}/${kv.modRevision}/${kv.version}`);
   return `${kvs.join(' ')} (${response.count}${response.more ? ', more' : ''})`;
 }
@@ -23,22 +25,26 @@ function read(mvcc: Mvcc, request: RangeRequest): string {
 function events(mvcc: Mvcc, watcher: Watcher): string[] {
   const lines: string[] = [];
   for (let taken = mvcc.watches.take(watcher); taken !== undefined; taken = mvcc.watches.take(watcher)) {
-    if (isRefusal(taken)) return [...lines, taken.refused];
+    if (isRefusal(taken)) {
+      return [...lines, taken.refused];
+    }
     lines.push(...taken.events.map((event) => `${event.kv.modRevision} ${event.kind} ${event.kv.key}`));
   }
   return lines;
 }
 
 function pruned(mvcc: Mvcc): Mvcc {
-  while (!mvcc.prune(3));
+  while (!mvcc.prune(3)) {}
   return mvcc;
 }
 
 function copy(mvcc: Mvcc, bytesMax = 16): Mvcc {
   using source = new SnapshotSource(mvcc);
   const sink = new SnapshotSink();
-  for (let chunk = source.next(bytesMax); chunk !== undefined; chunk = source.next(bytesMax)) sink.add(chunk);
-  while (!sink.settle());
+  for (let chunk = source.next(bytesMax); chunk !== undefined; chunk = source.next(bytesMax)) {
+    sink.add(chunk);
+  }
+  while (!sink.settle()) {}
   return sink.mvcc;
 }
 
@@ -151,7 +157,9 @@ describe('leases', () => {
 describe('compaction', () => {
   it('keeps the versions that are visible at and after its revision', () => {
     const mvcc = new Mvcc();
-    for (const value of ['1', '2', '3']) put(mvcc, { key: 'a', value });
+    for (const value of ['1', '2', '3']) {
+      put(mvcc, { key: 'a', value });
+    }
     put(mvcc, { key: 'b', value: '1' });
     deleteRange(mvcc, { key: 'b' });
     put(mvcc, { key: 'a', value: '4' });
@@ -171,11 +179,13 @@ describe('compaction', () => {
   it('moves live values out of nearly empty slabs', () => {
     const mvcc = new Mvcc();
     const value = Buffer.alloc(10_000, 1);
-    for (let i = 0; i < 500; i++) put(mvcc, { key: i === 100 ? 'kept' : 'a', value });
+    for (let i = 0; i < 500; i++) {
+      put(mvcc, { key: i === 100 ? 'kept' : 'a', value });
+    }
     const place = () => mvcc.versions.slab(mvcc.keys.head(mvcc.index.find('kept')));
     const before = place();
     mvcc.compact(mvcc.revision);
-    while (!mvcc.prune(1000));
+    while (!mvcc.prune(1000)) {}
     mvcc.defragment(10);
     expect(place()).not.toBe(before);
     expect(read(mvcc, { key: 'kept' })).toBe(`kept=${value}@102/102/1 (1)`);
@@ -205,7 +215,9 @@ describe('watch', () => {
     const mvcc = new Mvcc();
     const watcher = mvcc.watches.add(everything, () => undefined);
     const total = WATCHER_PENDING_MAX + 500;
-    for (let i = 0; i < total; i++) put(mvcc, { key: `${i}`, value: '' });
+    for (let i = 0; i < total; i++) {
+      put(mvcc, { key: `${i}`, value: '' });
+    }
     expect(watcher.state).toBe('behind');
     expect(events(mvcc, watcher)).toEqual(Array.from({ length: total }, (_, i) => `${i + 2} put ${i}`));
     expect(watcher.state).toBe('synced');
@@ -215,7 +227,9 @@ describe('watch', () => {
     const mvcc = new Mvcc();
     const watcher = mvcc.watches.add(everything, () => undefined);
     const value = Buffer.alloc(400_000);
-    for (let i = 0; i < 20; i++) put(mvcc, { key: `${i}`, value });
+    for (let i = 0; i < 20; i++) {
+      put(mvcc, { key: `${i}`, value });
+    }
     const sizes: number[] = [];
     for (let taken = mvcc.watches.take(watcher); taken !== undefined; taken = mvcc.watches.take(watcher)) {
       sizes.push((taken as WatchBatch).events.length);
@@ -227,20 +241,30 @@ describe('watch', () => {
   it('never splits a revision over two batches', () => {
     const mvcc = new Mvcc();
     const ops = Array.from({ length: 128 }, (_, i) => ({ kind: 'put', request: { key: `${i}`, value: '' } }) as const);
-    for (let i = 0; i < 100; i++) txn(mvcc, { success: ops });
+    for (let i = 0; i < 100; i++) {
+      txn(mvcc, { success: ops });
+    }
     const watcher = mvcc.watches.add({ ...everything, startRevision: 2 }, () => undefined);
     const ends: [number, number][] = [];
     for (let taken = mvcc.watches.take(watcher); taken !== undefined; taken = mvcc.watches.take(watcher)) {
       const { events: batch } = taken as WatchBatch;
-      if (batch.length > 0) ends.push([batch[0]?.kv.modRevision ?? 0, batch.at(-1)?.kv.modRevision ?? 0]);
+      if (batch.length > 0) {
+        ends.push([batch[0]?.kv.modRevision ?? 0, batch.at(-1)?.kv.modRevision ?? 0]);
+      }
     }
     expect(ends.length).toBeGreaterThan(2);
-    for (const [i, [first]] of ends.entries()) if (i > 0) expect(first).toBe((ends[i - 1]?.[1] ?? 0) + 1);
+    for (const [i, [first]] of ends.entries()) {
+      if (i > 0) {
+        expect(first).toBe((ends[i - 1]?.[1] ?? 0) + 1);
+      }
+    }
   });
 
   it('is ended by a compaction of revisions that it still needs', () => {
     const mvcc = new Mvcc();
-    for (const value of ['1', '2', '3']) put(mvcc, { key: 'a', value });
+    for (const value of ['1', '2', '3']) {
+      put(mvcc, { key: 'a', value });
+    }
     mvcc.compact(3);
     pruned(mvcc);
     const watch = (startRevision: number) =>
@@ -281,9 +305,13 @@ describe('any history', () => {
         const mvcc = new Mvcc();
         const then = new Map<number, string>([[1, read(mvcc, everything)]]);
         for (const step of history) {
-          if (step.what === 'put') put(mvcc, step);
-          else if (step.what === 'delete') deleteRange(mvcc, step);
-          else mvcc.compact(Math.max(1, mvcc.revision - 3));
+          if (step.what === 'put') {
+            put(mvcc, step);
+          } else if (step.what === 'delete') {
+            deleteRange(mvcc, step);
+          } else {
+            mvcc.compact(Math.max(1, mvcc.revision - 3));
+          }
           mvcc.prune(2);
           then.set(mvcc.revision, read(mvcc, everything));
         }
@@ -300,7 +328,9 @@ describe('any history', () => {
           );
         expect(watch(twin)).toEqual(watch(mvcc));
         // A tombstone below a newer version may survive one compaction, but not the next.
-        for (const store of [mvcc, twin]) store.compact(store.revision);
+        for (const store of [mvcc, twin]) {
+          store.compact(store.revision);
+        }
         expect(pruned(twin).sizeBytes).toBe(pruned(mvcc).sizeBytes);
         expect(twin.index.size).toBe(mvcc.index.size);
       }),
@@ -311,8 +341,12 @@ describe('any history', () => {
   it('keeps a large index in order', () => {
     const mvcc = new Mvcc();
     const keys = Array.from({ length: 3000 }, (_, i) => `/${(i * 7919) % 3000}`);
-    for (const key of keys) put(mvcc, { key, value: '' });
-    for (const key of keys.slice(0, 1000)) deleteRange(mvcc, { key });
+    for (const key of keys) {
+      put(mvcc, { key, value: '' });
+    }
+    for (const key of keys.slice(0, 1000)) {
+      deleteRange(mvcc, { key });
+    }
     put(mvcc, { key: keys.at(-1) ?? '', value: '' });
     const sorted = keys.slice(1000).sort();
     const seen = range(mvcc, { key: '/', rangeEnd: prefixEnd('/') });
@@ -320,7 +354,7 @@ describe('any history', () => {
     const page = range(mvcc, { key: '/', rangeEnd: prefixEnd('/'), limit: 10 });
     expect(page).toMatchObject({ count: 2000, more: true });
     mvcc.compact(mvcc.revision);
-    while (!mvcc.prune(100));
+    while (!mvcc.prune(100)) {}
     expect(mvcc.index.size).toBe(2000);
   });
 });

@@ -101,7 +101,9 @@ export class Mvcc {
   versionAt(key: KeyRow, revision: number): VersionRow {
     const { versions } = this;
     let version = this.keys.head(key);
-    while (version !== NO_VERSION && versions.modRevision(version) > revision) version = versions.previous(version);
+    while (version !== NO_VERSION && versions.modRevision(version) > revision) {
+      version = versions.previous(version);
+    }
     return version === NO_VERSION || versions.isDeleted(version) ? NO_VERSION : version;
   }
 
@@ -143,7 +145,9 @@ export class Mvcc {
     if (revision <= this.#compactRevision) {
       return { refused: 'compacted', compactRevision: this.#compactRevision };
     }
-    if (revision > this.#revision) return { refused: 'futureRevision' };
+    if (revision > this.#revision) {
+      return { refused: 'futureRevision' };
+    }
     this.#compactRevision = revision;
     return undefined;
   }
@@ -154,8 +158,10 @@ export class Mvcc {
    */
   bumpRevision(revisions: number): void {
     this.#revision = (this.#revision + revisions) as Revision;
-    if (revisions > 0) this.#compactRevision = this.#revision;
-    while (!this.prune(Number.POSITIVE_INFINITY));
+    if (revisions > 0) {
+      this.#compactRevision = this.#revision;
+    }
+    while (!this.prune(Number.POSITIVE_INFINITY)) {}
   }
 
   /**
@@ -164,7 +170,9 @@ export class Mvcc {
    * @returns true when there is nothing more to do now
    */
   prune(stepsMax: number): boolean {
-    if (this.#holds > 0) return true;
+    if (this.#holds > 0) {
+      return true;
+    }
     const { history, versions } = this;
     const reclaimed = this.#reclaimer.clear(stepsMax);
     for (let step = 0; step < stepsMax; step++) {
@@ -175,7 +183,9 @@ export class Mvcc {
       }
       this.#prunedChanges++;
       const previous = versions.previous(change);
-      if (previous !== NO_VERSION) this.#forget(previous);
+      if (previous !== NO_VERSION) {
+        this.#forget(previous);
+      }
       versions.cut(change);
     }
     this.#dropHistory();
@@ -187,7 +197,9 @@ export class Mvcc {
     let held = true;
     this.#holds++;
     return () => {
-      if (held) this.#holds--;
+      if (held) {
+        this.#holds--;
+      }
       held = false;
     };
   }
@@ -209,7 +221,9 @@ export class Mvcc {
    */
   defragment(versionsMax: number): boolean {
     const { keys, versions } = this;
-    if (!keys.isFragmented && !versions.values.hasSparse) return true;
+    if (!keys.isFragmented && !versions.values.hasSparse) {
+      return true;
+    }
 
     let seen = 0;
     let movedBytes = 0;
@@ -288,7 +302,9 @@ export class Mvcc {
     const dropped = Math.min(history.positionOf(this.#compactRevision), this.#prunedChanges);
     for (let position = 0; position < dropped; position++) {
       const change = history.at(position);
-      if (!versions.isDeleted(change) || keys.head(versions.key(change)) !== change) continue;
+      if (!versions.isDeleted(change) || keys.head(versions.key(change)) !== change) {
+        continue;
+      }
       this.index.remove(versions.key(change));
       this.#forget(change);
     }

@@ -13,7 +13,9 @@ const EMPTY = Buffer.alloc(0);
 
 /** Rejects a read at a future or compacted revision. 0 means the current revision. */
 export function checkRevision(mvcc: Mvcc, revision: number): Refusal | undefined {
-  if (revision > mvcc.revision) return { refused: 'futureRevision' };
+  if (revision > mvcc.revision) {
+    return { refused: 'futureRevision' };
+  }
   if (revision > 0 && revision < mvcc.compactRevision) {
     return { refused: 'compacted', compactRevision: mvcc.compactRevision };
   }
@@ -23,7 +25,9 @@ export function checkRevision(mvcc: Mvcc, revision: number): Refusal | undefined
 export function range(mvcc: Mvcc, request: RangeRequest): RangeResponse | Refusal {
   const requested = request.revision ?? 0;
   const refusal = checkRevision(mvcc, requested);
-  if (refusal !== undefined) return refusal;
+  if (refusal !== undefined) {
+    return refusal;
+  }
   // An open transaction reads its own writes, which carry the next revision.
   const now = mvcc.changed ? mvcc.nextRevision : mvcc.revision;
   const revision = requested > 0 ? requested : now;
@@ -40,7 +44,9 @@ export function range(mvcc: Mvcc, request: RangeRequest): RangeResponse | Refusa
   const sorted = readsAll || (request.sortTarget ?? 'key') !== 'key';
   const chosen = sorted ? filterAndSort(versions, request) : versions;
   const more = chosen.length > limit;
-  if (more) chosen.length = limit;
+  if (more) {
+    chosen.length = limit;
+  }
   return { revision: now, kvs: request.keysOnly === true ? chosen.map(withoutValue) : chosen, more, count };
 }
 
@@ -49,19 +55,26 @@ export function collect(mvcc: Mvcc, span: Span, revision: number, countMax: numb
   const found: VersionRow[] = [];
   const take = (key: KeyRow): boolean => {
     const version = mvcc.versionAt(key, revision);
-    if (version !== NO_VERSION) found.push(version);
+    if (version !== NO_VERSION) {
+      found.push(version);
+    }
     return found.length < countMax;
   };
-  if (!span.single) mvcc.index.walk(span.start, span.end, take);
-  else {
+  if (!span.single) {
+    mvcc.index.walk(span.start, span.end, take);
+  } else {
     const key = mvcc.index.find(span.start);
-    if (key !== NO_KEY) take(key);
+    if (key !== NO_KEY) {
+      take(key);
+    }
   }
   return found;
 }
 
 function countAt(mvcc: Mvcc, span: Span, revision: number): number {
-  if (span.single) return collect(mvcc, span, revision, 1).length;
+  if (span.single) {
+    return collect(mvcc, span, revision, 1).length;
+  }
   return mvcc.index.count(span.start, span.end, revision, (key) => mvcc.versionAt(key, revision) !== NO_VERSION);
 }
 
@@ -90,7 +103,9 @@ function filterAndSort(found: readonly Version[], request: RangeRequest): Versio
   const descending = request.sortOrder === 'descend';
   const target = request.sortTarget ?? 'key';
   // The versions are already in key order.
-  if (target === 'key') return descending ? kept.reverse() : kept;
+  if (target === 'key') {
+    return descending ? kept.reverse() : kept;
+  }
   const sign = descending ? -1 : 1;
   return kept.sort((a, b) => sign * compareBy(target, a, b));
 }

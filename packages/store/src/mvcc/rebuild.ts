@@ -29,11 +29,14 @@ export class Rebuild {
     if (revision < lastRevision || (revision === lastRevision && sub <= lastSub)) {
       return `change ${revision}/${sub} comes after ${lastRevision}/${lastSub}`;
     }
-    if (kv.key.length === 0) return `change ${revision}/${sub} has no key`;
+    if (kv.key.length === 0) {
+      return `change ${revision}/${sub} has no key`;
+    }
     const isConsistent =
       kv.modRevision === revision && kv.version > 0 && kv.createRevision > 0 && kv.createRevision <= revision;
-    if (!deleted && !isConsistent)
+    if (!deleted && !isConsistent) {
       return `change ${revision}/${sub} says it is ${kv.modRevision}, version ${kv.version}`;
+    }
     this.#last = { revision, sub };
     const { history, index, versions } = this.#mvcc;
     const fields = deleted
@@ -56,10 +59,14 @@ export class Rebuild {
     mvcc.restoreCounters(revision, 0);
     mvcc.index.walk('', undefined, (key) => {
       const version = mvcc.versionAt(key, revision);
-      if (version !== NO_VERSION) mvcc.leases.move(key, NO_LEASE, mvcc.versions.lease(version));
+      if (version !== NO_VERSION) {
+        mvcc.leases.move(key, NO_LEASE, mvcc.versions.lease(version));
+      }
       return true;
     });
-    if (compactRevision > 0) mvcc.compact(compactRevision);
+    if (compactRevision > 0) {
+      mvcc.compact(compactRevision);
+    }
     mvcc.bumpRevision(bumpRevisions);
     return mvcc;
   }

@@ -14,20 +14,24 @@ const everything = { key: '\0', rangeEnd: '\0' };
 function copied(mvcc: Mvcc, bytesMax = 64): Mvcc {
   using source = new SnapshotSource(mvcc);
   const sink = new SnapshotSink();
-  for (let chunk = source.next(bytesMax); chunk !== undefined; chunk = source.next(bytesMax)) sink.add(chunk);
-  while (!sink.settle());
+  for (let chunk = source.next(bytesMax); chunk !== undefined; chunk = source.next(bytesMax)) {
+    sink.add(chunk);
+  }
+  while (!sink.settle()) {}
   return sink.mvcc;
 }
 
 function pruned(mvcc: Mvcc): Mvcc {
-  while (!mvcc.prune(1));
+  while (!mvcc.prune(1)) {}
   return mvcc;
 }
 
 function seen(mvcc: Mvcc, watcher: Watcher): string[] {
   const events: string[] = [];
   for (let taken = mvcc.watches.take(watcher); taken !== undefined; taken = mvcc.watches.take(watcher)) {
-    if (isRefusal(taken)) return [...events, taken.refused];
+    if (isRefusal(taken)) {
+      return [...events, taken.refused];
+    }
     events.push(...taken.events.map(({ kind, kv }) => `${kv.modRevision} ${kind}`));
   }
   return events;
@@ -58,7 +62,9 @@ it('18089: a watch that starts at a compacted deletion still gets it, also after
 it('17529: a watcher that falls behind a compaction gets an error, and skips nothing silently', () => {
   const mvcc = new Mvcc();
   const watcher = mvcc.watches.add(everything, () => undefined);
-  for (let i = 0; i < 10_000; i++) put(mvcc, { key: `${i % 7}`, value: '' });
+  for (let i = 0; i < 10_000; i++) {
+    put(mvcc, { key: `${i % 7}`, value: '' });
+  }
   expect(watcher.state).toBe('behind');
   mvcc.compact(9_000);
   pruned(mvcc);
@@ -68,7 +74,9 @@ it('17529: a watcher that falls behind a compaction gets an error, and skips not
 it('18274: members hash alike whether a compaction is due, done, or was done before a restart', async () => {
   const mvcc = new Mvcc();
   grantLease(mvcc, 7 as LeaseId, 10);
-  for (let i = 0; i < 9; i++) put(mvcc, { key: `${i % 3}`, value: `${i}`, lease: 7 });
+  for (let i = 0; i < 9; i++) {
+    put(mvcc, { key: `${i % 3}`, value: `${i}`, lease: 7 });
+  }
   deleteRange(mvcc, { key: '1' });
   put(mvcc, { key: '2', value: 'last' });
   const turn = async () => undefined;
@@ -79,15 +87,19 @@ it('18274: members hash alike whether a compaction is due, done, or was done bef
     expect(await hashKv(restarted, 0, turn)).toEqual(due);
     expect(await hashKv(pruned(mvcc), 0, turn)).toEqual(due);
     expect(await hashKv(pruned(restarted), 0, turn)).toEqual(due);
-    while (!mvcc.defragment(1));
+    while (!mvcc.defragment(1)) {}
     expect(await hashKv(mvcc, 0, turn)).toEqual(due);
   }
 });
 
 it('a frequently changed key is split across a snapshot’s parts, and keeps its lease', () => {
   const mvcc = new Mvcc();
-  for (const id of [1, 2]) grantLease(mvcc, id as LeaseId, 10);
-  for (let i = 0; i < 50; i++) put(mvcc, { key: 'a', value: 'x'.repeat(30), lease: i < 49 ? 1 : 2 });
+  for (const id of [1, 2]) {
+    grantLease(mvcc, id as LeaseId, 10);
+  }
+  for (let i = 0; i < 50; i++) {
+    put(mvcc, { key: 'a', value: 'x'.repeat(30), lease: i < 49 ? 1 : 2 });
+  }
   using source = new SnapshotSource(mvcc);
   let largest = 0;
   for (let chunk = source.next(100); chunk !== undefined; chunk = source.next(100)) {

@@ -30,8 +30,9 @@ const LEASE = (2n ** 60n) as LeaseId;
 
 function run(mvcc: Mvcc, acts: readonly Act[]): void {
   for (const [i, each] of acts.entries()) {
-    if (each.kind === 'delete') deleteRange(mvcc, { key: `k${each.key}` });
-    else if (each.kind === 'compact') {
+    if (each.kind === 'delete') {
+      deleteRange(mvcc, { key: `k${each.key}` });
+    } else if (each.kind === 'compact') {
       mvcc.compact(mvcc.revision - each.back);
       mvcc.prune(each.prune);
     } else {
@@ -46,20 +47,24 @@ function run(mvcc: Mvcc, acts: readonly Act[]): void {
 
 function walked(mvcc: Mvcc, during?: () => void): string[] {
   using walk = new RevisionWalk(mvcc);
-  while (!walk.collect(3)) during?.();
+  while (!walk.collect(3)) {
+    during?.();
+  }
   // A version that is compacted now stays readable by its row.
   during?.();
   mvcc.compact(mvcc.revision);
-  while (!mvcc.prune(100));
+  while (!mvcc.prune(100)) {}
   during?.();
   return [...walk.versions()].map((v) => `${v.modRevision}/${v.sub} ${v.key}${v.deleted ? ' deleted' : `=${v.value}`}`);
 }
 
 function rebuilt(mvcc: Mvcc, bump = 0): Mvcc {
   using walk = new RevisionWalk(mvcc);
-  while (!walk.collect(5));
+  while (!walk.collect(5)) {}
   const rebuild = new Rebuild();
-  for (const { id, ttlSeconds } of mvcc.leases.all()) rebuild.lease(id, ttlSeconds);
+  for (const { id, ttlSeconds } of mvcc.leases.all()) {
+    rebuild.lease(id, ttlSeconds);
+  }
   for (const kv of walk.versions()) {
     expect(rebuild.change({ revision: kv.modRevision, sub: kv.sub, deleted: kv.deleted, kv })).toBeUndefined();
   }
@@ -68,7 +73,9 @@ function rebuilt(mvcc: Mvcc, bump = 0): Mvcc {
 
 function readAt(mvcc: Mvcc, revision: number): string {
   const found = range(mvcc, { key: '\0', rangeEnd: '\0', revision });
-  if (isRefusal(found)) return found.refused;
+  if (isRefusal(found)) {
+    return found.refused;
+  }
   return found.kvs
     .map((kv) => `${kv.key}=${kv.value}@${kv.createRevision}/${kv.modRevision}/${kv.version}/${kv.lease}`)
     .join(' ');
@@ -97,7 +104,9 @@ describe('RevisionWalk', () => {
 
   it('lets history be pruned once it has finished or is abandoned', () => {
     const mvcc = filled([]);
-    for (let i = 0; i < 20; i++) put(mvcc, { key: 'a', value: String(i) });
+    for (let i = 0; i < 20; i++) {
+      put(mvcc, { key: 'a', value: String(i) });
+    }
     mvcc.compact(mvcc.revision);
     const walk = new RevisionWalk(mvcc);
     expect(mvcc.prune(1000)).toBe(true);

@@ -26,7 +26,9 @@ export class RevisionWalk implements Disposable {
     this.compactRevision = mvcc.compactRevision;
     this.#releaseHistory = mvcc.hold();
     this.#releaseRows = mvcc.pinRows();
-    if (mvcc.compactRevision === 0) this.#cursor = undefined;
+    if (mvcc.compactRevision === 0) {
+      this.#cursor = undefined;
+    }
   }
 
   /** Visits up to `countMax` keys or changes. Call it until it returns true; pruning may then resume. */
@@ -56,12 +58,16 @@ export class RevisionWalk implements Disposable {
 
   /** The collected versions, oldest first. May be iterated more than once. */
   *versions(): Generator<Version> {
-    for (const row of this.rows()) yield this.#mvcc.read(row);
+    for (const row of this.rows()) {
+      yield this.#mvcc.read(row);
+    }
   }
 
   *rows(): Generator<VersionRow, undefined> {
     yield* merge(this.#mvcc.versions, this.#old);
-    for (let position = 0; position < this.#recent.length; position++) yield this.#recent.at(position);
+    for (let position = 0; position < this.#recent.length; position++) {
+      yield this.#recent.at(position);
+    }
   }
 
   #collectOld(start: ByteString, keysMax: number): void {
@@ -75,11 +81,14 @@ export class RevisionWalk implements Disposable {
         return false;
       }
       const kept = this.#atCompaction(key);
-      if (kept !== NO_VERSION) run.push(kept);
+      if (kept !== NO_VERSION) {
+        run.push(kept);
+      }
       return true;
     });
-    if (run.length > 0)
+    if (run.length > 0) {
       this.#old.push(Int32Array.from(run).sort((a, b) => byRevision(versions, a as VersionRow, b as VersionRow)));
+    }
   }
 
   /** A tombstone at the compacted revision itself is kept, because a watch may start there. */
@@ -89,7 +98,9 @@ export class RevisionWalk implements Disposable {
     while (version !== NO_VERSION && versions.modRevision(version) > this.compactRevision) {
       version = versions.previous(version);
     }
-    if (version === NO_VERSION) return version;
+    if (version === NO_VERSION) {
+      return version;
+    }
     const isGone = versions.isDeleted(version) && versions.modRevision(version) < this.compactRevision;
     return isGone ? NO_VERSION : version;
   }
@@ -108,15 +119,22 @@ interface Run {
 /** K-way merge of sorted runs, using a min-heap. */
 function* merge(versions: VersionTable, runs: readonly Int32Array[]): Generator<VersionRow> {
   const heap: Run[] = runs.map((rows) => ({ rows, at: 0, first: rows[0] as VersionRow }));
-  for (let i = (heap.length >> 1) - 1; i >= 0; i--) siftDown(versions, heap, i);
+  for (let i = (heap.length >> 1) - 1; i >= 0; i--) {
+    siftDown(versions, heap, i);
+  }
   for (;;) {
     const top = heap[0];
-    if (top === undefined) return;
+    if (top === undefined) {
+      return;
+    }
     yield top.first;
     const next = top.rows[++top.at];
     const last = next === undefined ? heap.pop() : undefined;
-    if (next !== undefined) top.first = next as VersionRow;
-    else if (heap.length > 0 && last !== undefined) heap[0] = last;
+    if (next !== undefined) {
+      top.first = next as VersionRow;
+    } else if (heap.length > 0 && last !== undefined) {
+      heap[0] = last;
+    }
     siftDown(versions, heap, 0);
   }
 }
@@ -126,10 +144,13 @@ function siftDown(versions: VersionTable, heap: Run[], from: number): void {
     let least = i;
     for (const child of [2 * i + 1, 2 * i + 2]) {
       const candidate = heap[child];
-      if (candidate !== undefined && byRevision(versions, candidate.first, (heap[least] as Run).first) < 0)
+      if (candidate !== undefined && byRevision(versions, candidate.first, (heap[least] as Run).first) < 0) {
         least = child;
+      }
     }
-    if (least === i) return;
+    if (least === i) {
+      return;
+    }
     const moved = heap[i] as Run;
     heap[i] = heap[least] as Run;
     heap[least] = moved;

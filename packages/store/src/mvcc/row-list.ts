@@ -16,7 +16,9 @@ export class RowList<Row extends number> {
 
   push(row: Row): void {
     const index = this.#start + this.#length++;
-    if (index >> BLOCK_BITS === this.#blocks.length) this.#blocks.push(new Int32Array(BLOCK_ROWS));
+    if (index >> BLOCK_BITS === this.#blocks.length) {
+      this.#blocks.push(new Int32Array(BLOCK_ROWS));
+    }
     (this.#blocks[index >> BLOCK_BITS] as Int32Array)[index & (BLOCK_ROWS - 1)] = row;
   }
 
@@ -31,7 +33,9 @@ export class RowList<Row extends number> {
     this.#start += count;
     this.#length -= count;
     const done = this.#start >> BLOCK_BITS;
-    if (done === 0) return;
+    if (done === 0) {
+      return;
+    }
     this.#blocks.splice(0, done);
     this.#start -= done * BLOCK_ROWS;
   }

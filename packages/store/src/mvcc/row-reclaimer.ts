@@ -24,14 +24,18 @@ export class RowReclaimer {
     this.#readers.add(reader);
     return () => {
       this.#readers.delete(reader);
-      if (this.#discarded) this.discard();
+      if (this.#discarded) {
+        this.discard();
+      }
     };
   }
 
   /** Frees all values: at once, or when the last reader is done. */
   discard(): void {
     this.#discarded = true;
-    if (this.#readers.size === 0) this.#versions.values.discard();
+    if (this.#readers.size === 0) {
+      this.#versions.values.discard();
+    }
   }
 
   release(version: VersionRow): void {
@@ -40,7 +44,9 @@ export class RowReclaimer {
     if (this.#isPinned(version) || (this.#keys.head(key) === version && this.#pinnedCount(key) > 0)) {
       this.#pinned.push(version);
       this.#keys.set(key, keyColumns.pinned, this.#pinnedCount(key) + 1);
-    } else this.#remove(version);
+    } else {
+      this.#remove(version);
+    }
   }
 
   /**
@@ -48,7 +54,9 @@ export class RowReclaimer {
    * @returns false if there is more to do now
    */
   clear(countMax: number): boolean {
-    if (this.#readers.size > 0) return true;
+    if (this.#readers.size > 0) {
+      return true;
+    }
     const count = Math.min(countMax, this.#pinned.length);
     for (let position = 0; position < count; position++) {
       const version = this.#pinned.at(position);
@@ -62,7 +70,11 @@ export class RowReclaimer {
 
   #isPinned(version: VersionRow): boolean {
     const revision = this.#versions.modRevision(version);
-    for (const reader of this.#readers) if (reader.revision >= revision) return true;
+    for (const reader of this.#readers) {
+      if (reader.revision >= revision) {
+        return true;
+      }
+    }
     return false;
   }
 
@@ -73,7 +85,9 @@ export class RowReclaimer {
   /** Freeing a key's newest version, which is then a tombstone, frees the key too. */
   #remove(version: VersionRow): void {
     const key = this.#versions.key(version);
-    if (this.#keys.head(key) === version) this.#keys.remove(key);
+    if (this.#keys.head(key) === version) {
+      this.#keys.remove(key);
+    }
     this.#versions.remove(version);
   }
 }

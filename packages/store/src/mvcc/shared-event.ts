@@ -26,7 +26,9 @@ export class SharedEvent {
   /** Call this before the next compaction step, which may reuse the change's row. */
   as(prevKv: boolean): WatchEvent {
     this.#plain ??= { kind: this.kind, kv: this.#mvcc.read(this.#change).detach() };
-    if (!prevKv) return this.#plain;
+    if (!prevKv) {
+      return this.#plain;
+    }
     this.#withPrevious ??= this.#addPrevious(this.#plain);
     return this.#withPrevious;
   }
@@ -34,7 +36,9 @@ export class SharedEvent {
   #addPrevious(event: WatchEvent): WatchEvent {
     const { versions } = this.#mvcc;
     const previous = versions.previous(this.#change);
-    if (previous === NO_VERSION || versions.isDeleted(previous)) return event;
+    if (previous === NO_VERSION || versions.isDeleted(previous)) {
+      return event;
+    }
     return { ...event, prevKv: this.#mvcc.read(previous).detach() };
   }
 }

@@ -54,12 +54,16 @@ export class SnapshotSource implements Disposable {
    */
   next(bytesMax: number, writer: ByteWriter = new ByteWriter()): Buffer | undefined {
     writer.restart();
-    if (this.#rows === undefined || this.#leases.length > 0) return this.#head(writer);
+    if (this.#rows === undefined || this.#leases.length > 0) {
+      return this.#head(writer);
+    }
     writer.u8(KEYS);
     const emptyBytes = writer.length;
     do {
       const { value: version } = this.#rows.next();
-      if (version === undefined) break;
+      if (version === undefined) {
+        break;
+      }
       this.#writeVersion(writer, version);
     } while (writer.length < bytesMax);
     return writer.length === emptyBytes ? undefined : writer.finish();
@@ -72,7 +76,9 @@ export class SnapshotSource implements Disposable {
   /** The header chunk. It is repeated until the rows are collected and all leases are written. */
   #head(writer: ByteWriter): Buffer {
     const walk = this.#walk;
-    if (this.#rows === undefined && walk.collect(COLLECTED_PER_CHUNK)) this.#rows = walk.rows();
+    if (this.#rows === undefined && walk.collect(COLLECTED_PER_CHUNK)) {
+      this.#rows = walk.rows();
+    }
     writer.u8(HEAD);
     writer.varint(walk.revision);
     writer.varint(walk.compactRevision);
@@ -119,9 +125,15 @@ export class SnapshotSink {
   add(chunk: Buffer): void {
     const reader = new ByteReader(chunk);
     const type = reader.u8();
-    if (type === HEAD) this.#addHead(reader);
-    else if (type === KEYS) while (!reader.done) this.#addKey(reader);
-    else throw new MalformedBytes(`unknown snapshot chunk ${type}`);
+    if (type === HEAD) {
+      this.#addHead(reader);
+    } else if (type === KEYS) {
+      while (!reader.done) {
+        this.#addKey(reader);
+      }
+    } else {
+      throw new MalformedBytes(`unknown snapshot chunk ${type}`);
+    }
   }
 
   /**
@@ -129,7 +141,9 @@ export class SnapshotSink {
    * @returns true when the state is complete
    */
   settle(): boolean {
-    if (this.#revision === 0) throw new MalformedBytes('snapshot without a head');
+    if (this.#revision === 0) {
+      throw new MalformedBytes('snapshot without a head');
+    }
     this.#order ??= [...this.#runs.keys()].sort((a, b) => b - a);
     const next = this.#order.pop();
     if (next === undefined) {
@@ -140,14 +154,18 @@ export class SnapshotSink {
     this.#runs.delete(next);
     const { history, versions } = this.mvcc;
     run.sort((a, b) => versions.modRevision(a) - versions.modRevision(b) || versions.sub(a) - versions.sub(b));
-    for (const change of run) history.push(change);
+    for (const change of run) {
+      history.push(change);
+    }
     return false;
   }
 
   #addHead(reader: ByteReader): void {
     this.#revision = reader.varint() as Revision;
     this.#compactRevision = reader.varint();
-    while (!reader.done) this.mvcc.leases.grant(reader.wide() as LeaseId, reader.varint());
+    while (!reader.done) {
+      this.mvcc.leases.grant(reader.wide() as LeaseId, reader.varint());
+    }
   }
 
   #addKey(reader: ByteReader): void {
@@ -156,7 +174,9 @@ export class SnapshotSink {
     // The key may have appeared before, with older versions.
     const known = keys.head(key);
     let count = reader.size();
-    if (count === 0) throw new MalformedBytes('key without versions');
+    if (count === 0) {
+      throw new MalformedBytes('key without versions');
+    }
     for (; count > 0; count--) {
       const meta = {
         modRevision: reader.varint() as Revision,
@@ -166,7 +186,9 @@ export class SnapshotSink {
         lease: reader.wide() as LeaseId,
       };
       const version = this.mvcc.restoreVersion(key, meta, versions.values.add(reader.sizedBytes()));
-      if (meta.modRevision >= this.#compactRevision) this.#remember(meta.modRevision, version);
+      if (meta.modRevision >= this.#compactRevision) {
+        this.#remember(meta.modRevision, version);
+      }
     }
     const newest = keys.head(key);
     leases.move(key, known === NO_VERSION ? NO_LEASE : versions.lease(known), versions.lease(newest));
@@ -175,7 +197,10 @@ export class SnapshotSink {
   #remember(revision: number, version: VersionRow): void {
     const number = Math.floor(revision / REVISIONS_PER_RUN);
     const run = this.#runs.get(number);
-    if (run === undefined) this.#runs.set(number, [version]);
-    else run.push(version);
+    if (run === undefined) {
+      this.#runs.set(number, [version]);
+    } else {
+      run.push(version);
+    }
   }
 }

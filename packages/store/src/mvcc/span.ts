@@ -12,7 +12,9 @@ export interface Span {
 export function toSpan(selection: KeySelection): Span {
   const start = toByteString(selection.key);
   const { rangeEnd } = selection;
-  if (rangeEnd === undefined || rangeEnd.length === 0) return { start, end: undefined, single: true };
+  if (rangeEnd === undefined || rangeEnd.length === 0) {
+    return { start, end: undefined, single: true };
+  }
   const end = toByteString(rangeEnd);
   return { start, end: end === '\0' ? undefined : end, single: false };
 }

@@ -26,7 +26,9 @@ const NO_LEASE = 0 as LeaseId;
 /** Like the other writes in this file, a put is one change set: it is applied entirely or not at all. */
 export function put(mvcc: Mvcc, request: PutRequest): PutResponse | Refusal {
   const refusal = checkPut(mvcc, request);
-  if (refusal !== undefined) return refusal;
+  if (refusal !== undefined) {
+    return refusal;
+  }
   const response = runPut(mvcc, request);
   mvcc.commit();
   return response;
@@ -41,22 +43,30 @@ export function deleteRange(mvcc: Mvcc, request: DeleteRangeRequest): DeleteRang
 export function txn(mvcc: Mvcc, request: TxnRequest): TxnResponse | Refusal {
   // All checks run before the first change, so a transaction never needs a rollback.
   const plan = choose(mvcc, request);
-  if (isRefusal(plan)) return plan;
+  if (isRefusal(plan)) {
+    return plan;
+  }
   const response = run(mvcc, plan);
   mvcc.commit();
   return response;
 }
 
 export function grantLease(mvcc: Mvcc, id: LeaseId, ttlSeconds: number): Refusal | undefined {
-  if (mvcc.leases.get(id) !== undefined) return { refused: 'leaseExists' };
+  if (mvcc.leases.get(id) !== undefined) {
+    return { refused: 'leaseExists' };
+  }
   mvcc.leases.grant(id, ttlSeconds);
   return undefined;
 }
 
 /** Deletes the attached keys, in key order, in one revision. */
 export function revokeLease(mvcc: Mvcc, id: LeaseId): Revision | Refusal {
-  if (mvcc.leases.get(id) === undefined) return { refused: 'leaseNotFound' };
-  for (const name of mvcc.leases.keysOf(id)) mvcc.delete(mvcc.index.find(name));
+  if (mvcc.leases.get(id) === undefined) {
+    return { refused: 'leaseNotFound' };
+  }
+  for (const name of mvcc.leases.keysOf(id)) {
+    mvcc.delete(mvcc.index.find(name));
+  }
   mvcc.leases.remove(id);
   return mvcc.commit();
 }
@@ -73,20 +83,28 @@ function choose(mvcc: Mvcc, request: TxnRequest): Plan | Refusal {
   for (const op of (succeeded ? request.success : request.failure) ?? []) {
     if (op.kind === 'txn') {
       const nested = choose(mvcc, op.request);
-      if (isRefusal(nested)) return nested;
+      if (isRefusal(nested)) {
+        return nested;
+      }
       steps.push({ op, nested });
       continue;
     }
     const refusal = checkOp(mvcc, op);
-    if (refusal !== undefined) return refusal;
+    if (refusal !== undefined) {
+      return refusal;
+    }
     steps.push({ op });
   }
   return { succeeded, steps };
 }
 
 function checkOp(mvcc: Mvcc, op: Exclude<RequestOp, { kind: 'txn' }>): Refusal | undefined {
-  if (op.kind === 'put') return checkPut(mvcc, op.request);
-  if (op.kind === 'range') return checkRevision(mvcc, op.request.revision ?? 0);
+  if (op.kind === 'put') {
+    return checkPut(mvcc, op.request);
+  }
+  if (op.kind === 'range') {
+    return checkRevision(mvcc, op.request.revision ?? 0);
+  }
   return undefined;
 }
 
@@ -98,7 +116,9 @@ function checkPut(mvcc: Mvcc, request: PutRequest): Refusal | undefined {
     return { refused: 'keyNotFound' };
   }
   const lease = request.lease ?? 0;
-  if (lease !== 0 && mvcc.leases.get(lease as LeaseId) === undefined) return { refused: 'leaseNotFound' };
+  if (lease !== 0 && mvcc.leases.get(lease as LeaseId) === undefined) {
+    return { refused: 'leaseNotFound' };
+  }
   return undefined;
 }
 
@@ -114,7 +134,9 @@ function run(mvcc: Mvcc, plan: Plan): TxnResponse {
         break;
       case 'range': {
         const response = range(mvcc, op.request);
-        if (isRefusal(response)) throw new Error(`Range refused inside a checked transaction: ${response.refused}`);
+        if (isRefusal(response)) {
+          throw new Error(`Range refused inside a checked transaction: ${response.refused}`);
+        }
         responses.push({ kind: 'range', response });
         break;
       }
@@ -139,7 +161,9 @@ function runPut(mvcc: Mvcc, request: PutRequest): PutResponse {
 function runDelete(mvcc: Mvcc, request: DeleteRangeRequest): DeleteRangeResponse {
   const deleted = collect(mvcc, toSpan(request), Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
   const prevKvs = request.prevKv === true ? deleted.map((version) => mvcc.read(version)) : [];
-  for (const version of deleted) mvcc.delete(mvcc.versions.key(version));
+  for (const version of deleted) {
+    mvcc.delete(mvcc.versions.key(version));
+  }
   return { revision: openRevision(mvcc), deleted: deleted.length, prevKvs };
 }
 
@@ -155,10 +179,14 @@ function live(mvcc: Mvcc, name: ByteString): Version | undefined {
 
 function holds(mvcc: Mvcc, compare: Compare): boolean {
   const span = toSpan(compare);
-  if (span.single) return matches(compare, live(mvcc, span.start));
+  if (span.single) {
+    return matches(compare, live(mvcc, span.start));
+  }
   const versions = collect(mvcc, span, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY);
   // As in etcd, an empty range is compared once, as a missing key.
-  if (versions.length === 0) return matches(compare, undefined);
+  if (versions.length === 0) {
+    return matches(compare, undefined);
+  }
   return versions.every((version) => matches(compare, mvcc.read(version)));
 }
 

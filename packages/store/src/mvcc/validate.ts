@@ -20,9 +20,15 @@ export function checkRange(request: RangeRequest): Refusal | undefined {
 }
 
 export function checkPutShape(request: PutRequest): Refusal | undefined {
-  if (request.key.length === 0) return { refused: 'emptyKey' };
-  if (request.ignoreValue === true && request.value.length > 0) return { refused: 'valueProvided' };
-  if (request.ignoreLease === true && (request.lease ?? 0) !== 0) return { refused: 'leaseProvided' };
+  if (request.key.length === 0) {
+    return { refused: 'emptyKey' };
+  }
+  if (request.ignoreValue === true && request.value.length > 0) {
+    return { refused: 'valueProvided' };
+  }
+  if (request.ignoreLease === true && (request.lease ?? 0) !== 0) {
+    return { refused: 'leaseProvided' };
+  }
   return undefined;
 }
 
@@ -33,9 +39,13 @@ export function checkTxnShape(request: TxnRequest, opsMax = TXN_OPS_MAX): Refusa
 
 function checkTxn(request: TxnRequest, depth: number, opsMax: number): Refusal | undefined {
   const { compare = [], success = [], failure = [] } = request;
-  if (depth > TXN_DEPTH_MAX) return { refused: 'tooManyOps', detail: `nested deeper than ${TXN_DEPTH_MAX}` };
+  if (depth > TXN_DEPTH_MAX) {
+    return { refused: 'tooManyOps', detail: `nested deeper than ${TXN_DEPTH_MAX}` };
+  }
   const opsLeft = opsMax - Math.max(compare.length, success.length, failure.length);
-  if (opsLeft < 0) return { refused: 'tooManyOps' };
+  if (opsLeft < 0) {
+    return { refused: 'tooManyOps' };
+  }
   return (
     firstRefusal(compare, (each: Compare) => checkKey(each)) ??
     firstRefusal(success, (each) => checkOp(each, depth, opsLeft)) ??
@@ -44,9 +54,15 @@ function checkTxn(request: TxnRequest, depth: number, opsMax: number): Refusal |
 }
 
 function checkOp(op: RequestOp, depth: number, opsLeft: number): Refusal | undefined {
-  if (op === NO_OPERATION) return { refused: 'keyNotFound' };
-  if (op.kind === 'txn') return checkTxn(op.request, depth + 1, opsLeft);
-  if (op.kind === 'range') return checkRange(op.request);
+  if (op === NO_OPERATION) {
+    return { refused: 'keyNotFound' };
+  }
+  if (op.kind === 'txn') {
+    return checkTxn(op.request, depth + 1, opsLeft);
+  }
+  if (op.kind === 'range') {
+    return checkRange(op.request);
+  }
   return op.kind === 'put' ? checkPutShape(op.request) : checkKey(op.request);
 }
 
@@ -68,24 +84,46 @@ function overlaps(ops: readonly RequestOp[] | undefined): Refusal | undefined {
 /** The keys that a branch puts and deletes; undefined if they overlap. */
 function touch(ops: readonly RequestOp[]): Touched | undefined {
   const touched: Touched = { puts: new Set(), deletes: [] };
-  for (const op of ops) if (op.kind === 'deleteRange') touched.deletes.push(toSpan(op.request));
   for (const op of ops) {
-    if (op.kind !== 'put') continue;
+    if (op.kind === 'deleteRange') {
+      touched.deletes.push(toSpan(op.request));
+    }
+  }
+  for (const op of ops) {
+    if (op.kind !== 'put') {
+      continue;
+    }
     const key = toByteString(op.request.key);
-    if (touched.puts.has(key) || deletes(touched, key)) return undefined;
+    if (touched.puts.has(key) || deletes(touched, key)) {
+      return undefined;
+    }
     touched.puts.add(key);
   }
   for (const op of ops) {
-    if (op.kind !== 'txn') continue;
+    if (op.kind !== 'txn') {
+      continue;
+    }
     // Only one of the two branches runs, so they may touch the same keys.
     const branches = [touch(op.request.success ?? []), touch(op.request.failure ?? [])];
     for (const branch of branches) {
-      if (branch === undefined) return undefined;
-      for (const key of branch.puts) if (touched.puts.has(key) || deletes(touched, key)) return undefined;
-      for (const key of touched.puts) if (deletes(branch, key)) return undefined;
+      if (branch === undefined) {
+        return undefined;
+      }
+      for (const key of branch.puts) {
+        if (touched.puts.has(key) || deletes(touched, key)) {
+          return undefined;
+        }
+      }
+      for (const key of touched.puts) {
+        if (deletes(branch, key)) {
+          return undefined;
+        }
+      }
     }
     for (const branch of branches) {
-      for (const key of branch?.puts ?? []) touched.puts.add(key);
+      for (const key of branch?.puts ?? []) {
+        touched.puts.add(key);
+      }
       touched.deletes.push(...(branch?.deletes ?? []));
     }
   }
@@ -99,7 +137,9 @@ function deletes(touched: Touched, key: string): boolean {
 function firstRefusal<T>(items: readonly T[], check: (item: T) => Refusal | undefined): Refusal | undefined {
   for (const item of items) {
     const refusal = check(item);
-    if (refusal !== undefined) return refusal;
+    if (refusal !== undefined) {
+      return refusal;
+    }
   }
   return undefined;
 }

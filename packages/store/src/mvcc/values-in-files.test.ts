@@ -14,14 +14,16 @@ const valuesAt = (mvcc, revision) => range(mvcc, { ...everything, revision }).kv
 async function filled() {
   const files = new SimulatedSlabFiles();
   const mvcc = new Mvcc(files);
-  for (let i = 0; i < 50; i++) await put(mvcc, { key: i % 5 === 0 ? `${i / 5}` : 'z', value: nthValue(i) });
+  for (let i = 0; i < 50; i++) {
+    await put(mvcc, { key: i % 5 === 0 ? `${i / 5}` : 'z', value: nthValue(i) });
+  }
   return { files, mvcc };
 }
 
 async function compact(mvcc) {
   mvcc.compact(mvcc.revision);
-  while (!mvcc.prune(100));
-  while (!mvcc.defragment(100));
+  while (!mvcc.prune(100)) {}
+  while (!mvcc.defragment(100)) {}
   await undefined;
 }
 
@@ -48,7 +50,7 @@ it('removes the files of a replaced state only after a backup has read them', as
   const { files, mvcc } = await filled();
   {
     using walk = new RevisionWalk(mvcc);
-    while (!walk.collect(100));
+    while (!walk.collect(100)) {}
     mvcc.discard();
     expect([...walk.versions()].map(({ value }) => `${value}`)).toEqual(
       Array.from({ length: 50 }, (_, i) => nthValue(i)),
@@ -61,7 +63,9 @@ it('writes a snapshot in the order of the files, not of the keys', async () => {
   const { mvcc } = await filled();
   using source = new SnapshotSource(mvcc);
   let text = '';
-  for (let chunk = source.next(300); chunk !== undefined; chunk = source.next(300)) text += chunk.toString('latin1');
+  for (let chunk = source.next(300); chunk !== undefined; chunk = source.next(300)) {
+    text += chunk.toString('latin1');
+  }
   const places = Array.from({ length: 50 }, (_, i) => text.indexOf(nthValue(i)));
   expect(places).not.toContain(-1);
   expect(places).toEqual(places.toSorted((a, b) => a - b));

@@ -128,7 +128,9 @@ export class VersionTable {
    */
   defragment(row: VersionRow): number {
     const slab = this.#rows.word(row, narrow.slab);
-    if (!this.values.isSparse(slab)) return 0;
+    if (!this.values.isSparse(slab)) {
+      return 0;
+    }
     const place = this.values.add(this.peek(row));
     this.values.release(slab, place.length);
     this.#place(row, place);

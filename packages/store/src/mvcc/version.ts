@@ -57,7 +57,9 @@ export class Version implements KeyValue {
 
   /** Reads the value now if its slab may become unreadable. */
   detach(): this {
-    if (!this.#slab.isResident) this.#value = this.value;
+    if (!this.#slab.isResident) {
+      this.#value = this.value;
+    }
     return this;
   }
 }

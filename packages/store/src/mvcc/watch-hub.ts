@@ -67,12 +67,16 @@ export class WatchHub {
     if (watcher.span.single) {
       const watchers = this.#byKey.get(watcher.span.start) ?? new Set();
       this.#byKey.set(watcher.span.start, watchers.add(watcher));
-    } else this.#ranges.add(watcher);
+    } else {
+      this.#ranges.add(watcher);
+    }
     return watcher;
   }
 
   remove(watcher: Watcher): void {
-    if (watcher.state === 'closed') return;
+    if (watcher.state === 'closed') {
+      return;
+    }
     watcher.state = 'closed';
     watcher.pending = [];
     this.#count--;
@@ -85,14 +89,24 @@ export class WatchHub {
 
   /** Offers a committed change set to the synced watchers. */
   commit(changes: readonly VersionRow[]): void {
-    if (this.#count === 0) return;
+    if (this.#count === 0) {
+      return;
+    }
     const { keys, versions } = this.#mvcc;
     for (const change of changes) {
       const name = keys.name(versions.key(change));
       const event = new SharedEvent(this.#mvcc, change);
       const exact = this.#byKey.get(name);
-      if (exact !== undefined) for (const watcher of exact) this.#offer(watcher, event);
-      for (const watcher of this.#ranges) if (spanHolds(watcher.span, name)) this.#offer(watcher, event);
+      if (exact !== undefined) {
+        for (const watcher of exact) {
+          this.#offer(watcher, event);
+        }
+      }
+      for (const watcher of this.#ranges) {
+        if (spanHolds(watcher.span, name)) {
+          this.#offer(watcher, event);
+        }
+      }
     }
   }
 
@@ -101,9 +115,15 @@ export class WatchHub {
    * been delivered. An empty batch means that the watcher is catching up: call again.
    */
   take(watcher: Watcher): WatchBatch | Refusal | undefined {
-    if (watcher.state === 'closed') return undefined;
-    if (watcher.state === 'behind') return this.#catchUp(watcher);
-    if (watcher.pending.length === 0) return undefined;
+    if (watcher.state === 'closed') {
+      return undefined;
+    }
+    if (watcher.state === 'behind') {
+      return this.#catchUp(watcher);
+    }
+    if (watcher.pending.length === 0) {
+      return undefined;
+    }
     const events = watcher.pending;
     watcher.pending = [];
     watcher.pendingBytes = 0;
@@ -117,10 +137,16 @@ export class WatchHub {
    * compacted.
    */
   moveTo(successor: WatchHub): void {
-    for (const watcher of this.watchers) this.#fallBehind(watcher);
+    for (const watcher of this.watchers) {
+      this.#fallBehind(watcher);
+    }
     successor.#count = this.#count;
-    for (const watcher of this.#ranges) successor.#ranges.add(watcher);
-    for (const [key, watchers] of this.#byKey) successor.#byKey.set(key, watchers);
+    for (const watcher of this.#ranges) {
+      successor.#ranges.add(watcher);
+    }
+    for (const [key, watchers] of this.#byKey) {
+      successor.#byKey.set(key, watchers);
+    }
   }
 
   get watchers(): readonly Watcher[] {
@@ -128,7 +154,9 @@ export class WatchHub {
   }
 
   #offer(watcher: Watcher, event: SharedEvent): void {
-    if (watcher.state !== 'synced' || event.revision < watcher.nextRevision || !passes(watcher, event)) return;
+    if (watcher.state !== 'synced' || event.revision < watcher.nextRevision || !passes(watcher, event)) {
+      return;
+    }
     // Pending events are sent as one batch, which must stay small. Catching up from history splits them.
     if (watcher.pending.length >= WATCHER_PENDING_MAX || watcher.pendingBytes >= BATCH_BYTES_MAX) {
       this.#fallBehind(watcher);
@@ -136,7 +164,9 @@ export class WatchHub {
     }
     watcher.pending.push(event.as(watcher.prevKv));
     watcher.pendingBytes += event.sizeBytes;
-    if (watcher.pending.length === 1) watcher.onReady();
+    if (watcher.pending.length === 1) {
+      watcher.onReady();
+    }
   }
 
   #fallBehind(watcher: Watcher): void {
@@ -165,19 +195,27 @@ export class WatchHub {
       const modRevision = versions.modRevision(change);
       assert(modRevision >= upTo, () => `The history has revision ${modRevision} after ${upTo}`);
       // A batch may end only between revisions.
-      if (modRevision !== upTo && (scanned >= CATCH_UP_CHANGES_MAX || sizeBytes >= BATCH_BYTES_MAX)) break;
+      if (modRevision !== upTo && (scanned >= CATCH_UP_CHANGES_MAX || sizeBytes >= BATCH_BYTES_MAX)) {
+        break;
+      }
       upTo = modRevision;
       scanned++;
-      if (!spanHolds(watcher.span, keys.name(versions.key(change)))) continue;
+      if (!spanHolds(watcher.span, keys.name(versions.key(change)))) {
+        continue;
+      }
       const event = new SharedEvent(this.#mvcc, change);
-      if (!passes(watcher, event)) continue;
+      if (!passes(watcher, event)) {
+        continue;
+      }
       events.push(event.as(watcher.prevKv));
       sizeBytes += event.sizeBytes;
     }
     const caughtUp = history.at(position) === NO_VERSION;
     const reached = (caughtUp ? Math.max(revision, watcher.nextRevision - 1) : upTo) as Revision;
     watcher.nextRevision = reached + 1;
-    if (caughtUp) watcher.state = 'synced';
+    if (caughtUp) {
+      watcher.state = 'synced';
+    }
     return { revision: reached, events, progress: false };
   }
 }

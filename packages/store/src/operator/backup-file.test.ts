@@ -40,7 +40,9 @@ async function restored(file: string, bump = 0, skipHashCheck = false): Promise<
 
 async function hashOf(mvcc: Mvcc, revision = 0): Promise<number> {
   const hashed = await hashKv(mvcc, revision, turn);
-  if (isRefusal(hashed)) throw new Error(hashed.refused);
+  if (isRefusal(hashed)) {
+    throw new Error(hashed.refused);
+  }
   return hashed.hash;
 }
 
@@ -48,8 +50,9 @@ function sample(): Mvcc {
   const mvcc = new Mvcc();
   const lease = 0x694d_71dd_acfd_a227n as LeaseId;
   grantLease(mvcc, lease, 100);
-  for (let i = 0; i < 300; i++)
+  for (let i = 0; i < 300; i++) {
     put(mvcc, { key: `key-${i % 50}`, value: Buffer.alloc(i * 20, i), lease: i % 7 === 0 ? lease : 0 });
+  }
   deleteRange(mvcc, { key: 'key-1', rangeEnd: 'key-2' });
   mvcc.compact(150);
   put(mvcc, { key: 'last', value: '' });
@@ -101,7 +104,9 @@ describe('a backup', () => {
     await fc.assert(
       fc.property(damage, async (places) => {
         const bytes = Buffer.from(whole);
-        for (const [at, value] of places) bytes[at] = value;
+        for (const [at, value] of places) {
+          bytes[at] = value;
+        }
         const broken = join(folder, 'broken.db');
         writeFileSync(broken, bytes);
         try {
@@ -194,7 +199,7 @@ describe('hashKv', () => {
     const before = await hashOf(mvcc);
     mvcc.prune(20);
     expect(await hashOf(mvcc)).toBe(before);
-    while (!mvcc.prune(1000));
+    while (!mvcc.prune(1000)) {}
     expect(await hashOf(mvcc)).toBe(before);
   });
 

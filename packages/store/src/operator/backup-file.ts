@@ -60,7 +60,9 @@ export class BackupFile implements AsyncDisposable {
   static async open(machine: OperatorMachine, path: string, skipHashCheck: boolean): Promise<BackupFile> {
     const handle = await machine.openFile(path);
     try {
-      if (!skipHashCheck) await verifyChecksum(handle, path);
+      if (!skipHashCheck) {
+        await verifyChecksum(handle, path);
+      }
       return new BackupFile(handle, path, await withPathInErrors(path, () => BoltFile.open(readAhead(handle))));
     } catch (error) {
       await handle.close();
@@ -88,7 +90,9 @@ export class BackupFile implements AsyncDisposable {
         for await (const [key, value] of this.#bolt.items(bucket)) {
           hash = crc32c(value, undefined, undefined, crc32c(key, undefined, undefined, hash));
           totalKey++;
-          if (bucket === KEY_BUCKET) revision = parseRevisionKey(key).main;
+          if (bucket === KEY_BUCKET) {
+            revision = parseRevisionKey(key).main;
+          }
         }
       }
       return { hash, revision, totalKey, totalSize: this.#bolt.sizeBytes };
@@ -120,12 +124,16 @@ export class BackupFile implements AsyncDisposable {
         }
         const kv = keyValue.read(new ByteReader(value));
         const problem = rebuild.change({ revision, sub, deleted, kv });
-        if (problem !== undefined) throw new MalformedBytes(problem);
+        if (problem !== undefined) {
+          throw new MalformedBytes(problem);
+        }
         onChange?.(kv);
       }
       const compactRevision = await this.#compactRevision();
       // A bump is always marked compacted, which also raises the revision. Any other empty item is damage.
-      if (bumpedTo > compactRevision) throw new MalformedBytes(`change ${bumpedTo} has no key`);
+      if (bumpedTo > compactRevision) {
+        throw new MalformedBytes(`change ${bumpedTo} has no key`);
+      }
       return rebuild.finish(compactRevision, bumpRevisions);
     });
   }
@@ -133,7 +141,9 @@ export class BackupFile implements AsyncDisposable {
   serverState(): Promise<ServerState> {
     return withPathInErrors(this.#path, async () => {
       const alarms: RaisedAlarm[] = [];
-      for await (const [key] of this.#bolt.items(ALARM_BUCKET)) alarms.push(parseAlarm(key));
+      for await (const [key] of this.#bolt.items(ALARM_BUCKET)) {
+        alarms.push(parseAlarm(key));
+      }
       const index = await this.#find(META_BUCKET, metaKeys.consistentIndex);
       return {
         consistentIndex: index?.length === 8 ? readUint64(index, 0) : undefined,
@@ -144,7 +154,11 @@ export class BackupFile implements AsyncDisposable {
   }
 
   async #find(bucket: string, name: string): Promise<Buffer | undefined> {
-    for await (const [key, value] of this.#bolt.items(bucket)) if (key.toString() === name) return value;
+    for await (const [key, value] of this.#bolt.items(bucket)) {
+      if (key.toString() === name) {
+        return value;
+      }
+    }
     return undefined;
   }
 
@@ -153,7 +167,9 @@ export class BackupFile implements AsyncDisposable {
     let compacted = 0;
     for await (const [key, value] of this.#bolt.items(META_BUCKET)) {
       const name = key.toString();
-      if (name !== metaKeys.finishedCompact && name !== metaKeys.scheduledCompact) continue;
+      if (name !== metaKeys.finishedCompact && name !== metaKeys.scheduledCompact) {
+        continue;
+      }
       compacted = Math.max(compacted, parseRevisionKey(value).main);
     }
     return compacted;
@@ -164,7 +180,9 @@ export async function withPathInErrors<T>(path: string, work: () => Promise<T>):
   try {
     return await work();
   } catch (error) {
-    if (!(error instanceof MalformedBytes)) throw error;
+    if (!(error instanceof MalformedBytes)) {
+      throw error;
+    }
     throw new Error(`Cannot read ${path} in etcd's format: ${error.message}`, { cause: error });
   }
 }
@@ -181,7 +199,9 @@ async function verifyChecksum(handle: ReadableFile, path: string): Promise<void>
   const hash = sha256();
   for (let position = 0; position < end;) {
     const block = await handle.read(position, Math.min(BLOCK_BYTES, end - position));
-    if (block.length === 0) throw new Error(`Cannot read ${path}: it became shorter meanwhile`);
+    if (block.length === 0) {
+      throw new Error(`Cannot read ${path}: it became shorter meanwhile`);
+    }
     hash.update(block);
     position += block.length;
   }
@@ -198,10 +218,14 @@ function readAhead(handle: ReadableFile): ReadAt {
   const blocks = new Map<number, Buffer>();
   const block = async (index: number): Promise<Buffer> => {
     const kept = blocks.get(index);
-    if (kept !== undefined) return kept;
+    if (kept !== undefined) {
+      return kept;
+    }
     const bytes = await handle.read(index * BLOCK_BYTES, BLOCK_BYTES);
     const [oldest] = blocks.keys();
-    if (blocks.size >= BLOCKS_KEPT && oldest !== undefined) blocks.delete(oldest);
+    if (blocks.size >= BLOCKS_KEPT && oldest !== undefined) {
+      blocks.delete(oldest);
+    }
     blocks.set(index, bytes);
     return bytes;
   };
@@ -209,7 +233,9 @@ function readAhead(handle: ReadableFile): ReadAt {
     const first = Math.floor(position / BLOCK_BYTES);
     const last = Math.floor((position + length - 1) / BLOCK_BYTES);
     const parts: Buffer[] = [];
-    for (let index = first; index <= last; index++) parts.push(await block(index));
+    for (let index = first; index <= last; index++) {
+      parts.push(await block(index));
+    }
     const start = position - first * BLOCK_BYTES;
     const all = parts.length === 1 ? (parts[0] as Buffer) : Buffer.concat(parts);
     return all.subarray(start, start + length);

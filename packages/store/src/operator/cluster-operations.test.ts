@@ -20,7 +20,9 @@ async function run(operation, ...answers) {
   const channels = answers.map((own, index) => ({
     url: `m${index + 1}`,
     async unary(method, _codec, request) {
-      if (method in usual) return (own[method] ?? usual[method])(request);
+      if (method in usual) {
+        return (own[method] ?? usual[method])(request);
+      }
       calls.push(`m${index + 1} ${method} ${JSON.stringify(request)}`);
       return own[method]?.(request) ?? { members };
     },

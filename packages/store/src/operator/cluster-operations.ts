@@ -74,7 +74,11 @@ export async function alarms(client: Channel, disarm: boolean): Promise<object> 
     call({ action: 'get', memberId: 0, alarm: 'NONE' }),
     listMembers(client),
   ]);
-  if (disarm) for (const alarm of raised) await call({ action: 'deactivate', ...alarm });
+  if (disarm) {
+    for (const alarm of raised) {
+      await call({ action: 'deactivate', ...alarm });
+    }
+  }
   const nameOf = (id: MemberId) => members.find((member) => member.id === id)?.name ?? hex(id);
   return { alarms: raised.map(({ memberId, alarm }: AlarmMember) => ({ member: nameOf(memberId), alarm })) };
 }
@@ -101,7 +105,9 @@ export async function mostCurrentMember(clients: readonly Channel[]): Promise<Ch
   const leaders = answered.filter(({ leader }) => leader).toSorted((a, b) => b.raftTerm - a.raftTerm);
   const best = leaders[0] ?? answered.toSorted((a, b) => b.revision - a.revision)[0];
   const client = clients.find(({ url }) => url === best?.endpoint);
-  if (client !== undefined) return client;
+  if (client !== undefined) {
+    return client;
+  }
   const errors = members.flatMap((member) => ('error' in member ? [member.error] : []));
   throw new Error(`No member of the store answers: ${errors.join('; ')}`);
 }
@@ -129,7 +135,9 @@ export async function hashOfAll(clients: readonly Channel[]): Promise<object> {
     client.unary('Maintenance/Status', nothing, {}, grpcStatusResponse),
   );
   const revisions = statuses.flatMap((status) => ('error' in status ? [] : [status.revision]));
-  if (revisions.length === 0) return { members: statuses };
+  if (revisions.length === 0) {
+    return { members: statuses };
+  }
   const revision = Math.min(...revisions);
   const members = await callEach(clients, async (client) => {
     const { hash, compactRevision } = await client.unary('Maintenance/HashKV', hashRequest, { revision }, hashResponse);
@@ -151,8 +159,11 @@ export async function defragmentAll(clients: readonly Channel[]): Promise<object
   for (const [index, client] of clients.entries()) {
     const status = statuses[index];
     // A member that is paused would hold up the others for ever.
-    if (status !== undefined && 'error' in status) members.push(status);
-    else members.push(...(await callEach([client], defragment)));
+    if (status !== undefined && 'error' in status) {
+      members.push(status);
+    } else {
+      members.push(...(await callEach([client], defragment)));
+    }
   }
   return { members };
 }
@@ -164,7 +175,9 @@ function callEach<T extends object>(clients: readonly Channel[], call: (client: 
       try {
         return { endpoint: client.url, ...(await call(client)) };
       } catch (error) {
-        if (!(error instanceof CallFailed)) throw error;
+        if (!(error instanceof CallFailed)) {
+          throw error;
+        }
         return { endpoint: client.url, error: error.message };
       }
     }),
@@ -190,9 +203,13 @@ export async function callLeader(
     try {
       return await call(client);
     } catch (error) {
-      if (!(error instanceof CallFailed)) throw error;
+      if (!(error instanceof CallFailed)) {
+        throw error;
+      }
       last = error;
-      if (error.code !== 0 && error.message !== storeErrors.notLeader.message) break;
+      if (error.code !== 0 && error.message !== storeErrors.notLeader.message) {
+        break;
+      }
     }
   }
   throw last ?? new Error('no endpoint is given');
@@ -204,7 +221,9 @@ async function listMembers(client: Channel, linearizable = true): Promise<readon
 
 function findMember(members: readonly MemberMessage[], wanted: string): MemberMessage {
   const found = members.find(({ id, name }) => name === wanted || hex(id) === wanted.toLowerCase());
-  if (found !== undefined) return found;
+  if (found !== undefined) {
+    return found;
+  }
   const known = members.map(({ id, name }) => `${name} (${hex(id)})`).join(', ');
   const names = members.map(({ name }) => name);
   throw new Error(`There is no member "${wanted}"${didYouMean(wanted, names) ?? `: there are ${known}`}`);

@@ -26,7 +26,9 @@ export async function forceNewCluster(disk: Disk, recovered: RecoveredMember, lo
       );
     }
     const others = data.cluster.members.map(({ id }) => id).filter((id) => id !== self);
-    for (const id of others) data.cluster.remove(id);
+    for (const id of others) {
+      data.cluster.remove(id);
+    }
     const term = (persisted.hardState.term + 1) as Term;
     await wal.append({ hardState: { ...persisted.hardState, term, vote: NO_MEMBER }, entries: [], install: undefined });
     const meta = { index: (data.index + 1) as LogIndex, term, configuration: votersOnly([self]) };
@@ -34,7 +36,9 @@ export async function forceNewCluster(disk: Disk, recovered: RecoveredMember, lo
     await removeOldSnapshots(disk);
     const ids = { 'cluster-id': identity.clusterId.toString(16), 'local-member-id': self.toString(16) };
     logger.info({ ...ids, 'commit-index': meta.index }, 'forcing restart member');
-    for (const id of others) logger.info({ ...ids, 'removed-remote-peer-id': id.toString(16) }, 'removed member');
+    for (const id of others) {
+      logger.info({ ...ids, 'removed-remote-peer-id': id.toString(16) }, 'removed member');
+    }
   } finally {
     recovered.mvcc.discard();
     await wal.close();

@@ -32,7 +32,9 @@ export async function readMemberData(
   dataDir: string,
 ): Promise<MemberData | undefined> {
   const disk = await machine.openDataDir(dataDir);
-  if (disk === undefined || !(await disk.list()).some(showsData)) return undefined;
+  if (disk === undefined || !(await disk.list()).some(showsData)) {
+    return undefined;
+  }
   const reject = () => {
     throw new ForeignData(`Cannot use ${dataDir}: it has no cluster state; start its member once`);
   };
@@ -53,7 +55,9 @@ export function applyWholeLog({ identity, mvcc, cluster, persisted }: StateAndLo
   const state: State = { mvcc, cluster };
   const { snapshot, entries } = persisted;
   const unapplied = entries.filter(({ index }) => index > snapshot.index);
-  for (const entry of unapplied) replay(state, entry);
+  for (const entry of unapplied) {
+    replay(state, entry);
+  }
   const { term, index } = unapplied.at(-1) ?? snapshot;
   return { ...state, identity, term, index };
 }
@@ -66,8 +70,12 @@ export function countKeys(mvcc: Mvcc): number {
 function replay(state: State, entry: Entry): void {
   if (entry.kind === 'configuration') {
     const change = decodeReconfiguration(entry.data);
-    if (checkReconfiguration(state.cluster, change) === undefined) applyReconfiguration(state.cluster, change);
-  } else if (entry.data.length > 0) applyCommand(state, decodeCommand(entry.data));
+    if (checkReconfiguration(state.cluster, change) === undefined) {
+      applyReconfiguration(state.cluster, change);
+    }
+  } else if (entry.data.length > 0) {
+    applyCommand(state, decodeCommand(entry.data));
+  }
 }
 
 /** Wraps a disk so that writes, such as the repair of a torn WAL tail, are discarded. */
@@ -89,7 +97,9 @@ function readOnly(disk: Disk): Disk {
     read: (name) => disk.read(name),
     open: async (name) => {
       // Opening a missing file would create it.
-      if (!(await disk.list()).includes(name)) return empty;
+      if (!(await disk.list()).includes(name)) {
+        return empty;
+      }
       const file = await disk.open(name);
       const { read, size, close } = file;
       return { ...empty, read, size, close };

@@ -49,10 +49,14 @@ export const nodeMachine: OperatorMachine = {
   async openDataDir(dataDir) {
     const { kind } = await readContents(dataDir).catch((error: unknown) => {
       // Its snapshot may be left.
-      if (error instanceof LogIsMissing) return { kind: 'own' };
+      if (error instanceof LogIsMissing) {
+        return { kind: 'own' };
+      }
       throw error;
     });
-    if (kind === 'etcd') throw refusal(dataDir, "it has etcd's files. If etcdutl restored them, start its member once");
+    if (kind === 'etcd') {
+      throw refusal(dataDir, "it has etcd's files. If etcdutl restored them, start its member once");
+    }
     return kind === 'empty' ? undefined : openRealDisk(join(dataDir, MEMBER));
   },
   createDataDir,

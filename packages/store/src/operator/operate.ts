@@ -30,7 +30,9 @@ export async function operate(machine: OperatorMachine, operation: Operation): P
   try {
     return await execute(machine, operation);
   } catch (error) {
-    if (error instanceof Error) return { error: error.message };
+    if (error instanceof Error) {
+      return { error: error.message };
+    }
     throw error;
   }
 }
@@ -98,14 +100,18 @@ async function withClients(
   const clients = await machine.connect(connection);
   const deadline = clients[0]?.timeout(CONNECT_MS_MAX);
   const failUnconnected = (): void => {
-    for (const client of clients) client.failUnlessConnected(new Error(`no answer in ${CONNECT_MS_MAX} ms`));
+    for (const client of clients) {
+      client.failUnlessConnected(new Error(`no answer in ${CONNECT_MS_MAX} ms`));
+    }
   };
   deadline?.addEventListener('abort', failUnconnected);
   try {
     return await work(clients);
   } finally {
     deadline?.removeEventListener('abort', failUnconnected);
-    for (const client of clients) client.close();
+    for (const client of clients) {
+      client.close();
+    }
   }
 }
 
@@ -117,8 +123,11 @@ async function restore(machine: OperatorMachine, operation: OperationOf<'snapsho
   const matches = new Map<string, string>();
   const mvcc = await backup.restore(bumpRevisions, ({ key, value }) => {
     const match = pattern?.exec(value.toString('latin1', 0, VALUE_START_BYTES))?.[1];
-    if (match === undefined) matches.delete(key.toString('latin1'));
-    else matches.set(key.toString('latin1'), match);
+    if (match === undefined) {
+      matches.delete(key.toString('latin1'));
+    } else {
+      matches.set(key.toString('latin1'), match);
+    }
   });
   for (const { name, dataDir } of members) {
     const flags = { name, dataDir, initialCluster, initialClusterToken };

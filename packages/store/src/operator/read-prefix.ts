@@ -18,7 +18,9 @@ export async function readPrefix(clients: readonly Channel[], prefix: string): P
       ...page.kvs.map((kv) => ({ key: String(kv.key), value: String(kv.value), modRevision: kv.modRevision })),
     );
     const last = page.kvs.at(-1);
-    if (!page.more || last === undefined) return { values };
+    if (!page.more || last === undefined) {
+      return { values };
+    }
     revision ||= page.revision;
     key = Buffer.concat([last.key, Buffer.alloc(1)]);
   }

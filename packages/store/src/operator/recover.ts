@@ -11,7 +11,9 @@ import { salvageMemberData } from './salvage.ts';
 /** Summarizes a data directory, so that an operator can choose the member to recover from. */
 export async function inspectMember(machine: OperatorMachine, operation: OperationOf<'inspect'>): Promise<object> {
   const data = await readSurvivor(machine, operation);
-  if (data === undefined) return { empty: true };
+  if (data === undefined) {
+    return { empty: true };
+  }
   const { identity, cluster, mvcc, term, index, damage } = data;
   const members = cluster.members.map(({ id, name, clientUrls }) => ({ id: id.toString(16), name, clientUrls }));
   return {
@@ -34,7 +36,9 @@ async function readSurvivor(
   try {
     return await readMemberData(machine, dataDir);
   } catch (error) {
-    if (!(error instanceof CorruptFile) || acceptsDataLoss !== true) throw error;
+    if (!(error instanceof CorruptFile) || acceptsDataLoss !== true) {
+      throw error;
+    }
     const disk = await machine.openDataDir(dataDir);
     return disk === undefined ? undefined : { ...(await salvageMemberData(disk)), damage: error.damage };
   }
@@ -59,7 +63,9 @@ async function writeRecoveredMember(machine: OperatorMachine, operation: Operati
   const { dataDir, draft, bumpRevisions } = operation;
   const data = await readSurvivor(machine, operation);
   const own = data?.cluster.member(data.identity.memberId as NodeId);
-  if (data === undefined || own === undefined) throw new Error(`Cannot recover from ${dataDir}: no member is in it`);
+  if (data === undefined || own === undefined) {
+    throw new Error(`Cannot recover from ${dataDir}: no member is in it`);
+  }
   const { mvcc, cluster, identity } = data;
   mvcc.bumpRevision(bumpRevisions);
   const { revision } = mvcc;

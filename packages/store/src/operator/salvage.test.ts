@@ -38,7 +38,9 @@ async function written({ snapshot, cluster = clusterOf(1) } = {}) {
   await wal.close();
   if (snapshot !== undefined) {
     const state = { mvcc: new Mvcc(), cluster };
-    for (const index of indexes(snapshot.index)) applyCommand(state, put(index));
+    for (const index of indexes(snapshot.index)) {
+      applyCommand(state, put(index));
+    }
     const configuration = votersOnly(cluster.members.map(({ id }) => id));
     await writeState(new SnapshotWriter(disk, identity, { ...snapshot, configuration }), state);
   }
@@ -82,7 +84,9 @@ describe('a salvage keeps', () => {
     ['its only member', clusterOf(1), [LOG, LOG_END], { clusterId: 1, memberId: 1 }],
   ])('a snapshot without a log, and takes its owner from %s', async (_, cluster, lost, owner) => {
     const disk = await written({ snapshot: { index: 2, term: 1 }, cluster });
-    for (const name of lost) disk.lose(name);
+    for (const name of lost) {
+      disk.lose(name);
+    }
     expect(await salvageMemberData(disk)).toMatchObject({ identity: owner, index: 2 });
   });
 });

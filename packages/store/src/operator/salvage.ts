@@ -15,7 +15,9 @@ import { applyWholeLog, type MemberData } from './member-data.ts';
 export async function salvageMemberData(disk: Disk): Promise<MemberData> {
   const log = await readUndamagedLog(disk);
   const stored = await readSnapshot(disk, log.identity, undefined).catch((error: unknown) => {
-    if (error instanceof CorruptFile) return undefined;
+    if (error instanceof CorruptFile) {
+      return undefined;
+    }
     throw error;
   });
   const snapshot = stored?.meta ?? { index: 0 as LogIndex, term: 0 as Term };
@@ -33,7 +35,9 @@ export async function salvageMemberData(disk: Disk): Promise<MemberData> {
 
 async function ownerWithoutLog(disk: Disk, cluster: ClusterState | undefined): Promise<WalIdentity | undefined> {
   const end = await readLogEnd(disk);
-  if (typeof end !== 'string') return { clusterId: end.clusterId, memberId: end.memberId };
+  if (typeof end !== 'string') {
+    return { clusterId: end.clusterId, memberId: end.memberId };
+  }
   const [sole, other] = cluster?.members ?? [];
   // A recovery only derives the next cluster ID from this one.
   return sole !== undefined && other === undefined ? { clusterId: sole.id, memberId: sole.id } : undefined;

@@ -12,7 +12,9 @@ import { nodeMachine } from './node-machine.ts';
 import { operate } from './operate.ts';
 
 const mvcc = new Mvcc();
-for (const name of ['kept', 'deleted']) put(mvcc, { key: name, value: Buffer.from(`k8s:enc:${name}:`) });
+for (const name of ['kept', 'deleted']) {
+  put(mvcc, { key: name, value: Buffer.from(`k8s:enc:${name}:`) });
+}
 deleteRange(mvcc, { key: 'deleted' });
 const backup = await Backup.take(mvcc, { raftIndex: 7, raftTerm: 2, members: [] }, async () => undefined);
 const bytes = Buffer.concat(Array.from(backup.chunks(), (chunk) => Buffer.from(chunk)));
@@ -30,7 +32,9 @@ function save({ sent = bytes, revision = 9, readError, timeout = new AbortContro
   const channel = {
     url: 'm1',
     async unary(method) {
-      if (method === 'KV/Range' && readError !== undefined) throw readError;
+      if (method === 'KV/Range' && readError !== undefined) {
+        throw readError;
+      }
       return { revision: 4, errors: [], members: [] };
     },
     async stream(_method, _codec, _request, onMessage) {

@@ -29,7 +29,9 @@ async function catchesUp(client: Channel): Promise<boolean> {
     await clusterRevision(client, timeout);
     return true;
   } catch (error) {
-    if (error instanceof CallFailed || timeout.aborted) return false;
+    if (error instanceof CallFailed || timeout.aborted) {
+      return false;
+    }
     throw error;
   }
 }
@@ -52,9 +54,13 @@ async function download(machine: OperatorMachine, client: Channel, file: string)
       await append(part.blob);
       sizeBytes += part.blob.length;
     });
-    if (!hash.digest().equals(tail)) throw new Error('what arrived is not what its checksum says');
+    if (!hash.digest().equals(tail)) {
+      throw new Error('what arrived is not what its checksum says');
+    }
   });
-  if (revision !== 0) return { file, revision, sizeBytes };
+  if (revision !== 0) {
+    return { file, revision, sizeBytes };
+  }
   // etcd 3.4 sends no revision with a snapshot.
   await using backup = await BackupFile.open(machine, file, false);
   return { file, revision: (await backup.status()).revision, sizeBytes };

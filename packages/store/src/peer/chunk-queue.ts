@@ -17,12 +17,16 @@ export class ChunkQueue implements AsyncIterable<Buffer> {
 
   push(chunk: Buffer): void {
     this.#chunks.push(chunk);
-    if (this.#chunks.length === CHUNKS_MAX) this.#onFull();
+    if (this.#chunks.length === CHUNKS_MAX) {
+      this.#onFull();
+    }
     this.#wake?.();
   }
 
   end(failure?: Error): void {
-    if (this.#ended) return;
+    if (this.#ended) {
+      return;
+    }
     this.#ended = true;
     this.#failure = failure;
     this.#wake?.();
@@ -32,10 +36,14 @@ export class ChunkQueue implements AsyncIterable<Buffer> {
     for (;;) {
       const chunk = this.#chunks.shift();
       if (chunk !== undefined) {
-        if (this.#chunks.length === CHUNKS_MAX - 1) this.#onFree();
+        if (this.#chunks.length === CHUNKS_MAX - 1) {
+          this.#onFree();
+        }
         yield chunk;
       } else if (this.#ended) {
-        if (this.#failure !== undefined) throw this.#failure;
+        if (this.#failure !== undefined) {
+          throw this.#failure;
+        }
         return;
       } else {
         await new Promise<void>((resolve) => {

@@ -28,7 +28,9 @@ export async function bootstrapAsEtcd(flags: ClusterFlags, parts: JoiningParts):
     }
     // The peers of a new cluster need not run yet.
     const response = await fetchCluster(peerUrl, BOOTSTRAP_MS_MAX, { ...parts, logger: silentLogger });
-    if ((response?.cluster.member(id)?.clientUrls.length ?? 0) === 0) continue;
+    if ((response?.cluster.member(id)?.clientUrls.length ?? 0) === 0) {
+      continue;
+    }
     throw new Error(`member ${id.toString(16)} has already been bootstrapped, but its data directory is empty`);
   }
   return bootstrap;
@@ -39,7 +41,9 @@ function checkAdvertised(name: string, listed: string, advertised: readonly stri
   const hasName = [listed, ...advertised].some(
     (url) => parseIp(hostWithoutBrackets(new URL(url).hostname)) === undefined,
   );
-  if (hasName || advertised.includes(listed)) return;
+  if (hasName || advertised.includes(listed)) {
+    return;
+  }
   throw new Error(
     `--initial-cluster has ${name}=${listed} but missing from --initial-advertise-peer-urls=${advertised.join()}`,
   );
@@ -54,11 +58,15 @@ export async function joinAsEtcd(flags: ClusterFlags, parts: JoiningParts): Prom
   let problem = 'cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs';
   for (const peerUrl of listed.flatMap(({ name, peerUrls }) => (name === flags.name ? [] : peerUrls))) {
     const response = await fetchCluster(peerUrl, JOIN_MS_MAX, parts);
-    if (response === undefined) continue;
+    if (response === undefined) {
+      continue;
+    }
     const { members } = response.cluster;
     const bootstrap = asAddedMember(response, parts.ownPeerUrls);
     const hasSameCount = members.length === listed.length;
-    if (bootstrap !== undefined && hasSameCount) return bootstrap;
+    if (bootstrap !== undefined && hasSameCount) {
+      return bootstrap;
+    }
     const existing = members.map(({ name, peerUrls }) => `${name}=${peerUrls.join()}`).join(' ');
     const mismatch = hasSameCount ? 'PeerURLs: no match found for existing member' : 'member count is unequal';
     problem = `error validating peerURLs {ClusterID:${response.clusterId.toString(16)} Members:[${existing}]}: ${mismatch}`;

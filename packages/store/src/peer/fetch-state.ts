@@ -32,7 +32,9 @@ export interface FetchParts extends Pick<JoiningParts, 'connect'> {
  * @returns undefined for a request of another kind
  */
 export function answerSnapshotRequest(payload: Buffer, replica: Replica): Promise<Buffer> | undefined {
-  if (payload[0] !== SNAPSHOT_REQUEST) return undefined;
+  if (payload[0] !== SNAPSHOT_REQUEST) {
+    return undefined;
+  }
   const isAccepted = replica.sendState(Number(payload.toString('utf8', 1)) as NodeId);
   return Promise.resolve(Buffer.of(Number(isAccepted)));
 }
@@ -41,12 +43,15 @@ export function answerSnapshotRequest(payload: Buffer, replica: Replica): Promis
 export async function fetchState({ identity, wal, persisted }: RecoveredMember, parts: FetchParts): Promise<boolean> {
   const { disk, hub, clock, logger } = parts;
   const cluster = await currentCluster(identity.clusterId, parts);
-  if (cluster === undefined) return false;
+  if (cluster === undefined) {
+    return false;
+  }
   const ownIndex = persisted.snapshot.index;
   const snapshots = new Snapshots({ disk, wal, identity, clock, logger }, { snapshotCount: Infinity }, ownIndex);
   const receive = async ({ snapshot }: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> => {
-    if (snapshot.index < ownIndex)
+    if (snapshot.index < ownIndex) {
       throw new Error(`Snapshot ${snapshot.index} is older than this member's ${ownIndex}`);
+    }
     const { mvcc } = await snapshots.receive(snapshot, chunks);
     mvcc.discard();
   };
@@ -71,7 +76,9 @@ export async function fetchState({ identity, wal, persisted }: RecoveredMember, 
     if (transfers.length > 0) {
       // The inbox logs why a transfer has failed.
       const outcomes = await Promise.allSettled(transfers.splice(0));
-      if (outcomes.some(({ status }) => status === 'fulfilled')) return true;
+      if (outcomes.some(({ status }) => status === 'fulfilled')) {
+        return true;
+      }
       isPromised = false;
     } else if (!isPromised) {
       const responses = await Promise.all(cluster.members.map(({ id }) => hub.request(id, request)));
@@ -86,7 +93,9 @@ export async function fetchState({ identity, wal, persisted }: RecoveredMember, 
 async function currentCluster(clusterId: number, parts: FetchParts): Promise<ClusterState | undefined> {
   for (const url of parts.peerUrls) {
     const response = await fetchCluster(url, RESPONSE_MS_MAX, { ...parts, logger: silentLogger, ownPeerUrls: [] });
-    if (response?.clusterId === clusterId) return response.cluster;
+    if (response?.clusterId === clusterId) {
+      return response.cluster;
+    }
   }
   return undefined;
 }

@@ -37,9 +37,13 @@ export async function bootstrapFromPeers(flags: ClusterFlags, parts: JoiningPart
     let unaware: string | undefined;
     for (const { name, peerUrl } of others) {
       const response = await fetchCluster(peerUrl, RESPONSE_MS_MAX, parts);
-      if (response === undefined) continue;
+      if (response === undefined) {
+        continue;
+      }
       const bootstrap = asAddedMember(response, ownPeerUrls);
-      if (bootstrap !== undefined) return bootstrap;
+      if (bootstrap !== undefined) {
+        return bootstrap;
+      }
       unaware = name;
     }
     if (unaware !== undefined) {
@@ -66,7 +70,9 @@ export function asAddedMember(
   ownPeerUrls: readonly string[],
 ): Bootstrap | undefined {
   const own = cluster.members.find(({ peerUrls }) => peerUrls.some((url) => ownPeerUrls.includes(url)));
-  if (own === undefined) return undefined;
+  if (own === undefined) {
+    return undefined;
+  }
   return {
     identity: { clusterId, memberId: own.id },
     cluster: new ClusterState(cluster.token, cluster.initialMembers),
@@ -86,7 +92,9 @@ export function fetchCluster(
       socket.write(peerFrame(peerFrames.describeCluster));
     });
     feedFrames(socket, PEER_FRAME_BYTES_MAX, parts.logger, (kind, _id, payload) => {
-      if (kind !== peerFrames.cluster) return;
+      if (kind !== peerFrames.cluster) {
+        return;
+      }
       const reader = new ByteReader(payload);
       const clusterId = reader.varint();
       resolve({ clusterId, cluster: ClusterState.decode(Buffer.from(reader.sizedBytes())) });

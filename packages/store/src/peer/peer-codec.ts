@@ -67,7 +67,9 @@ export function writeMessage(writer: ByteWriter, message: Message): void {
       return;
     case 'propose':
       writer.varint(message.data.length);
-      for (const data of message.data) writer.sizedBytes(data);
+      for (const data of message.data) {
+        writer.sizedBytes(data);
+      }
       return;
     case 'readIndex':
       writer.varint(message.context);
@@ -157,8 +159,12 @@ function readSnapshotMeta(reader: ByteReader): SnapshotMeta {
 
 function readMany<T>(reader: ByteReader, readItem: () => T): T[] {
   const count = reader.varint();
-  if (count < 0 || count > FIELDS_MAX) throw new MalformedBytes(`${count} items in a peer message`);
+  if (count < 0 || count > FIELDS_MAX) {
+    throw new MalformedBytes(`${count} items in a peer message`);
+  }
   const items: T[] = [];
-  for (let i = 0; i < count; i++) items.push(readItem());
+  for (let i = 0; i < count; i++) {
+    items.push(readItem());
+  }
   return items;
 }

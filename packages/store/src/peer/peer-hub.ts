@@ -103,18 +103,24 @@ export class PeerHub implements Peers {
   }
 
   async close(): Promise<void> {
-    for (const link of this.#links.values()) link.close();
+    for (const link of this.#links.values()) {
+      link.close();
+    }
     await this.#listener?.close();
   }
 
   /** Opens a link to each member, and to each connected peer whose addition may not be applied here yet. */
   #relink(): void {
     const cluster = this.#cluster;
-    if (cluster === undefined || this.#events === undefined) return;
+    if (cluster === undefined || this.#events === undefined) {
+      return;
+    }
     const wanted = new Set([...cluster.members.map(({ id }) => id), ...this.#advertised.keys()]);
     wanted.delete(this.#options.self);
     for (const id of wanted) {
-      if (!cluster.isRemoved(id) && !this.#links.has(id)) this.#link(id, this.#events);
+      if (!cluster.isRemoved(id) && !this.#links.has(id)) {
+        this.#link(id, this.#events);
+      }
     }
     if ([...this.#links.keys()].some((id) => cluster.isRemoved(id))) {
       this.#options.clock.setTimer(REMOVED_MS, () => this.#disconnectRemoved());
@@ -125,12 +131,18 @@ export class PeerHub implements Peers {
   #disconnectRemoved(): void {
     const isRemoved = (id: NodeId | undefined) => id !== undefined && this.#cluster?.isRemoved(id) === true;
     for (const [id, link] of this.#links) {
-      if (!isRemoved(id)) continue;
+      if (!isRemoved(id)) {
+        continue;
+      }
       this.#links.delete(id);
       this.#advertised.delete(id);
       link.close();
     }
-    for (const inbox of this.#inboxes) if (isRemoved(inbox.hello?.from)) inbox.close();
+    for (const inbox of this.#inboxes) {
+      if (isRemoved(inbox.hello?.from)) {
+        inbox.close();
+      }
+    }
   }
 
   #link(id: NodeId, events: PeerEvents): void {
@@ -149,7 +161,9 @@ export class PeerHub implements Peers {
       logger: logger.child({ peer: id.toString(16), 'remote-peer-id': id.toString(16) }),
       onChange: (up) => events.connection(id, up),
       onRejected: ({ kind, reason }) => {
-        if (kind !== 'wrongPeer') events.rejected(reason);
+        if (kind !== 'wrongPeer') {
+          events.rejected(reason);
+        }
       },
     });
     this.#links.set(id, link);
@@ -179,7 +193,9 @@ export class PeerHub implements Peers {
    */
   #lostData(id: NodeId): Rejection | undefined {
     const member = this.#cluster?.member(id);
-    if (member === undefined || member.clientUrls.length === 0) return undefined;
+    if (member === undefined || member.clientUrls.length === 0) {
+      return undefined;
+    }
     const subject = `Member ${id.toString(16)} ("${member.name}")`;
     const reason = `${subject} has already been bootstrapped, but its data directory is empty: give it its data back, or remove it from the cluster and add it again`;
     return { kind: 'lostData', reason };
@@ -190,7 +206,9 @@ export class PeerHub implements Peers {
       check: (hello) => this.#check(hello, inbox),
       isEmpty: () => this.#showsEmptyLog,
       describe: (writer) => {
-        if (this.#cluster !== undefined) writeClusterDescription(writer, this.#options.clusterId, this.#cluster);
+        if (this.#cluster !== undefined) {
+          writeClusterDescription(writer, this.#options.clusterId, this.#cluster);
+        }
       },
       events: () => this.#events,
       handleRequest: (payload) => this.#handler?.(payload) ?? new Promise(() => undefined),
@@ -213,17 +231,26 @@ export class PeerHub implements Peers {
     if (hello.clusterId !== clusterId) {
       return wrongPeer(`${CLUSTER_MISMATCH}: ${hex(hello.clusterId)} is not ${hex(clusterId)}`);
     }
-    if (hello.to !== self) return wrongPeer(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
-    if (this.#cluster?.isRemoved(hello.from) === true) return { kind: 'removed', reason: removedText(hello.from) };
-    if (hello.from === self && hello.incarnation !== this.#options.incarnation)
+    if (hello.to !== self) {
+      return wrongPeer(`member ${hex(hello.to)} was looked for, this is ${hex(self)}`);
+    }
+    if (this.#cluster?.isRemoved(hello.from) === true) {
+      return { kind: 'removed', reason: removedText(hello.from) };
+    }
+    if (hello.from === self && hello.incarnation !== this.#options.incarnation) {
       return duplicateMember(hello.from, 'this process');
+    }
     const lost = hello.isEmpty ? this.#lostData(hello.from) : undefined;
-    if (lost !== undefined) return lost;
+    if (lost !== undefined) {
+      return lost;
+    }
     for (const other of this.#inboxes) {
-      if (other === inbox || other.hello?.from !== hello.from || other.hello.incarnation === hello.incarnation)
+      if (other === inbox || other.hello?.from !== hello.from || other.hello.incarnation === hello.incarnation) {
         continue;
-      if (await other.isAlive(DUPLICATE_CHECK_MS))
+      }
+      if (await other.isAlive(DUPLICATE_CHECK_MS)) {
         return duplicateMember(hello.from, `the process connected from ${other.remote}`);
+      }
       other.close();
     }
     this.#recordUrls(hello.from, hello.peerUrls);
@@ -232,7 +259,9 @@ export class PeerHub implements Peers {
 
   #recordUrls(id: NodeId, urls: readonly string[]): void {
     const usable = urls.filter(isValidUrl);
-    if (usable.length === 0 || this.#advertised.get(id)?.join() === usable.join()) return;
+    if (usable.length === 0 || this.#advertised.get(id)?.join() === usable.join()) {
+      return;
+    }
     this.#advertised.set(id, usable);
     this.#relink();
     this.#links.get(id)?.addressesChanged();

@@ -71,7 +71,9 @@ export class PeerInbox {
 
   /** Pings the peer, because a connection to a dead host looks healthy. */
   isAlive(withinMs: number): Promise<boolean> {
-    if (this.#stream.destroyed) return Promise.resolve(false);
+    if (this.#stream.destroyed) {
+      return Promise.resolve(false);
+    }
     this.#stream.write(peerFrame(peerFrames.ping));
     return new Promise((resolve) => {
       const timer = this.#parts.clock.setTimer(withinMs, () => resolve(false));
@@ -94,26 +96,39 @@ export class PeerInbox {
     const events = this.#parts.events();
     if (this.#hello === undefined && kind === peerFrames.describeCluster) {
       this.#stream.write(peerFrame(peerFrames.cluster, (writer) => this.#parts.describe(writer)));
-    } else if (this.#hello === undefined || kind === peerFrames.hello) this.#onHello(kind, payload);
-    else if (kind === peerFrames.pong) for (const onPong of this.#pongs.splice(0)) onPong();
-    else if (events === undefined || !this.#accepted) return;
-    else if (kind === peerFrames.message) {
+    } else if (this.#hello === undefined || kind === peerFrames.hello) {
+      this.#onHello(kind, payload);
+    } else if (kind === peerFrames.pong) {
+      for (const onPong of this.#pongs.splice(0)) {
+        onPong();
+      }
+    } else if (events === undefined || !this.#accepted) {
+      return;
+    } else if (kind === peerFrames.message) {
       const message = readMessage(new ByteReader(payload));
-      if (message.from === this.#hello.from) events.message(message);
-    } else if (kind === peerFrames.request) void this.#respond(id, payload);
-    else if (kind === peerFrames.probe) {
+      if (message.from === this.#hello.from) {
+        events.message(message);
+      }
+    } else if (kind === peerFrames.request) {
+      void this.#respond(id, payload);
+    } else if (kind === peerFrames.probe) {
       const nowMs = Math.round(this.#parts.clock.now());
       this.#stream.write(peerFrame(peerFrames.response, (writer) => writer.varint(nowMs), id));
-    } else this.#snapshotFrame(kind, payload, events);
+    } else {
+      this.#snapshotFrame(kind, payload, events);
+    }
   }
 
   async #respond(id: number, payload: Buffer): Promise<void> {
     try {
       const response = await this.#parts.handleRequest(payload);
-      if (this.#stream.writable)
+      if (this.#stream.writable) {
         this.#stream.write(peerFrame(peerFrames.response, (writer) => writer.bytes(response), id));
+      }
     } catch (error) {
-      if (!(error instanceof MalformedBytes)) throw error;
+      if (!(error instanceof MalformedBytes)) {
+        throw error;
+      }
       this.#parts.logger.warn({ err: error, remote: this.remote }, 'connection closed: malformed peer request');
       this.#stream.destroy();
     }
@@ -182,6 +197,8 @@ export class PeerInbox {
 }
 
 function refusalMessage({ kind, reason }: Rejection): string {
-  if (kind === 'removed') return 'rejected stream from remote peer because it was removed';
+  if (kind === 'removed') {
+    return 'rejected stream from remote peer because it was removed';
+  }
   return reason.startsWith(CLUSTER_MISMATCH) ? 'request cluster ID mismatch' : 'peer refused';
 }

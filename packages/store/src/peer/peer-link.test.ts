@@ -48,7 +48,9 @@ it.each([
   const open = () => {
     const socket = Object.assign(new EventEmitter(), { destroy: () => socket.emit('close') });
     dialedAtMs.push(clock.monotonicMs());
-    if (peer === 'refuses') clock.setTimer(0, socket.destroy);
+    if (peer === 'refuses') {
+      clock.setTimer(0, socket.destroy);
+    }
     return socket;
   };
   const addresses = () => [{ host: 'peer', port: 2380 }];

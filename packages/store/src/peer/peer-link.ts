@@ -101,14 +101,22 @@ export class PeerLink {
   /** Resolves to the peer's time, or to why it does not answer; to undefined if only its listed address was tried. */
   async probe(): Promise<number | Error | undefined> {
     const socket = this.#socket;
-    if (!this.#accepted || socket === undefined) return this.#failure;
+    if (!this.#accepted || socket === undefined) {
+      return this.#failure;
+    }
     const listed = this.#parts.listed?.() ?? [];
     const isListed = listed.some(({ host, port }) => formatHostPort(host, port) === this.#target);
-    if (!isListed && listed[0] !== undefined) return this.#tryAddress(listed[0]);
+    if (!isListed && listed[0] !== undefined) {
+      return this.#tryAddress(listed[0]);
+    }
     const response = await this.#requests.send((id) => {
-      if (socket.writableLength <= OUT_BYTES_MAX) socket.write(peerFrame(peerFrames.probe, undefined, id));
+      if (socket.writableLength <= OUT_BYTES_MAX) {
+        socket.write(peerFrame(peerFrames.probe, undefined, id));
+      }
     });
-    if (response !== undefined) return new ByteReader(response).varint();
+    if (response !== undefined) {
+      return new ByteReader(response).varint();
+    }
     return socket.destroyed ? this.#failure : new Error(`read tcp ${this.#target}: i/o timeout`);
   }
 
@@ -134,7 +142,9 @@ export class PeerLink {
   send(message: Message): boolean {
     const socket = this.#socket;
     const isFull = socket !== undefined && socket.writableLength > OUT_BYTES_MAX;
-    if (isFull) this.#warn({}, 'dropped internal Raft message since sending buffer is full (overloaded network)');
+    if (isFull) {
+      this.#warn({}, 'dropped internal Raft message since sending buffer is full (overloaded network)');
+    }
     if (!this.#accepted || socket === undefined || isFull) {
       this.counts.sentFailures++;
       return false;
@@ -153,8 +163,9 @@ export class PeerLink {
   /** Sends a request. Resolves to undefined if the peer is unreachable or does not respond. */
   request(payload: Buffer): Promise<Buffer | undefined> {
     const socket = this.#socket;
-    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX)
+    if (!this.#accepted || socket === undefined || socket.writableLength > OUT_BYTES_MAX) {
       return Promise.resolve(undefined);
+    }
     return this.#requests.send((id) => {
       socket.write(peerFrame(peerFrames.request, (writer) => writer.bytes(payload), id));
     });
@@ -163,22 +174,30 @@ export class PeerLink {
   /** Uses a separate connection, so that heartbeats do not queue behind the snapshot. */
   async sendSnapshot(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<boolean> {
     const socket = this.#open();
-    if (socket === undefined) return false;
+    if (socket === undefined) {
+      return false;
+    }
     this.#snapshotSockets.add(socket);
     try {
       const { welcome, done } = this.#readSnapshotReplies(socket);
       let onDrain = (): void => undefined;
       socket.on('drain', () => onDrain());
       const write = async (frame: Buffer) => {
-        if (socket.write(frame)) return;
+        if (socket.write(frame)) {
+          return;
+        }
         const drained = Promise.withResolvers<void>();
         onDrain = drained.resolve;
         await Promise.race([drained.promise, done]);
       };
-      if (!(await welcome)) return false;
+      if (!(await welcome)) {
+        return false;
+      }
       await write(peerFrame(peerFrames.snapshotBegin, (writer) => writeMessage(writer, message)));
       for await (const chunk of chunks) {
-        if (socket.destroyed) return false;
+        if (socket.destroyed) {
+          return false;
+        }
         await write(peerFrame(peerFrames.snapshotChunk, (writer) => writer.bytes(chunk)));
       }
       await write(peerFrame(peerFrames.snapshotEnd));
@@ -191,13 +210,18 @@ export class PeerLink {
 
   /** Restarts from the first address, unless the link is up. */
   addressesChanged(): void {
-    if (this.#accepted || this.#closed) return;
+    if (this.#accepted || this.#closed) {
+      return;
+    }
     this.#failures = 0;
     this.#timer?.cancel();
     // Destroying the socket runs `#onClose`, which advances to address 0 and reconnects.
     this.#address = this.#socket === undefined ? 0 : -1;
-    if (this.#socket !== undefined) this.#socket.destroy();
-    else this.#connect();
+    if (this.#socket !== undefined) {
+      this.#socket.destroy();
+    } else {
+      this.#connect();
+    }
   }
 
   close(): void {
@@ -209,11 +233,15 @@ export class PeerLink {
   #flush(): void {
     const writer = this.#writer;
     this.#writer = undefined;
-    if (writer !== undefined && this.#socket?.writable === true) this.#socket.write(writer.finish());
+    if (writer !== undefined && this.#socket?.writable === true) {
+      this.#socket.write(writer.finish());
+    }
   }
 
   #connect(): void {
-    if (this.#closed) return;
+    if (this.#closed) {
+      return;
+    }
     const { clock, logger } = this.#parts;
     const socket = this.#open();
     if (socket === undefined) {
@@ -232,10 +260,15 @@ export class PeerLink {
       setDeadline(WELCOME_MS_MAX);
     });
     feedFrames(socket, PEER_FRAME_BYTES_MAX, logger, (kind, id, payload) => {
-      if (kind === peerFrames.response) this.#requests.resolve(id, payload);
-      else if (kind === peerFrames.welcome) this.#onWelcome(payload);
-      else if (kind === peerFrames.refused) this.#onRejected(readRejection(payload));
-      else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
+      if (kind === peerFrames.response) {
+        this.#requests.resolve(id, payload);
+      } else if (kind === peerFrames.welcome) {
+        this.#onWelcome(payload);
+      } else if (kind === peerFrames.refused) {
+        this.#onRejected(readRejection(payload));
+      } else if (kind === peerFrames.ping) {
+        socket.write(peerFrame(peerFrames.pong));
+      }
     });
     socket.on('secureConnect', () => {
       this.#error = undefined;
@@ -252,7 +285,9 @@ export class PeerLink {
   #open(): ByteStream | undefined {
     const addresses = this.#parts.addresses();
     const address = addresses[this.#address % Math.max(1, addresses.length)];
-    if (address === undefined) return undefined;
+    if (address === undefined) {
+      return undefined;
+    }
     this.#target = formatHostPort(address.host, address.port);
     const socket = this.#parts.open(address);
     socket.on('secureConnect', () => {
@@ -267,7 +302,9 @@ export class PeerLink {
     this.#error = new Error(reason);
     if (reason.startsWith(CLUSTER_MISMATCH)) {
       logger.warn({ reason }, 'request sent was ignored by remote peer due to cluster ID mismatch');
-    } else logger.error({ reason }, 'peer refused us');
+    } else {
+      logger.error({ reason }, 'peer refused us');
+    }
     this.#parts.onRejected(rejection);
   }
 
@@ -281,7 +318,9 @@ export class PeerLink {
     this.#timer?.cancel();
     this.#accepted = true;
     this.#failures = 0;
-    if (!this.#isActive) this.#parts.logger.info({}, 'peer became active');
+    if (!this.#isActive) {
+      this.#parts.logger.info({}, 'peer became active');
+    }
     this.#isActive = true;
     this.#parts.onChange(true);
   }
@@ -291,8 +330,14 @@ export class PeerLink {
     this.#timer?.cancel();
     this.#requests.failAll();
     // A sender that only waits for `snapshotDone` would never notice that the peer's machine has restarted.
-    if (this.#accepted) for (const socket of this.#snapshotSockets) socket.destroy();
-    if (this.#closed) return;
+    if (this.#accepted) {
+      for (const socket of this.#snapshotSockets) {
+        socket.destroy();
+      }
+    }
+    if (this.#closed) {
+      return;
+    }
     const wasUp = this.#accepted;
     this.#accepted = false;
     this.#socket = undefined;
@@ -306,7 +351,9 @@ export class PeerLink {
       this.counts.disconnections++;
       this.#parts.logger.warn({ err: this.#failure }, 'peer became inactive (message send to peer failed)');
     }
-    if (this.#failures === 0) this.#parts.onChange(false);
+    if (this.#failures === 0) {
+      this.#parts.onChange(false);
+    }
     this.#address++;
     const waitMs = this.#redialWaitMs();
     this.#failures++;
@@ -327,9 +374,13 @@ export class PeerLink {
     const welcome = Promise.withResolvers<boolean>();
     const done = Promise.withResolvers<boolean>();
     feedFrames(socket, PEER_FRAME_BYTES_MAX, this.#parts.logger, (kind) => {
-      if (kind === peerFrames.welcome) welcome.resolve(true);
-      else if (kind === peerFrames.snapshotDone) done.resolve(true);
-      else if (kind === peerFrames.ping) socket.write(peerFrame(peerFrames.pong));
+      if (kind === peerFrames.welcome) {
+        welcome.resolve(true);
+      } else if (kind === peerFrames.snapshotDone) {
+        done.resolve(true);
+      } else if (kind === peerFrames.ping) {
+        socket.write(peerFrame(peerFrames.pong));
+      }
     });
     socket.on('error', (error) => this.#parts.logger.warn({ err: error }, 'snapshot not delivered'));
     socket.on('close', () => {

@@ -19,7 +19,9 @@ export class PeerRequests {
    * @returns undefined if no response came
    */
   send(write: (id: number) => void): Promise<Buffer | undefined> {
-    if (this.#waiting.size >= REQUESTS_MAX) return Promise.resolve(undefined);
+    if (this.#waiting.size >= REQUESTS_MAX) {
+      return Promise.resolve(undefined);
+    }
     this.#last = (this.#last + 1) % 2 ** 32;
     const id = this.#last;
     return new Promise((resolve) => {
@@ -35,7 +37,9 @@ export class PeerRequests {
 
   /** Fails all pending requests after the connection is lost. */
   failAll(): void {
-    for (const id of [...this.#waiting.keys()]) this.#end(id);
+    for (const id of [...this.#waiting.keys()]) {
+      this.#end(id);
+    }
   }
 
   #end(id: number, response?: Buffer): void {

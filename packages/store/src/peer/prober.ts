@@ -33,10 +33,14 @@ export async function probePeers(member: ProbedMember, parts: DiagnosticsParts, 
     const peer = { 'remote-peer-id': id.toString(16), address: replica.cluster.member(id)?.peerUrls.join() };
     const startedMs = clock.monotonicMs();
     const answer = await link.probe();
-    if (answer === undefined || signal.aborted) return;
+    if (answer === undefined || signal.aborted) {
+      return;
+    }
     if (answer instanceof Error) {
       logger.warn({ err: answer, ...peer }, 'prober detected unhealthy status');
-      if (replica.isLeader) logger.warn({ err: answer, ...peer }, 'failed to reach the peer URL');
+      if (replica.isLeader) {
+        logger.warn({ err: answer, ...peer }, 'failed to reach the peer URL');
+      }
       return;
     }
     const tookMs = clock.monotonicMs() - startedMs;
@@ -45,7 +49,9 @@ export async function probePeers(member: ProbedMember, parts: DiagnosticsParts, 
     roundTrips.labels({ To: id.toString(16) }).observe(smoothed / 1000);
     // The peer has read its clock at some time during the round trip.
     const driftMs = Math.abs(clock.now() - tookMs / 2 - answer);
-    if (driftMs - tookMs / 2 <= DRIFT_MS_MAX) return;
+    if (driftMs - tookMs / 2 <= DRIFT_MS_MAX) {
+      return;
+    }
     logger.warn({ ...peer, 'clock-drift': formatDuration(driftMs) }, 'prober found high clock drift');
   };
   await pause(clock, PROBE_MS, signal);
@@ -53,7 +59,9 @@ export async function probePeers(member: ProbedMember, parts: DiagnosticsParts, 
     const peers = new Set([...links.keys()].map((id) => id.toString(16)));
     removeSeries(metrics.registry, ({ To }, metric) => metric === name && !peers.has(String(To)));
     // A probe times out within the interval. A stop does not wait for it.
-    for (const entry of links) void probe(entry);
+    for (const entry of links) {
+      void probe(entry);
+    }
     await pause(clock, PROBE_MS, signal);
   }
 }

@@ -20,8 +20,12 @@ interface Draft {
  * transition, enter one; a single change is applied directly.
  */
 export function changeConfiguration(before: Configuration, change: ConfigurationChange): ChangeOutcome {
-  if (leavesJoint(change)) return leaveJoint(before);
-  if (entersJoint(change)) return enterJoint(before, change);
+  if (leavesJoint(change)) {
+    return leaveJoint(before);
+  }
+  if (entersJoint(change)) {
+    return enterJoint(before, change);
+  }
   return changeOne(before, change);
 }
 
@@ -39,32 +43,48 @@ export function isJoint({ outgoing }: Configuration): boolean {
 }
 
 function enterJoint(before: Configuration, change: ConfigurationChange): ChangeOutcome {
-  if (isJoint(before)) return { refused: 'the configuration is joint already' };
-  if (before.voters.length === 0) return { refused: 'a configuration without voters cannot become joint' };
+  if (isJoint(before)) {
+    return { refused: 'the configuration is joint already' };
+  }
+  if (before.voters.length === 0) {
+    return { refused: 'a configuration without voters cannot become joint' };
+  }
   const draft = toDraft(before);
-  for (const id of before.voters) draft.outgoing.add(id);
+  for (const id of before.voters) {
+    draft.outgoing.add(id);
+  }
   return applyChanges(draft, change, change.transition !== 'jointExplicit');
 }
 
 function leaveJoint(before: Configuration): ChangeOutcome {
-  if (!isJoint(before)) return { refused: 'the configuration is not joint' };
+  if (!isJoint(before)) {
+    return { refused: 'the configuration is not joint' };
+  }
   const learners = sorted([...before.learners, ...before.learnersNext]);
   const configuration = { voters: before.voters, outgoing: [], learners, learnersNext: [], autoLeave: false };
   return { configuration };
 }
 
 function changeOne(before: Configuration, change: ConfigurationChange): ChangeOutcome {
-  if (isJoint(before)) return { refused: 'the configuration is joint: it has to be left first' };
+  if (isJoint(before)) {
+    return { refused: 'the configuration is joint: it has to be left first' };
+  }
   return applyChanges(toDraft(before), change, false);
 }
 
 function applyChanges(draft: Draft, change: ConfigurationChange, autoLeave: boolean): ChangeOutcome {
   for (const { kind, id } of change.changes) {
-    if (kind === 'addVoter') addVoter(draft, id);
-    else if (kind === 'addLearner') addLearner(draft, id);
-    else remove(draft, id);
+    if (kind === 'addVoter') {
+      addVoter(draft, id);
+    } else if (kind === 'addLearner') {
+      addLearner(draft, id);
+    } else {
+      remove(draft, id);
+    }
   }
-  if (draft.voters.size === 0) return { refused: 'no voter would be left' };
+  if (draft.voters.size === 0) {
+    return { refused: 'no voter would be left' };
+  }
   const configuration = {
     voters: sorted(draft.voters),
     outgoing: sorted(draft.outgoing),
@@ -109,11 +129,23 @@ function sorted(ids: Iterable<NodeId>): NodeId[] {
 /** Returns the first invariant that the configuration violates, if any. */
 export function findViolation(configuration: Configuration): string | undefined {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
-  for (const id of learners) if (voters.includes(id) || outgoing.includes(id)) return `${id} is both voter and learner`;
-  for (const id of learnersNext)
-    if (!outgoing.includes(id)) return `${id} is in learnersNext but is not an outgoing voter`;
-  for (const id of learnersNext) if (voters.includes(id)) return `${id} is in both voters and learnersNext`;
-  if (outgoing.length === 0 && (learnersNext.length > 0 || autoLeave))
+  for (const id of learners) {
+    if (voters.includes(id) || outgoing.includes(id)) {
+      return `${id} is both voter and learner`;
+    }
+  }
+  for (const id of learnersNext) {
+    if (!outgoing.includes(id)) {
+      return `${id} is in learnersNext but is not an outgoing voter`;
+    }
+  }
+  for (const id of learnersNext) {
+    if (voters.includes(id)) {
+      return `${id} is in both voters and learnersNext`;
+    }
+  }
+  if (outgoing.length === 0 && (learnersNext.length > 0 || autoLeave)) {
     return 'it has learnersNext or autoLeave but is not joint';
+  }
   return membersOf(configuration).length > 0 && voters.length === 0 ? 'it has no voters' : undefined;
 }

@@ -27,7 +27,9 @@ export const earlyElections: Elections = {
 
 /** A sole voter campaigns at once, which saves an election timeout at each start. */
 function campaignIfSoleVoter(state: RaftState): void {
-  if (isSoleVoter(state) && state.role === 'follower' && state.leader === NO_MEMBER) campaign(state, 'election');
+  if (isSoleVoter(state) && state.role === 'follower' && state.leader === NO_MEMBER) {
+    campaign(state, 'election');
+  }
 }
 
 /** A leader to which the connection is lost does not count as alive. */
@@ -38,7 +40,9 @@ function hasConnectedLeader(state: RaftState): boolean {
 function tick(state: RaftState): void {
   state.electionElapsed++;
   // Learners never campaign.
-  if (!isVoter(state)) return;
+  if (!isVoter(state)) {
+    return;
+  }
   const { deferredPreVote: deferred } = state;
   state.deferredTicks++;
   if (state.deferredTicks > DEFERRED_TICKS_MAX) {
@@ -47,35 +51,50 @@ function tick(state: RaftState): void {
     // The leader has timed out here too, and the other member's timer was slightly faster. Answering its PreVote avoids
     // a competing campaign.
     state.deferredPreVote = undefined;
-    if (deferred.term > state.term) answerVoteRequest(state, deferred);
+    if (deferred.term > state.term) {
+      answerVoteRequest(state, deferred);
+    }
   }
   // A follower that knows there is no leader waits only for its place in the stagger. A candidate waits the full
   // timeout before it starts over, and meanwhile repeats its requests, so a lost one costs only a tick.
   const isFollower = state.role === 'follower';
   const knowsOfNoLeader = state.lostLeader !== NO_MEMBER || hasQuorumAtColdStart(state);
   const timeoutTicks = isFollower && knowsOfNoLeader ? staggerTicks(state) : state.electionTimeout;
-  if (state.electionElapsed >= timeoutTicks) campaign(state, state.config.preVote ? 'preVote' : 'election');
-  else if (!isFollower) sendVoteRequests(state);
+  if (state.electionElapsed >= timeoutTicks) {
+    campaign(state, state.config.preVote ? 'preVote' : 'election');
+  } else if (!isFollower) {
+    sendVoteRequests(state);
+  }
 }
 
 function connectionChanged(state: RaftState, peer: NodeId, up: boolean): void {
   if (up) {
     // The leader is back: return to the normal election timer.
-    if (peer === state.lostLeader) state.lostLeader = NO_MEMBER;
+    if (peer === state.lostLeader) {
+      state.lostLeader = NO_MEMBER;
+    }
     // A candidate's request to this peer was dropped while the connection was down.
-    if (state.role !== 'follower') sendVoteRequests(state);
-    else if (hasQuorumAtColdStart(state) && staggerTicks(state) === 0) campaign(state, 'preVote');
+    if (state.role !== 'follower') {
+      sendVoteRequests(state);
+    } else if (hasQuorumAtColdStart(state) && staggerTicks(state) === 0) {
+      campaign(state, 'preVote');
+    }
     return;
   }
   // Of lost connections, only a follower's connection to its leader matters.
-  if (peer !== state.leader || state.role !== 'follower' || !mayCampaignEarly(state)) return;
+  if (peer !== state.leader || state.role !== 'follower' || !mayCampaignEarly(state)) {
+    return;
+  }
   state.lostLeader = peer;
   state.electionElapsed = 0;
   const deferred = state.deferredPreVote;
   state.deferredPreVote = undefined;
   // Another follower noticed first: answer its PreVote instead of competing.
-  if (deferred !== undefined && deferred.term > state.term) answerVoteRequest(state, deferred);
-  else if (isVoter(state) && staggerTicks(state) === 0) campaign(state, 'preVote');
+  if (deferred !== undefined && deferred.term > state.term) {
+    answerVoteRequest(state, deferred);
+  } else if (isVoter(state) && staggerTicks(state) === 0) {
+    campaign(state, 'preVote');
+  }
 }
 
 /**
@@ -93,7 +112,9 @@ function mayCampaignEarly({ config }: RaftState): boolean {
  */
 function hasQuorumAtColdStart(state: RaftState): boolean {
   const { coldStart, leader, configuration, connected, config } = state;
-  if (!coldStart || leader !== NO_MEMBER || !isVoter(state) || !mayCampaignEarly(state)) return false;
+  if (!coldStart || leader !== NO_MEMBER || !isVoter(state) || !mayCampaignEarly(state)) {
+    return false;
+  }
   return hasQuorum(configuration, (id) => id === config.id || connected.has(id));
 }
 
@@ -113,10 +134,14 @@ function answerVoteRequest(state: RaftState, message: MessageOf<'preVote' | 'req
     return;
   }
   onVoteRequest(state, message);
-  if (!isPreVote || state.log.isUpToDate(message.lastIndex, message.lastTerm)) return;
+  if (!isPreVote || state.log.isUpToDate(message.lastIndex, message.lastTerm)) {
+    return;
+  }
   // The candidate's log is too old to win, and ours is newer. If there is no leader, do not wait for the timer.
   const isLeaderless = state.role === 'follower' && isVoter(state) && !hasConnectedLeader(state);
-  if (isLeaderless && mayCampaignEarly(state)) campaign(state, 'preVote');
+  if (isLeaderless && mayCampaignEarly(state)) {
+    campaign(state, 'preVote');
+  }
 }
 
 /**

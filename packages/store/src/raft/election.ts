@@ -28,16 +28,22 @@ export interface Elections {
 /** etcd's elections. To shorten a cold start, it advances the timer once (etcdserver's adjustTicks). */
 export const timedElections: Elections = {
   started(state) {
-    if (!isSoleVoter(state)) return;
+    if (!isSoleVoter(state)) {
+      return;
+    }
     const { electionTicks, firstElectionTicksMax } = state.config;
     state.electionElapsed = Math.max(electionTicks - 1, state.electionTimeout - firstElectionTicksMax);
-    if (state.electionElapsed >= state.electionTimeout) campaign(state, 'election');
+    if (state.electionElapsed >= state.electionTimeout) {
+      campaign(state, 'election');
+    }
   },
   configured() {},
   tick(state) {
     state.electionElapsed++;
     // Learners never campaign. A candidate that has not won within its timeout starts over.
-    if (!isVoter(state) || state.electionElapsed < state.electionTimeout) return;
+    if (!isVoter(state) || state.electionElapsed < state.electionTimeout) {
+      return;
+    }
     const { electionTimeout } = state;
     campaign(state, state.config.preVote ? 'preVote' : 'election');
     // A PreVote draws no new timeout, so a member that is cut off repeats it at a fixed interval.
@@ -46,7 +52,9 @@ export const timedElections: Elections = {
     }
   },
   connectionChanged(state) {
-    if (!state.coldStart || state.connected.size < 2) return;
+    if (!state.coldStart || state.connected.size < 2) {
+      return;
+    }
     state.coldStart = false;
     // Two ticks remain, in which the heartbeat of an existing leader can arrive.
     state.electionElapsed += state.config.electionTicks - 2;
@@ -67,8 +75,12 @@ export function checkQuorum(state: RaftState): void {
     state.configuration,
     (id) => id === state.config.id || state.progress.get(id)?.active === true,
   );
-  for (const progress of state.progress.values()) progress.active = false;
-  if (!alive) becomeFollower(state, state.term, NO_MEMBER);
+  for (const progress of state.progress.values()) {
+    progress.active = false;
+  }
+  if (!alive) {
+    becomeFollower(state, state.term, NO_MEMBER);
+  }
 }
 
 /**
@@ -77,7 +89,9 @@ export function checkQuorum(state: RaftState): void {
  */
 export function campaign(state: RaftState, type: 'preVote' | 'election' | 'transfer'): void {
   // A committed but unapplied configuration change may alter the quorum.
-  if (!hasAppliedConfChanges(state)) return;
+  if (!hasAppliedConfChanges(state)) {
+    return;
+  }
   const isPreVote = type === 'preVote';
   const { id } = state.config;
   if (isPreVote) {
@@ -91,7 +105,9 @@ export function campaign(state: RaftState, type: 'preVote' | 'election' | 'trans
   // meanwhile, so the fsyncs of candidate and voters overlap. A PreVote needs no disk write, and a sole voter has no
   // rival.
   const alone = votersOf(state.configuration).every((voter) => voter === id);
-  if ((isPreVote || alone) && recordVote(state, id, true) !== 'pending') return;
+  if ((isPreVote || alone) && recordVote(state, id, true) !== 'pending') {
+    return;
+  }
   sendVoteRequests(state);
 }
 
@@ -101,7 +117,9 @@ export function sendVoteRequests(state: RaftState): void {
   const { lastIndex, lastTerm } = state.log;
   const term = (kind === 'preVote' ? state.term + 1 : state.term) as Term;
   for (const to of votersOf(state.configuration)) {
-    if (to === state.config.id || state.votes.has(to)) continue;
+    if (to === state.config.id || state.votes.has(to)) {
+      continue;
+    }
     state.outbox.sendNow.push({
       kind,
       from: state.config.id,
@@ -117,7 +135,9 @@ export function sendVoteRequests(state: RaftState): void {
 /** Counts a candidate's vote for itself once its term and vote are durable. */
 export function countOwnVote(state: RaftState): void {
   const { id } = state.config;
-  if (state.persistedTerm === state.term && !state.votes.has(id)) recordVote(state, id, true);
+  if (state.persistedTerm === state.term && !state.votes.has(id)) {
+    recordVote(state, id, true);
+  }
 }
 
 /**
@@ -157,39 +177,57 @@ export function onVoteReply(state: RaftState, message: MessageOf<'preVoteReply' 
   const expected =
     state.role === 'preCandidate' ? 'preVoteReply' : state.role === 'candidate' ? 'requestVoteReply' : undefined;
   // Ignore late replies from another phase of the election.
-  if (message.kind !== expected) return;
+  if (message.kind !== expected) {
+    return;
+  }
   // A granted PreVote carries the term it was requested for; a grant from an earlier campaign does not count.
-  if (message.kind === 'preVoteReply' && message.granted && message.term !== state.term + 1) return;
+  if (message.kind === 'preVoteReply' && message.granted && message.term !== state.term + 1) {
+    return;
+  }
   recordVote(state, message.from, message.granted);
 }
 
 /** TimeoutNow (thesis §3.10): the leader transfers leadership to this member, so PreVote is skipped. */
 export function onTimeoutNow(state: RaftState): void {
-  if (isVoter(state) && state.role !== 'leader') campaign(state, 'transfer');
+  if (isVoter(state) && state.role !== 'leader') {
+    campaign(state, 'transfer');
+  }
 }
 
 /** Whether this member leads, or has heard from a leader within the election timeout (thesis §4.2.3 and §9.6). */
 export function hasLiveLeader(state: RaftState): boolean {
-  if (state.role === 'leader') return true;
+  if (state.role === 'leader') {
+    return true;
+  }
   return state.leader !== NO_MEMBER && state.electionElapsed < state.config.electionTicks;
 }
 
 function recordVote(state: RaftState, from: NodeId, granted: boolean): VoteResult {
-  if (!state.votes.has(from)) state.votes.set(from, granted);
+  if (!state.votes.has(from)) {
+    state.votes.set(from, granted);
+  }
   const result = voteResult(state.configuration, state.votes);
   // A quorum of other votes is not enough while our own term is not durable: after a crash this member could win the
   // same term again with a different log.
-  if (result === 'won' && !state.votes.has(state.config.id)) return 'pending';
-  if (result === 'won' && state.role === 'preCandidate') campaign(state, 'election');
-  else if (result === 'won') becomeLeader(state);
-  else if (result === 'lost') becomeFollower(state, state.term, NO_MEMBER);
+  if (result === 'won' && !state.votes.has(state.config.id)) {
+    return 'pending';
+  }
+  if (result === 'won' && state.role === 'preCandidate') {
+    campaign(state, 'election');
+  } else if (result === 'won') {
+    becomeLeader(state);
+  } else if (result === 'lost') {
+    becomeFollower(state, state.term, NO_MEMBER);
+  }
   return result;
 }
 
 function becomeLeader(state: RaftState): void {
   reset(state, 'leader', state.term, state.config.id);
   for (const id of membersOf(state.configuration)) {
-    if (id === state.config.id) continue;
+    if (id === state.config.id) {
+      continue;
+    }
     state.progress.set(id, new Progress(state.config, state.log.lastIndex));
   }
   // The uncommitted tail may hold a configuration change, so allow no new one until all of it is applied.

@@ -47,7 +47,9 @@ describe('the data of applied entries', () => {
     const files = new SimulatedSlabFiles();
     const log = newLog(files);
     const data = arrived(Array.from({ length: 10 }, () => 200));
-    for (const each of data) await apply(log, [each]);
+    for (const each of data) {
+      await apply(log, [each]);
+    }
     expect(files.contents.size).toBe(4);
     expect(dataOf(log)).toEqual(data);
     log.compact({ ...snapshot, index: 10, term: 1 }, 6);
@@ -134,7 +136,7 @@ it("a leader's snapshot replaces all", () => {
 
 it('a compaction keeps the term before its first entry, and never goes back', () => {
   const log = stored(4);
-  while (log.takeApplicable(Infinity, 4).length > 0);
+  while (log.takeApplicable(Infinity, 4).length > 0) {}
   log.compact({ ...snapshot, index: 4, term: 2 }, 4);
   log.compact({ ...snapshot, index: 2, term: 1 }, 2);
   expect([log.snapshot.index, log.firstIndex, log.termAt(3), log.hasConfiguration(1, 9)]).toEqual([4, 4, 2, false]);

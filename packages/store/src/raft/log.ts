@@ -38,7 +38,9 @@ export class RaftLog {
     this.#baseIndex = snapshot.index;
     this.#baseTerm = snapshot.term;
     for (const entry of persisted.entries) {
-      if (entry.index <= snapshot.index) continue;
+      if (entry.index <= snapshot.index) {
+        continue;
+      }
       assert(entry.index === this.lastIndex + 1, () => `Log has a gap before index ${entry.index}`);
       this.#push(entry);
     }
@@ -66,7 +68,9 @@ export class RaftLog {
 
   /** Term of an entry; undefined if it is compacted away or does not exist. */
   termAt(index: number): Term | undefined {
-    if (index === this.#baseIndex) return this.#baseTerm;
+    if (index === this.#baseIndex) {
+      return this.#baseTerm;
+    }
     return this.#entries[index - this.#baseIndex - 1]?.term;
   }
 
@@ -90,9 +94,13 @@ export class RaftLog {
     let sizeBytes = 0;
     for (let i = from - this.#baseIndex - 1; i < to - this.#baseIndex; i++) {
       const entry = this.#entries[i];
-      if (entry === undefined) break;
+      if (entry === undefined) {
+        break;
+      }
       sizeBytes += entry.data.length;
-      if (result.length > 0 && sizeBytes > bytesMax) break;
+      if (result.length > 0 && sizeBytes > bytesMax) {
+        break;
+      }
       result.push(isApplied(entry) ? { ...entry, data: this.#read(entry.data) } : entry);
     }
     return result;
@@ -113,9 +121,15 @@ export class RaftLog {
   /** Appends a leader's entries. Only a conflicting entry truncates the log, so a delayed duplicate removes nothing. */
   merge(entries: readonly Entry[]): void {
     for (const [i, entry] of entries.entries()) {
-      if (this.matches(entry.index, entry.term)) continue;
-      if (entry.index <= this.lastIndex) this.#truncate(entry.index);
-      for (let rest = i; rest < entries.length; rest++) this.#push(entries[rest] as Entry);
+      if (this.matches(entry.index, entry.term)) {
+        continue;
+      }
+      if (entry.index <= this.lastIndex) {
+        this.#truncate(entry.index);
+      }
+      for (let rest = i; rest < entries.length; rest++) {
+        this.#push(entries[rest] as Entry);
+      }
       return;
     }
   }
@@ -127,13 +141,17 @@ export class RaftLog {
   findConflictByTerm(index: number, term: number): { readonly index: LogIndex; readonly term: Term } {
     for (let i = index; i > 0; i--) {
       const localTerm = this.termAt(i);
-      if (localTerm === undefined || localTerm <= term) return { index: i as LogIndex, term: (localTerm ?? 0) as Term };
+      if (localTerm === undefined || localTerm <= term) {
+        return { index: i as LogIndex, term: (localTerm ?? 0) as Term };
+      }
     }
     return { index: 0 as LogIndex, term: 0 as Term };
   }
 
   commitTo(index: LogIndex): boolean {
-    if (index <= this.committed) return false;
+    if (index <= this.committed) {
+      return false;
+    }
     assert(index <= this.lastIndex, () => `Cannot commit ${index}: the log ends at ${this.lastIndex}`);
     this.committed = index;
     return true;
@@ -151,7 +169,9 @@ export class RaftLog {
    */
   takeApplicable(bytesMax: number, durableCommit: LogIndex): Entry[] {
     const to = this.applicableTo(durableCommit);
-    if (to <= this.applied) return [];
+    if (to <= this.applied) {
+      return [];
+    }
     const entries = this.slice(next(this.applied), to, bytesMax);
     for (const entry of entries) {
       this.#entries[entry.index - this.#baseIndex - 1] = { ...entry, data: this.#slabs.add(entry.data) };
@@ -172,13 +192,17 @@ export class RaftLog {
   applicableTo(durableCommit: LogIndex): LogIndex {
     const to = Math.min(this.committed, this.persisted);
     const first = this.#configurations.find((index) => index > this.applied);
-    if (first === undefined || first > to) return to as LogIndex;
+    if (first === undefined || first > to) {
+      return to as LogIndex;
+    }
     return (durableCommit >= first ? first : first - 1) as LogIndex;
   }
 
   /** The write that ended with this entry is durable. Ignored if a newer leader has overwritten the entry since. */
   persistedTo(index: LogIndex, term: Term): void {
-    if (index > this.persisted && this.matches(index, term)) this.persisted = index;
+    if (index > this.persisted && this.matches(index, term)) {
+      this.persisted = index;
+    }
   }
 
   /** Replaces the log with a leader's snapshot. */
@@ -199,9 +223,13 @@ export class RaftLog {
    */
   compact(snapshot: SnapshotMeta, keepFrom: LogIndex): void {
     assert(snapshot.index <= this.applied, () => `Snapshot at ${snapshot.index} is ahead of what is applied`);
-    if (snapshot.index > this.snapshot.index) this.snapshot = snapshot;
+    if (snapshot.index > this.snapshot.index) {
+      this.snapshot = snapshot;
+    }
     const newBase = Math.min(keepFrom - 1, this.snapshot.index);
-    if (newBase <= this.#baseIndex) return;
+    if (newBase <= this.#baseIndex) {
+      return;
+    }
     this.#baseTerm = this.termAt(newBase) as Term;
     this.#dropFirst(newBase - this.#baseIndex);
     this.#baseIndex = newBase as LogIndex;
@@ -218,13 +246,17 @@ export class RaftLog {
 
   #dropFirst(count: number): void {
     for (const entry of this.#entries.splice(0, count)) {
-      if (isApplied(entry)) this.#slabs.release(entry.data.slab, entry.data.length);
+      if (isApplied(entry)) {
+        this.#slabs.release(entry.data.slab, entry.data.length);
+      }
     }
   }
 
   #push(entry: Entry): void {
     this.#entries.push(entry);
-    if (entry.kind === 'configuration') this.#configurations.push(entry.index);
+    if (entry.kind === 'configuration') {
+      this.#configurations.push(entry.index);
+    }
   }
 
   #truncate(from: LogIndex): void {

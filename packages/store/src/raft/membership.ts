@@ -14,14 +14,23 @@ import { type Configuration, type ConfigurationChange, type LogIndex, NO_MEMBER,
  */
 export function proposeConfiguration(state: RaftState, change: ConfigurationChange, data: Buffer): void {
   const reason = checkProposal(state, change);
-  if (reason !== undefined) state.outbox.refused.push({ data, reason });
-  else append(state, data);
+  if (reason !== undefined) {
+    state.outbox.refused.push({ data, reason });
+  } else {
+    append(state, data);
+  }
 }
 
 function checkProposal(state: RaftState, change: ConfigurationChange): RefusalReason | undefined {
-  if (state.role !== 'leader') return 'noLeader';
-  if (state.transferee !== NO_MEMBER) return 'transferring';
-  if (state.log.applied < state.pendingConfiguration || state.configuring !== undefined) return 'pendingChange';
+  if (state.role !== 'leader') {
+    return 'noLeader';
+  }
+  if (state.transferee !== NO_MEMBER) {
+    return 'transferring';
+  }
+  if (state.log.applied < state.pendingConfiguration || state.configuring !== undefined) {
+    return 'pendingChange';
+  }
   const after = changeConfiguration(state.configuration, change);
   return 'refused' in after ? 'impossibleChange' : undefined;
 }
@@ -59,15 +68,21 @@ export function configure(state: RaftState, index: LogIndex, change: Configurati
   assert(state.configuring === index, () => `Configuration of entry ${index} was applied, ${state.configuring} is due`);
   state.configuring = undefined;
   const after = change === undefined ? undefined : changeConfiguration(state.configuration, change);
-  if (after !== undefined && 'configuration' in after) switchTo(state, after.configuration);
+  if (after !== undefined && 'configuration' in after) {
+    switchTo(state, after.configuration);
+  }
 }
 
 function switchTo(state: RaftState, configuration: Configuration): void {
   state.configuration = configuration;
-  if (state.role !== 'leader') return;
+  if (state.role !== 'leader') {
+    return;
+  }
   const members = membersOf(configuration);
   for (const id of members) {
-    if (id === state.config.id || state.progress.has(id)) continue;
+    if (id === state.config.id || state.progress.has(id)) {
+      continue;
+    }
     const progress = new Progress(state.config, state.log.lastIndex);
     // Count a new member as active, or the next CheckQuorum could run before it has had time to answer.
     progress.active = true;
@@ -78,13 +93,16 @@ function switchTo(state: RaftState, configuration: Configuration): void {
     return;
   }
   for (const id of state.progress.keys()) {
-    if (members.includes(id)) continue;
+    if (members.includes(id)) {
+      continue;
+    }
     // Best effort: tell the member that its removal is committed.
     sendCommit(state, id);
     state.progress.delete(id);
   }
-  if (state.transferee !== NO_MEMBER && !votersOf(configuration).includes(state.transferee))
+  if (state.transferee !== NO_MEMBER && !votersOf(configuration).includes(state.transferee)) {
     state.transferee = NO_MEMBER;
+  }
   // The quorum has changed, which may commit entries and confirm reads.
   advanceCommit(state);
   confirmReads(state);
@@ -101,7 +119,9 @@ function stepDown(state: RaftState): void {
     (id) => state.progress.get(id)?.match === state.log.lastIndex,
   );
   const [successor] = successors;
-  if (successor !== undefined) sendOnceTermIsDurable(state, { ...envelope(state, successor), kind: 'timeoutNow' });
+  if (successor !== undefined) {
+    sendOnceTermIsDurable(state, { ...envelope(state, successor), kind: 'timeoutNow' });
+  }
   becomeFollower(state, state.term, NO_MEMBER);
 }
 

@@ -43,7 +43,9 @@ export class Progress {
       this.#probeSent = true;
       return;
     }
-    if (count === 0) return;
+    if (count === 0) {
+      return;
+    }
     this.next = next(lastIndex);
     this.#inflight.push({ lastIndex, sizeBytes });
     this.#inflightBytes += sizeBytes;
@@ -55,11 +57,18 @@ export class Progress {
    */
   acknowledge(match: LogIndex): boolean {
     const advanced = match > this.match;
-    if (advanced) this.match = match;
-    if (this.next <= match) this.next = next(match);
+    if (advanced) {
+      this.match = match;
+    }
+    if (this.next <= match) {
+      this.next = next(match);
+    }
     this.#probeSent = false;
-    if (this.state === 'replicate') this.#free(match);
-    else if (this.state === 'probe' || match >= this.#pendingSnapshot) this.becomeReplicate();
+    if (this.state === 'replicate') {
+      this.#free(match);
+    } else if (this.state === 'probe' || match >= this.#pendingSnapshot) {
+      this.becomeReplicate();
+    }
     return advanced;
   }
 
@@ -68,10 +77,14 @@ export class Progress {
    * @returns false if the rejection is stale
    */
   reject(prevIndex: LogIndex, agreeAt: LogIndex): boolean {
-    if (this.state === 'installSnapshot') return false;
+    if (this.state === 'installSnapshot') {
+      return false;
+    }
     // Up to `match` no probe can go further back. If the logs differ there after all, repeating it at once would never end.
     const stale = prevIndex <= this.match || (this.state === 'probe' && prevIndex !== this.next - 1);
-    if (stale) return false;
+    if (stale) {
+      return false;
+    }
     const retry = this.state === 'replicate' ? this.match + 1 : Math.min(prevIndex, agreeAt + 1);
     this.becomeProbe();
     this.next = Math.max(retry, this.match + 1) as LogIndex;
@@ -95,8 +108,12 @@ export class Progress {
 
   /** The snapshot stream ended. If it failed, probing resumes from the follower's old match index. */
   snapshotDone(delivered: boolean): void {
-    if (this.state !== 'installSnapshot') return;
-    if (!delivered) this.#pendingSnapshot = 0;
+    if (this.state !== 'installSnapshot') {
+      return;
+    }
+    if (!delivered) {
+      this.#pendingSnapshot = 0;
+    }
     this.becomeProbe();
     // Stay paused until the follower replies to the snapshot or to the next heartbeat.
     this.#probeSent = true;
@@ -107,7 +124,9 @@ export class Progress {
     this.active = true;
     this.#probeSent = false;
     const first = this.#inflight[0];
-    if (this.state === 'replicate' && this.full && first !== undefined) this.#free(first.lastIndex);
+    if (this.state === 'replicate' && this.full && first !== undefined) {
+      this.#free(first.lastIndex);
+    }
   }
 
   #reset(state: Progress['state']): void {
@@ -121,10 +140,14 @@ export class Progress {
   #free(upTo: LogIndex): void {
     let count = 0;
     for (const { lastIndex, sizeBytes } of this.#inflight) {
-      if (lastIndex > upTo) break;
+      if (lastIndex > upTo) {
+        break;
+      }
       count++;
       this.#inflightBytes -= sizeBytes;
     }
-    if (count > 0) this.#inflight.splice(0, count);
+    if (count > 0) {
+      this.#inflight.splice(0, count);
+    }
   }
 }

@@ -75,11 +75,15 @@ describe('quorums', () => {
         let before = votersOnly(ids(1, 2, 3));
         for (const each of changes) {
           const outcome = changeConfiguration(before, each);
-          if ('refused' in outcome) continue;
+          if ('refused' in outcome) {
+            continue;
+          }
           const after = outcome.configuration;
           expect(findViolation(after)).toBeUndefined();
           for (const one of quorumsOf(before)) {
-            for (const other of quorumsOf(after)) expect(one.some((id) => other.includes(id))).toBe(true);
+            for (const other of quorumsOf(after)) {
+              expect(one.some((id) => other.includes(id))).toBe(true);
+            }
           }
           before = after;
         }

@@ -28,22 +28,36 @@ export type VoteResult = 'won' | 'lost' | 'pending';
 
 /** `lost` as soon as either half can no longer reach a majority. */
 export function voteResult(configuration: Configuration, votes: ReadonlyMap<NodeId, boolean>): VoteResult {
-  if (hasQuorum(configuration, (id) => votes.get(id) === true)) return 'won';
-  if (hasQuorum(configuration, (id) => votes.get(id) !== false)) return 'pending';
+  if (hasQuorum(configuration, (id) => votes.get(id) === true)) {
+    return 'won';
+  }
+  if (hasQuorum(configuration, (id) => votes.get(id) !== false)) {
+    return 'pending';
+  }
   return 'lost';
 }
 
 function majorityIndex(voters: readonly NodeId[], matchOf: (id: NodeId) => LogIndex): number {
-  if (voters.length === 0) return Number.POSITIVE_INFINITY;
-  if (voters.length === 1) return matchOf(voters[0] as NodeId);
+  if (voters.length === 0) {
+    return Number.POSITIVE_INFINITY;
+  }
+  if (voters.length === 1) {
+    return matchOf(voters[0] as NodeId);
+  }
   const matches = voters.map(matchOf).sort((a, b) => b - a);
   return matches[majority(voters) - 1] as LogIndex;
 }
 
 function hasMajority(voters: readonly NodeId[], holds: (id: NodeId) => boolean): boolean {
-  if (voters.length === 0) return true;
+  if (voters.length === 0) {
+    return true;
+  }
   let count = 0;
-  for (const id of voters) if (holds(id)) count++;
+  for (const id of voters) {
+    if (holds(id)) {
+      count++;
+    }
+  }
   return count >= majority(voters);
 }
 

@@ -62,7 +62,9 @@ describe('election', () => {
   it('a new leader that nobody answers is a follower after one timeout', () => {
     const cluster = new TestCluster([1, 2, 3]);
     cluster.tick(1, 11);
-    while (cluster.member(1).role !== 'leader') cluster.deliver();
+    while (cluster.member(1).role !== 'leader') {
+      cluster.deliver();
+    }
     cluster.tick(1, 10);
     expect(cluster.member(1).role).toBe('follower');
   });
@@ -179,7 +181,9 @@ describe('election', () => {
 
   const lose = (cluster: TestCluster, leader: number, ...members: readonly number[]) => {
     cluster.cut.add(id(leader));
-    for (const member of members) cluster.input(member, { kind: 'connection', peer: id(leader), up: false });
+    for (const member of members) {
+      cluster.input(member, { kind: 'connection', peer: id(leader), up: false });
+    }
     cluster.settle();
   };
   const meet = (cluster: TestCluster, one: number, other: number) => {
@@ -356,7 +360,9 @@ describe('replication', () => {
 
   it('stops sending to a follower that does not answer', () => {
     const cluster = ledByOne();
-    for (let i = 0; i < 300; i++) cluster.propose(1, `${i}`);
+    for (let i = 0; i < 300; i++) {
+      cluster.propose(1, `${i}`);
+    }
     const waiting = cluster.wires.filter((message) => message.kind === 'appendEntries' && message.to === 2);
     expect(waiting.length).toBe(256);
     cluster.settle();

@@ -196,8 +196,12 @@ export class Raft {
   /** Returns the work that has accumulated since the last call. */
   take(): Output {
     const state = this.#state;
-    if (leaveIsDue(state)) proposeLeave(state);
-    if (state.broadcastDue) broadcast(state);
+    if (leaveIsDue(state)) {
+      proposeLeave(state);
+    }
+    if (state.broadcastDue) {
+      broadcast(state);
+    }
 
     const { outbox, log } = state;
     state.outbox = emptyOutbox();
@@ -206,7 +210,9 @@ export class Raft {
     const isWriting = entries.length > 0 || outbox.install !== undefined;
     const storesHardState = this.#mustStoreHardState || (isWriting && log.committed !== this.#lastHardState.commit);
     const hardState = storesHardState ? log.hardState(state.term, state.vote) : undefined;
-    if (hardState !== undefined) this.#lastHardState = hardState;
+    if (hardState !== undefined) {
+      this.#lastHardState = hardState;
+    }
 
     const sequence = ++this.#sequence;
     if (hardState !== undefined || entries.length > 0) {
@@ -216,7 +222,9 @@ export class Raft {
 
     const apply = this.#mayApply ? log.takeApplicable(state.config.applyBytesMax, state.durableCommit) : [];
     const last = apply.at(-1);
-    if (last?.kind === 'configuration') state.configuring = last.index;
+    if (last?.kind === 'configuration') {
+      state.configuring = last.index;
+    }
     return { sequence, hardState, entries, apply, ...outbox };
   }
 
@@ -264,15 +272,20 @@ export class Raft {
 
   #onConnection(peer: NodeId, up: boolean): void {
     const state = this.#state;
-    if (up) state.connected.add(peer);
-    else state.connected.delete(peer);
+    if (up) {
+      state.connected.add(peer);
+    } else {
+      state.connected.delete(peer);
+    }
     if (state.role !== 'leader') {
       this.#elections.connectionChanged(state, peer, up);
       return;
     }
     const progress = state.progress.get(peer);
     // Pipelined AppendEntries may have been lost with the connection (etcd's MsgUnreachable).
-    if (!up && progress?.state === 'replicate') progress.becomeProbe();
+    if (!up && progress?.state === 'replicate') {
+      progress.becomeProbe();
+    }
   }
 
   #tick(): void {
@@ -288,15 +301,23 @@ export class Raft {
       state.electionElapsed = 0;
       // A leadership transfer that has not finished within an election timeout is abandoned.
       state.transferee = NO_MEMBER;
-      if (state.config.checkQuorum) checkQuorum(state);
-      if (this.role !== 'leader') return;
+      if (state.config.checkQuorum) {
+        checkQuorum(state);
+      }
+      if (this.role !== 'leader') {
+        return;
+      }
     }
-    if (state.heartbeatElapsed >= state.config.heartbeatTicks) broadcastHeartbeat(state);
+    if (state.heartbeatElapsed >= state.config.heartbeatTicks) {
+      broadcastHeartbeat(state);
+    }
   }
 
   #onMessage(message: Message): void {
     const state = this.#state;
-    if (message.to !== state.config.id || message.from === state.config.id) return;
+    if (message.to !== state.config.id || message.from === state.config.id) {
+      return;
+    }
     state.coldStart = false;
 
     if (message.term > state.term) {
@@ -304,17 +325,24 @@ export class Raft {
       // Leader stickiness (thesis §4.2.3): while the leader is alive, neither adopt the term nor answer, unless the
       // leader itself ordered the election.
       if (isVoteRequest && !message.transfer && state.config.checkQuorum && this.#elections.hasLiveLeader(state)) {
-        if (message.kind === 'preVote') this.#elections.preVoteIgnored(state, message);
+        if (message.kind === 'preVote') {
+          this.#elections.preVoteIgnored(state, message);
+        }
         return;
       }
       // PreVote and its grant carry a term that no member has entered yet. Any other higher term is real (Raft §5.1).
       const isPreVoteTerm = message.kind === 'preVote' || (message.kind === 'preVoteReply' && message.granted);
-      if (!isPreVoteTerm) becomeFollower(state, message.term, isFromLeader(message) ? message.from : NO_MEMBER);
+      if (!isPreVoteTerm) {
+        becomeFollower(state, message.term, isFromLeader(message) ? message.from : NO_MEMBER);
+      }
     } else if (message.term < state.term) {
       // Stale messages are dropped. A stale leader or pre-candidate gets a rejection with the current term, or it would
       // keep retrying.
-      if (isFromLeader(message)) rejectStaleLeader(state, message.from);
-      else if (message.kind === 'preVote') this.#elections.onVoteRequest(state, message);
+      if (isFromLeader(message)) {
+        rejectStaleLeader(state, message.from);
+      } else if (message.kind === 'preVote') {
+        this.#elections.onVoteRequest(state, message);
+      }
       return;
     }
 
@@ -351,7 +379,9 @@ export class Raft {
         return;
       case 'propose':
         // Not forwarded a second time, so a proposal cannot loop between members.
-        if (state.role === 'leader') this.#proposeForwarded(message.data);
+        if (state.role === 'leader') {
+          this.#proposeForwarded(message.data);
+        }
         return;
       case 'readIndex':
         requestRead(state, message.from, message.context);
@@ -378,23 +408,33 @@ export class Raft {
       () => `Members ${message.from} and ${state.config.id} both lead term ${state.term}`,
     );
     // Another candidate has won this term (Raft §5.2).
-    if (state.role !== 'follower') becomeFollower(state, state.term, message.from);
+    if (state.role !== 'follower') {
+      becomeFollower(state, state.term, message.from);
+    }
     state.leader = message.from;
     state.electionElapsed = 0;
     state.lostLeader = NO_MEMBER;
-    if (message.kind === 'appendEntries') onAppendEntries(state, message);
-    else if (message.kind === 'heartbeat') onHeartbeat(state, message);
-    else onInstallSnapshot(state, message);
+    if (message.kind === 'appendEntries') {
+      onAppendEntries(state, message);
+    } else if (message.kind === 'heartbeat') {
+      onHeartbeat(state, message);
+    } else {
+      onInstallSnapshot(state, message);
+    }
   }
 
   #onHeartbeatReply(message: MessageOf<'heartbeatReply'>): void {
     const state = this.#state;
     const progress = state.progress.get(message.from);
-    if (progress === undefined) return;
+    if (progress === undefined) {
+      return;
+    }
     progress.resume();
     progress.round = Math.max(progress.round, message.round);
     // The follower is alive but behind. Even an empty AppendEntries reveals whether earlier ones were lost.
-    if (progress.match < state.log.lastIndex) sendAppendEntries(state, message.from, progress, true);
+    if (progress.match < state.log.lastIndex) {
+      sendAppendEntries(state, message.from, progress, true);
+    }
     confirmReads(state);
   }
 
@@ -415,14 +455,19 @@ export class Raft {
       state.log.persistedTo(first.lastIndex, first.lastTerm);
     }
     // The leader's own log and a candidate's own vote count toward the quorum only once they are durable.
-    if (state.role === 'leader') advanceCommit(state);
-    else if (state.role === 'candidate') countOwnVote(state);
+    if (state.role === 'leader') {
+      advanceCommit(state);
+    } else if (state.role === 'candidate') {
+      countOwnVote(state);
+    }
   }
 
   #transfer(to: NodeId): void {
     const state = this.#state;
     const progress = state.progress.get(to);
-    if (state.role !== 'leader' || progress === undefined || !votersOf(state.configuration).includes(to)) return;
+    if (state.role !== 'leader' || progress === undefined || !votersOf(state.configuration).includes(to)) {
+      return;
+    }
     state.transferee = to;
     state.electionElapsed = 0;
     // Thesis §3.10: bring the target up to date, then send TimeoutNow. Proposals are refused meanwhile.

@@ -14,9 +14,9 @@ const RETRIES_MAX = 15;
 export function requestRead(state: RaftState, from: NodeId, context: number): void {
   if (state.role !== 'leader') {
     // A follower forwards only its own reads, and only to a known leader.
-    if (state.role !== 'follower' || state.leader === NO_MEMBER || from !== state.config.id)
+    if (state.role !== 'follower' || state.leader === NO_MEMBER || from !== state.config.id) {
       refuse(state, from, context);
-    else if (state.forwardedReads.size >= state.config.readsMax) {
+    } else if (state.forwardedReads.size >= state.config.readsMax) {
       state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
     } else {
       state.forwardedReads.set(context, 0);
@@ -26,7 +26,9 @@ export function requestRead(state: RaftState, from: NodeId, context: number): vo
   }
   const { pendingReads, earlyReads, config, log } = state;
   if (pendingReads.length + earlyReads.length >= config.readsMax) {
-    if (from === config.id) state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
+    if (from === config.id) {
+      state.outbox.refusedReads.push({ context, reason: 'tooManyReads' });
+    }
     return;
   }
   // Until it commits an entry of its own term, a leader does not know the true commit index.
@@ -42,7 +44,9 @@ export function requestRead(state: RaftState, from: NodeId, context: number): vo
   // A round already in flight began before this read and cannot confirm it, so the read waits for the next.
   const idle = pendingReads.length === 0;
   pendingReads.push({ from, context, index: log.committed, round: state.heartbeatRound + 1 });
-  if (idle) startRound(state);
+  if (idle) {
+    startRound(state);
+  }
 }
 
 /** Follower, on each tick: resends ReadIndex, which may have been lost. etcd's server retries after 500 ms. */
@@ -50,36 +54,53 @@ export function retryReadIndex(state: RaftState): void {
   const retryTicks = Math.ceil(state.config.electionTicks / 2);
   for (const [context, before] of state.forwardedReads) {
     const ticks = before + 1;
-    if (ticks > RETRIES_MAX * retryTicks) state.forwardedReads.delete(context);
-    else state.forwardedReads.set(context, ticks);
-    if (ticks % retryTicks === 0) sendReadIndex(state, context);
+    if (ticks > RETRIES_MAX * retryTicks) {
+      state.forwardedReads.delete(context);
+    } else {
+      state.forwardedReads.set(context, ticks);
+    }
+    if (ticks % retryTicks === 0) {
+      sendReadIndex(state, context);
+    }
   }
 }
 
 export function releaseEarlyReads(state: RaftState): void {
   const waiting = state.earlyReads;
   state.earlyReads = [];
-  for (const { from, context } of waiting) requestRead(state, from, context);
+  for (const { from, context } of waiting) {
+    requestRead(state, from, context);
+  }
 }
 
 /** Releases the reads whose heartbeat round a quorum has acknowledged. */
 export function confirmReads(state: RaftState): void {
   const { pendingReads } = state;
-  if (pendingReads.length === 0) return;
+  if (pendingReads.length === 0) {
+    return;
+  }
   let confirmed = 0;
   for (const read of pendingReads) {
     const holds = (id: NodeId) => id === state.config.id || (state.progress.get(id)?.round ?? 0) >= read.round;
-    if (!hasQuorum(state.configuration, holds)) break;
+    if (!hasQuorum(state.configuration, holds)) {
+      break;
+    }
     releaseRead(state, read.from, read.context, read.index);
     confirmed++;
   }
-  if (confirmed === 0) return;
+  if (confirmed === 0) {
+    return;
+  }
   pendingReads.splice(0, confirmed);
-  if (pendingReads.length > 0) startRound(state);
+  if (pendingReads.length > 0) {
+    startRound(state);
+  }
 }
 
 export function onReadIndexReply(state: RaftState, message: MessageOf<'readIndexReply'>): void {
-  if (message.from !== state.leader) return;
+  if (message.from !== state.leader) {
+    return;
+  }
   state.forwardedReads.delete(message.context);
   state.outbox.reads.push({ context: message.context, index: message.index });
 }
@@ -94,10 +115,15 @@ function startRound(state: RaftState): void {
 }
 
 function releaseRead(state: RaftState, to: NodeId, context: number, index: LogIndex): void {
-  if (to === state.config.id) state.outbox.reads.push({ context, index });
-  else sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'readIndexReply', context, index });
+  if (to === state.config.id) {
+    state.outbox.reads.push({ context, index });
+  } else {
+    sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'readIndexReply', context, index });
+  }
 }
 
 function refuse(state: RaftState, from: NodeId, context: number): void {
-  if (from === state.config.id) state.outbox.refusedReads.push({ context, reason: 'noLeader' });
+  if (from === state.config.id) {
+    state.outbox.refusedReads.push({ context, reason: 'noLeader' });
+  }
 }

@@ -26,20 +26,31 @@ import { type LogIndex, type MessageOf, NO_MEMBER, type NodeId, type RefusalReas
 /** Appends a proposal on the leader, forwards it from a follower, or refuses it. */
 export function propose(state: RaftState, data: readonly Buffer[]): void {
   const refuse = (reason: RefusalReason) => {
-    for (const each of data) state.outbox.refused.push({ data: each, reason });
+    for (const each of data) {
+      state.outbox.refused.push({ data: each, reason });
+    }
   };
   if (state.role !== 'leader') {
-    if (state.leader === NO_MEMBER || state.role !== 'follower') refuse('noLeader');
-    else sendOnceTermIsDurable(state, { ...envelope(state, state.leader), kind: 'propose', data });
-  } else if (state.transferee !== NO_MEMBER) refuse('transferring');
-  else if (state.uncommittedBytes >= state.config.uncommittedBytesMax) refuse('tooManyUncommitted');
-  else appendOwn(state, data);
+    if (state.leader === NO_MEMBER || state.role !== 'follower') {
+      refuse('noLeader');
+    } else {
+      sendOnceTermIsDurable(state, { ...envelope(state, state.leader), kind: 'propose', data });
+    }
+  } else if (state.transferee !== NO_MEMBER) {
+    refuse('transferring');
+  } else if (state.uncommittedBytes >= state.config.uncommittedBytesMax) {
+    refuse('tooManyUncommitted');
+  } else {
+    appendOwn(state, data);
+  }
 }
 
 /** Leader: appends entries in the current term. They are sent at the next `take`. */
 export function appendOwn(state: RaftState, data: readonly Buffer[]): void {
   state.log.append(state.term, data);
-  for (const each of data) state.uncommittedBytes += each.length;
+  for (const each of data) {
+    state.uncommittedBytes += each.length;
+  }
   state.broadcastDue = true;
 }
 
@@ -50,21 +61,27 @@ export function advanceCommit(state: RaftState): void {
     id === state.config.id ? log.persisted : (state.progress.get(id)?.match ?? (0 as LogIndex)),
   );
   // Only an entry of the current term is committed by counting replicas (Raft §5.4.2, figure 8).
-  if (index <= log.committed || log.termAt(index) !== state.term) return;
+  if (index <= log.committed || log.termAt(index) !== state.term) {
+    return;
+  }
   state.uncommittedBytes = Math.max(
     0,
     state.uncommittedBytes - entriesSize(log.slice(next(log.committed), index, Infinity)),
   );
   const advertised = log.advertisedCommit(state.durableCommit);
   log.commitTo(index);
-  if (log.advertisedCommit(state.durableCommit) > advertised) state.broadcastDue = true;
+  if (log.advertisedCommit(state.durableCommit) > advertised) {
+    state.broadcastDue = true;
+  }
   releaseEarlyReads(state);
 }
 
 /** Leader: sends each follower the entries it lacks, as far as flow control allows. */
 export function broadcast(state: RaftState): void {
   state.broadcastDue = false;
-  for (const [id, progress] of state.progress) sendAppendEntries(state, id, progress, true);
+  for (const [id, progress] of state.progress) {
+    sendAppendEntries(state, id, progress, true);
+  }
 }
 
 /** @param evenEmpty also send an AppendEntries without entries, to deliver the commit index */
@@ -80,7 +97,9 @@ export function sendAppendEntries(state: RaftState, to: NodeId, progress: Progre
     }
 
     const entries = log.slice(progress.next, log.lastIndex, config.appendBytesMax);
-    if (entries.length === 0 && !(first && evenEmpty)) return;
+    if (entries.length === 0 && !(first && evenEmpty)) {
+      return;
+    }
     const commit = Math.min(log.advertisedCommit(state.durableCommit), prevIndex + entries.length) as LogIndex;
     sendOnceTermIsDurable(state, {
       ...envelope(state, to),
@@ -91,7 +110,9 @@ export function sendAppendEntries(state: RaftState, to: NodeId, progress: Progre
       commit,
     });
     progress.sent((prevIndex + entries.length) as LogIndex, entries.length, entriesSize(entries));
-    if (entries.length === 0) return;
+    if (entries.length === 0) {
+      return;
+    }
   }
 }
 
@@ -135,8 +156,9 @@ export function onInstallSnapshot(state: RaftState, message: MessageOf<'installS
   const head = envelope(state, message.from);
   // If the log already holds the snapshot's last entry, only commit up to it. A snapshot at or below the commit index
   // is obsolete. Otherwise it replaces the log.
-  if (snapshot.index > log.committed && log.matches(snapshot.index, snapshot.term)) log.commitTo(snapshot.index);
-  else if (snapshot.index > log.committed) {
+  if (snapshot.index > log.committed && log.matches(snapshot.index, snapshot.term)) {
+    log.commitTo(snapshot.index);
+  } else if (snapshot.index > log.committed) {
     log.reset(snapshot);
     state.configuration = snapshot.configuration;
     state.outbox.install = snapshot;
@@ -147,36 +169,49 @@ export function onInstallSnapshot(state: RaftState, message: MessageOf<'installS
 
 export function onAppendEntriesReply(state: RaftState, message: MessageOf<'appendEntriesReply'>): void {
   const progress = state.progress.get(message.from);
-  if (progress === undefined) return;
+  if (progress === undefined) {
+    return;
+  }
   progress.active = true;
   // A duplicate acknowledgement matters only if it may have unpaused the follower.
   const wasPaused = progress.paused;
-  if (progress.acknowledge(message.match)) advanceCommit(state);
-  else if (!wasPaused) return;
+  if (progress.acknowledge(message.match)) {
+    advanceCommit(state);
+  } else if (!wasPaused) {
+    return;
+  }
   sendAppendEntries(state, message.from, progress, false);
   maybeSendTimeoutNow(state);
 }
 
 export function onAppendEntriesReject(state: RaftState, message: MessageOf<'appendEntriesReject'>): void {
   const progress = state.progress.get(message.from);
-  if (progress === undefined) return;
+  if (progress === undefined) {
+    return;
+  }
   progress.active = true;
   // Apply the follower's hint to our own log too, to skip whole terms instead of one entry per round trip.
   const agreeAt =
     message.hintTerm > 0 ? state.log.findConflictByTerm(message.hintIndex, message.hintTerm).index : message.hintIndex;
-  if (progress.reject(message.prevIndex, agreeAt)) sendAppendEntries(state, message.from, progress, true);
+  if (progress.reject(message.prevIndex, agreeAt)) {
+    sendAppendEntries(state, message.from, progress, true);
+  }
 }
 
 /** Leader: sends TimeoutNow once the transfer target's log is complete. */
 export function maybeSendTimeoutNow(state: RaftState): void {
   const { transferee } = state;
-  if (transferee === NO_MEMBER || state.progress.get(transferee)?.match !== state.log.lastIndex) return;
+  if (transferee === NO_MEMBER || state.progress.get(transferee)?.match !== state.log.lastIndex) {
+    return;
+  }
   sendOnceTermIsDurable(state, { ...envelope(state, transferee), kind: 'timeoutNow' });
 }
 
 function sendSnapshot(state: RaftState, to: NodeId, progress: Progress): void {
   // Do not open a snapshot for a follower that is not responding.
-  if (!progress.active) return;
+  if (!progress.active) {
+    return;
+  }
   const { snapshot } = state.log;
   progress.becomeSnapshot(snapshot.index);
   sendOnceTermIsDurable(state, { ...envelope(state, to), kind: 'installSnapshot', snapshot });

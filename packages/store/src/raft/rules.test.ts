@@ -49,7 +49,9 @@ function follower(config = {}) {
 
 function elect(parts) {
   const { raft, tick, receive } = parts;
-  while (raft.role !== 'preCandidate') tick();
+  while (raft.role !== 'preCandidate') {
+    tick();
+  }
   receive(1, 'preVoteReply', { term: raft.term + 1, granted: true });
   receive(1, 'requestVoteReply', { granted: true });
   return parts;
@@ -67,7 +69,9 @@ const sent = (kind, lines) => lines.filter((line) => line.startsWith(`send ${kin
 describe("etcd's elections", () => {
   const ticksUntilCampaign = ({ raft, tick }) => {
     let ticks = 0;
-    for (; raft.role === 'follower' && ticks < 99; ticks++) tick();
+    for (; raft.role === 'follower' && ticks < 99; ticks++) {
+      tick();
+    }
     return ticks;
   };
 
@@ -79,7 +83,9 @@ describe("etcd's elections", () => {
     ['one whose peers connect twice', [1, 3, 3], 7],
   ])('after a start, the time until a campaign of %s', (_, peers, ticks) => {
     const parts = member();
-    for (const peer of peers) parts.connect(peer, true);
+    for (const peer of peers) {
+      parts.connect(peer, true);
+    }
     expect(ticksUntilCampaign(parts)).toBe(ticks);
   });
 
@@ -256,7 +262,9 @@ describe('reads (thesis §6.4)', () => {
     receive(1, 'appendEntriesReply', { match: 1 });
     propose('a');
     receive(1, 'appendEntriesReply', { match: 2 });
-    for (const round of [1, 2]) receive(1, 'heartbeatReply', { round });
+    for (const round of [1, 2]) {
+      receive(1, 'heartbeatReply', { round });
+    }
     expect(cluster.reads).toEqual(['2: 7 at 1']);
   });
 

@@ -147,6 +147,8 @@ export function becomeFollower(state: RaftState, term: Term, leader: NodeId): vo
 
 export function entriesSize(entries: readonly Entry[]): number {
   let sizeBytes = 0;
-  for (const { data } of entries) sizeBytes += data.length;
+  for (const { data } of entries) {
+    sizeBytes += data.length;
+  }
   return sizeBytes;
 }

@@ -12,8 +12,11 @@ describe.each(readdirSync(folder).sort())('transcript %s', (name) => {
     const path = join(folder, name);
     const text = readFileSync(path, 'utf8');
     const actual = replay(text);
-    if (write) writeFileSync(path, actual);
-    else expect(actual).toBe(text);
+    if (write) {
+      writeFileSync(path, actual);
+    } else {
+      expect(actual).toBe(text);
+    }
   });
 });
 
@@ -22,8 +25,11 @@ function replay(text: string): string {
   const script = new Script();
   const lines: string[] = [];
   for (const line of text.split('\n')) {
-    if (line.startsWith('> ')) lines.push(line, ...script.run(line.slice(2)));
-    else if (line === '' || line.startsWith('#')) lines.push(line);
+    if (line.startsWith('> ')) {
+      lines.push(line, ...script.run(line.slice(2)));
+    } else if (line === '' || line.startsWith('#')) {
+      lines.push(line);
+    }
   }
   return lines.join('\n');
 }

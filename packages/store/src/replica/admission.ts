@@ -54,9 +54,13 @@ export class Admission {
   #refusalOf(command: Command): StoreErrorKind | undefined {
     const { database, state } = this.#parts;
     const { mvcc, cluster } = state();
-    if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) return 'tooManyRequests';
+    if (this.#proposals >= PROPOSALS_MAX || this.#bytes >= PROPOSED_BYTES_MAX) {
+      return 'tooManyRequests';
+    }
     // Checked here rather than on apply, where members with different limits would diverge.
-    if (command.kind === 'leaseGrant' && mvcc.leases.size >= LEASES_MAX) return 'tooManyRequests';
+    if (command.kind === 'leaseGrant' && mvcc.leases.size >= LEASES_MAX) {
+      return 'tooManyRequests';
+    }
     if (grows(command) && (this.#refusesForDisk || database.checkQuota(command) === 'exceeded')) {
       this.#raiseNoSpace();
       return 'noSpace';
@@ -86,7 +90,9 @@ export class Admission {
   #raiseNoSpace(): void {
     const { memberId, state, propose } = this.#parts;
     const alarm = { memberId, alarm: 'NOSPACE' } as const;
-    if (this.#raising || state().cluster.isRaised(alarm)) return;
+    if (this.#raising || state().cluster.isRaised(alarm)) {
+      return;
+    }
     this.#raising = true;
     propose({ kind: 'alarm', request: { ...alarm, on: true } }, () => {
       this.#raising = false;
@@ -97,7 +103,9 @@ export class Admission {
 /** As in etcd, CORRUPT blocks all writes of clients, and NOSPACE those that add data. Neither blocks reads. */
 function refusedByAlarm(cluster: ClusterState, command: Command): StoreErrorKind | undefined {
   const isInternal = command.kind === 'alarm' || command.kind === 'memberAttributes';
-  if (!isInternal && cluster.hasAlarm('CORRUPT')) return 'corrupt';
+  if (!isInternal && cluster.hasAlarm('CORRUPT')) {
+    return 'corrupt';
+  }
   return cluster.hasAlarm('NOSPACE') && grows(command) ? 'noSpace' : undefined;
 }
 

@@ -88,9 +88,14 @@ export class Applier {
   apply(entry: Entry): void {
     this.#index = entry.index;
     this.#term = entry.term;
-    if (entry.kind === 'configuration') this.#reconfigure(entry);
-    else if (entry.data.length > 0) this.#applyCommand(entry.data);
-    if (entry.index <= this.#replayedIndex) this.#recoveredRevision = this.#state.mvcc.revision;
+    if (entry.kind === 'configuration') {
+      this.#reconfigure(entry);
+    } else if (entry.data.length > 0) {
+      this.#applyCommand(entry.data);
+    }
+    if (entry.index <= this.#replayedIndex) {
+      this.#recoveredRevision = this.#state.mvcc.revision;
+    }
   }
 
   /** Replaces the state with a leader's snapshot. */
@@ -112,8 +117,12 @@ export class Applier {
       this.#parts.beforeCompaction?.(this.#state.mvcc, command.request.revision);
     }
     const outcome = applyCommand(this.#state, command);
-    if (!isRefusal(outcome)) this.#afterApply(command);
-    if (own) proposals.answer(proposalId.sequence, outcome);
+    if (!isRefusal(outcome)) {
+      this.#afterApply(command);
+    }
+    if (own) {
+      proposals.answer(proposalId.sequence, outcome);
+    }
   }
 
   #afterApply(command: Command): void {
@@ -125,8 +134,12 @@ export class Applier {
     if (command.kind === 'compact' && this.#index > this.#replayedIndex) {
       logger.info({ 'compact-revision': command.request.revision }, 'finished scheduled compaction');
     }
-    if (command.kind === 'memberAttributes') peers.setMembers(this.#state.cluster);
-    if (command.kind === 'leaseRevoke') leases.forget(command.request.id as LeaseId);
+    if (command.kind === 'memberAttributes') {
+      peers.setMembers(this.#state.cluster);
+    }
+    if (command.kind === 'leaseRevoke') {
+      leases.forget(command.request.id as LeaseId);
+    }
     if (command.kind === 'leaseGrant' && raft.role === 'leader') {
       leases.renew(command.request.id as LeaseId, command.request.ttlSeconds);
     }
@@ -137,17 +150,23 @@ export class Applier {
     const { cluster, mvcc } = this.#state;
     const reconfiguration = decodeReconfiguration(entry.data);
     const refusal = checkReconfiguration(cluster, reconfiguration);
-    if (refusal === undefined) applyReconfiguration(cluster, reconfiguration);
+    if (refusal === undefined) {
+      applyReconfiguration(cluster, reconfiguration);
+    }
     const change = refusal === undefined ? reconfiguration.change : undefined;
     raft.step({ kind: 'configure', index: entry.index, change });
     logger.info({ index: entry.index, ...raft.inspect.configuration, refusal }, 'members changed');
-    if (refusal === undefined) logReconfiguration(logger, reconfiguration);
+    if (refusal === undefined) {
+      logReconfiguration(logger, reconfiguration);
+    }
     peers.setMembers(cluster);
     const proposalId = entry.data.length > 0 ? readProposalId(entry.data) : undefined;
     if (proposalId?.memberId === options.memberId) {
       proposals.answer(proposalId.sequence, refusal ?? { revision: mvcc.revision });
     }
-    if (!cluster.isRemoved(options.memberId)) return;
+    if (!cluster.isRemoved(options.memberId)) {
+      return;
+    }
     logger.warn({ index: entry.index }, 'removed from the cluster');
     this.#parts.removed(`Member ${options.memberId.toString(16)} has been permanently removed from the cluster`);
   }

@@ -77,13 +77,19 @@ export class ClusterState {
   remove(id: NodeId): void {
     this.#members.delete(id);
     this.#removed.add(id);
-    for (const { memberId, alarm } of this.alarms) if (memberId === id) this.lower({ memberId, alarm });
+    for (const { memberId, alarm } of this.alarms) {
+      if (memberId === id) {
+        this.lower({ memberId, alarm });
+      }
+    }
   }
 
   /** @returns false if the alarm was already raised */
   raise(alarm: RaisedAlarm): boolean {
     const key = alarmKey(alarm);
-    if (this.#alarms.has(key)) return false;
+    if (this.#alarms.has(key)) {
+      return false;
+    }
     this.#alarms.set(key, alarm);
     return true;
   }
@@ -107,12 +113,20 @@ export class ClusterState {
   static decode(bytes: Buffer): ClusterState {
     const reader = new ByteReader(bytes);
     const version = reader.u8();
-    if (version !== FORMAT_VERSION) throw new MalformedBytes(`cluster state of format ${version}`);
+    if (version !== FORMAT_VERSION) {
+      throw new MalformedBytes(`cluster state of format ${version}`);
+    }
     const state = new ClusterState(readText(reader), readMany(reader, readMember));
     state.#members.clear();
-    for (const member of readMany(reader, readMember)) state.put(member);
-    for (const id of readMany(reader, () => reader.varint() as NodeId)) state.#removed.add(id);
-    for (const alarm of readMany(reader, readAlarm)) state.raise(alarm);
+    for (const member of readMany(reader, readMember)) {
+      state.put(member);
+    }
+    for (const id of readMany(reader, () => reader.varint() as NodeId)) {
+      state.#removed.add(id);
+    }
+    for (const alarm of readMany(reader, readAlarm)) {
+      state.raise(alarm);
+    }
     return state;
   }
 }
@@ -145,13 +159,17 @@ export function writeMany<T>(
   writeItem: (writer: ByteWriter, item: T) => void,
 ): void {
   writer.varint(items.length);
-  for (const item of items) writeItem(writer, item);
+  for (const item of items) {
+    writeItem(writer, item);
+  }
 }
 
 /** @throws MalformedBytes */
 export function readMany<T>(reader: ByteReader, readItem: (reader: ByteReader) => T): T[] {
   const count = reader.varint();
-  if (count < 0 || count > ITEMS_MAX) throw new MalformedBytes(`${count} items in a list`);
+  if (count < 0 || count > ITEMS_MAX) {
+    throw new MalformedBytes(`${count} items in a list`);
+  }
   return Array.from({ length: count }, () => readItem(reader));
 }
 
@@ -164,7 +182,9 @@ export function writeAlarm(writer: ByteWriter, { memberId, alarm }: RaisedAlarm)
 export function readAlarm(reader: ByteReader): RaisedAlarm {
   const memberId = reader.varint() as NodeId;
   const alarm = alarmKinds[reader.u8()];
-  if (alarm === undefined) throw new MalformedBytes('unknown alarm');
+  if (alarm === undefined) {
+    throw new MalformedBytes('unknown alarm');
+  }
   return { memberId, alarm };
 }
 

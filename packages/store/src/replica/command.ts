@@ -136,7 +136,9 @@ export function applyCommand(state: State, command: Command): CommandResponse | 
       return typeof revision === 'number' ? { revision } : revision;
     }
     case 'memberAttributes': {
-      if (state.cluster.member(command.request.id) === undefined) return { refused: 'memberNotFound' };
+      if (state.cluster.member(command.request.id) === undefined) {
+        return { refused: 'memberNotFound' };
+      }
       state.cluster.put(command.request);
       return { revision: mvcc.revision };
     }

@@ -48,24 +48,36 @@ export class ConsistentReads {
    * @returns its context, or undefined if none is queued
    */
   startBatch(): number | undefined {
-    if (this.#queued.length === 0) return undefined;
+    if (this.#queued.length === 0) {
+      return undefined;
+    }
     const batch = this.#queued;
     this.#queued = [];
     return this.#inFlight.add((outcome) => {
-      for (const answer of batch) answer(outcome);
+      for (const answer of batch) {
+        answer(outcome);
+      }
     }, undefined);
   }
 
   confirm(reads: Output['reads']): void {
-    if (reads.length > 0) this.#confirmed = [...this.#confirmed, ...reads];
+    if (reads.length > 0) {
+      this.#confirmed = [...this.#confirmed, ...reads];
+    }
   }
 
   /** Completes the reads whose index is applied. */
   applied(upTo: LogIndex): void {
-    if (this.#confirmed.length === 0) return;
+    if (this.#confirmed.length === 0) {
+      return;
+    }
     const due = this.#confirmed;
     this.#confirmed = due.filter(({ index }) => index > upTo);
-    for (const { context, index } of due) if (index <= upTo) this.#inFlight.answer(context, undefined);
+    for (const { context, index } of due) {
+      if (index <= upTo) {
+        this.#inFlight.answer(context, undefined);
+      }
+    }
   }
 
   refuse(context: number, refusal: Refusal): void {
@@ -74,7 +86,9 @@ export class ConsistentReads {
 
   refuseAll(kind: StoreErrorKind): void {
     this.#inFlight.refuseAll(kind);
-    for (const answer of this.#queued.splice(0)) answer({ refused: kind });
+    for (const answer of this.#queued.splice(0)) {
+      answer({ refused: kind });
+    }
   }
 
   /** @returns how many */

@@ -69,7 +69,9 @@ export class FileSize implements DatabaseSize {
     this.#isMeasuring = true;
     this.#bytes = this.bytes;
     const unsavedBytesMax = Math.min(UNSAVED_BYTES_MAX, this.#parts.quotaBytes * SAVED_QUOTA_FRACTION);
-    if (this.#saving === undefined && this.#bytes - this.#savedBytes >= unsavedBytesMax) this.#save();
+    if (this.#saving === undefined && this.#bytes - this.#savedBytes >= unsavedBytesMax) {
+      this.#save();
+    }
   }
 
   /** The member takes part in Raft meanwhile, but its clients wait. */
@@ -77,9 +79,13 @@ export class FileSize implements DatabaseSize {
     const { mvcc, clock, pauseApplying } = this.#parts;
     const resume = pauseApplying();
     try {
-      while (!mvcc().prune(PRUNE_STEPS)) await clock.sleep(0);
+      while (!mvcc().prune(PRUNE_STEPS)) {
+        await clock.sleep(0);
+      }
       await Promise.all([packSlabs(this.#parts), clock.sleep(mvcc().sizeBytes / DEFRAGMENTED_BYTES_PER_MS)]);
-      while (this.#saving !== undefined) await this.#saving;
+      while (this.#saving !== undefined) {
+        await this.#saving;
+      }
       this.#bytes = mvcc().sizeBytes;
       this.#save();
       await this.#saving;
@@ -129,7 +135,9 @@ export class LiveDataSize implements DatabaseSize {
 
 /** Returns 0 if no size was saved or the file is malformed, since the size is measured again anyway. */
 export async function readSavedSize(disk: Disk): Promise<number> {
-  if (!(await disk.list()).includes(SIZE_FILE)) return 0;
+  if (!(await disk.list()).includes(SIZE_FILE)) {
+    return 0;
+  }
   const text = (await disk.read(SIZE_FILE)).toString();
   return /^\d{1,15}\n$/.test(text) ? Number(text) : 0;
 }
@@ -149,13 +157,21 @@ async function writeSize(disk: Disk, sizeBytes: number): Promise<void> {
 }
 
 async function packSlabs({ mvcc, clock }: DatabaseSizeParts): Promise<void> {
-  while (!mvcc().defragment(VERSIONS_PER_SLICE)) await clock.sleep(0);
+  while (!mvcc().defragment(VERSIONS_PER_SLICE)) {
+    await clock.sleep(0);
+  }
 }
 
 function costBytes(command: Command | RequestOp): number {
-  if (command.kind === 'leaseGrant') return LEASE_BYTES;
-  if (command.kind === 'put') return PUT_OVERHEAD_BYTES + command.request.key.length + command.request.value.length;
-  if (command.kind !== 'txn') return 0;
+  if (command.kind === 'leaseGrant') {
+    return LEASE_BYTES;
+  }
+  if (command.kind === 'put') {
+    return PUT_OVERHEAD_BYTES + command.request.key.length + command.request.value.length;
+  }
+  if (command.kind !== 'txn') {
+    return 0;
+  }
   const { success = [], failure = [] } = command.request;
   const sum = (operations: readonly RequestOp[]) => operations.reduce((total, each) => total + costBytes(each), 0);
   return Math.max(sum(success), sum(failure));

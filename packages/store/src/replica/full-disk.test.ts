@@ -42,7 +42,9 @@ class Member {
   }
 
   get replica(): Replica {
-    if (this.#replica === undefined) throw new Error('not started');
+    if (this.#replica === undefined) {
+      throw new Error('not started');
+    }
     return this.#replica;
   }
 
@@ -106,7 +108,9 @@ it('a member exits when its log’s reserve is used up too, and loses nothing', 
   // Even a deletion takes space in the log.
   for (let i = 0; i < 100; i++) {
     const outcome = i < 10 ? await member.put(`key-${i}`) : await member.delete(`key-${i}`.padEnd(20 << 10));
-    if (!isRefusal(outcome)) acknowledged++;
+    if (!isRefusal(outcome)) {
+      acknowledged++;
+    }
   }
   expect(acknowledged).toBeGreaterThan(40);
   expect(String(member.failures)).toMatch(/the disk of simulated is full, and what the log had in reserve is used up/);
@@ -122,7 +126,9 @@ it('a member exits when its log’s reserve is used up too, and loses nothing', 
 it('a snapshot is abandoned on a full disk and taken once there is space', async () => {
   const member = new Member();
   await member.start({ snapshotCount: 5 });
-  for (let i = 0; i < 4; i++) await member.put(`${i}`, 'x'.repeat(100 << 10));
+  for (let i = 0; i < 4; i++) {
+    await member.put(`${i}`, 'x'.repeat(100 << 10));
+  }
   const used = 1 * MIB;
   member.disk.capacityBytes = used + (200 << 10);
   await member.put('last');
@@ -145,9 +151,15 @@ it.each([
   const member = new Member();
   await member.start({ snapshotCount: 2 });
   // Enough to start a second segment and delete the first.
-  for (const key of ['a', 'b', 'c']) await member.put(key, 'x'.repeat(700 << 10));
+  for (const key of ['a', 'b', 'c']) {
+    await member.put(key, 'x'.repeat(700 << 10));
+  }
   await member.clock.advance(1000);
   expect(await member.disk.list()).not.toContain(segmentName(1));
-  for (const name of await member.disk.list()) if (lost.test(name)) await member.disk.remove(name);
+  for (const name of await member.disk.list()) {
+    if (lost.test(name)) {
+      await member.disk.remove(name);
+    }
+  }
   await expect(member.start()).rejects.toThrow(problem);
 });

@@ -33,11 +33,15 @@ export function parseInitialCluster(text: string): InitialMember[] {
     const at = part.indexOf('=');
     const name = part.slice(0, Math.max(0, at)).trim();
     const peerUrl = part.slice(at + 1).trim();
-    if (at < 1 || !URL.canParse(peerUrl)) throw new Error(`Cannot read "${part}" in --initial-cluster: want name=url`);
+    if (at < 1 || !URL.canParse(peerUrl)) {
+      throw new Error(`Cannot read "${part}" in --initial-cluster: want name=url`);
+    }
     return { name, peerUrl };
   });
   const names = new Set(members.map((member) => member.name));
-  if (names.size !== members.length) throw new Error(`--initial-cluster names a member twice: ${text}`);
+  if (names.size !== members.length) {
+    throw new Error(`--initial-cluster names a member twice: ${text}`);
+  }
   return members;
 }
 
@@ -48,7 +52,9 @@ export function parseInitialCluster(text: string): InitialMember[] {
  */
 export function bootstrapFromFlags(flags: ClusterFlags): Bootstrap {
   const token = flags.initialClusterToken ?? INITIAL_CLUSTER_TOKEN;
-  if (flags.startsAsEtcd) return withEtcdIds(flags.initialCluster, ownMember(flags), token);
+  if (flags.startsAsEtcd) {
+    return withEtcdIds(flags.initialCluster, ownMember(flags), token);
+  }
   return bootstrapWithIds(flags, (member) => `${member.name} ${token}`);
 }
 
@@ -66,10 +72,11 @@ export function bootstrapWithIds(flags: ClusterFlags, textOf: (member: InitialMe
 
 function ownMember({ name, initialCluster }: ClusterFlags): InitialMember {
   const self = initialCluster.find((member) => member.name === name);
-  if (self === undefined)
+  if (self === undefined) {
     throw new Error(
       `couldn't find local name "${name}" in the initial cluster configuration: compare --name and --initial-cluster`,
     );
+  }
   return self;
 }
 
@@ -90,8 +97,12 @@ export function checkDirectory(flags: ClusterFlags, { identity, cluster }: Boots
   const { name, dataDir, initialClusterToken: token } = flags;
   const own = cluster.member(identity.memberId as NodeId);
   const owner = `member "${own?.name ?? ''}" of cluster ${identity.clusterId.toString(16)}`;
-  if (cluster.isRemoved(identity.memberId as NodeId)) throw new ForeignData(removedText(identity.memberId as NodeId));
-  if (flags.startsAsEtcd) return;
+  if (cluster.isRemoved(identity.memberId as NodeId)) {
+    throw new ForeignData(removedText(identity.memberId as NodeId));
+  }
+  if (flags.startsAsEtcd) {
+    return;
+  }
   if (own !== undefined && own.name !== '' && own.name !== name) {
     throw new ForeignData(`Cannot use ${dataDir}: it belongs to ${owner}, but --name says "${name}"`);
   }
@@ -141,10 +152,16 @@ export interface Address {
  * @throws Error
  */
 export function addressOf(url: string): Address {
-  if (!URL.canParse(url)) throw new Error(`Cannot use "${url}": it must look like https://host:port`);
+  if (!URL.canParse(url)) {
+    throw new Error(`Cannot use "${url}": it must look like https://host:port`);
+  }
   const { protocol, hostname, port } = new URL(url);
-  if (!/^https?:$/.test(protocol)) throw new Error(`Cannot use ${url}: the store supports only https and http`);
-  if (port === '') throw new Error(`Cannot use ${url}: it has no port`);
+  if (!/^https?:$/.test(protocol)) {
+    throw new Error(`Cannot use ${url}: the store supports only https and http`);
+  }
+  if (port === '') {
+    throw new Error(`Cannot use ${url}: it has no port`);
+  }
   return { host: hostWithoutBrackets(hostname), port: Number(port), ...(protocol === 'http:' && { isPlain: true }) };
 }
 

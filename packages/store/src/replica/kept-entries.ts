@@ -18,7 +18,9 @@ export function firstEntryToKeep(
   let sizeBytes = 0;
   while (keepFrom > earliest) {
     sizeBytes += log.sizeAt(keepFrom - 1) ?? 0;
-    if (sizeBytes > KEPT_BYTES_MAX) break;
+    if (sizeBytes > KEPT_BYTES_MAX) {
+      break;
+    }
     keepFrom--;
   }
   return keepFrom as LogIndex;

@@ -63,8 +63,11 @@ export class WaitForTimeout implements LeaderLoss {
     const { sequence } = readProposalId(data);
     if (reason === 'noLeader' && proposals.context(sequence) !== undefined) {
       // The refusal may have waited for the disk, while a leader was elected.
-      if (raft.leader === NO_MEMBER) this.#held.set(sequence, data);
-      else proposeAgain(data);
+      if (raft.leader === NO_MEMBER) {
+        this.#held.set(sequence, data);
+      } else {
+        proposeAgain(data);
+      }
       return;
     }
     counts.failedProposals++;
@@ -73,42 +76,59 @@ export class WaitForTimeout implements LeaderLoss {
 
   /** Without a leader a read stays pending, until its timeout or the next leader ends it. */
   readRefused(context: number, reason: RefusalReason): void {
-    if (reason !== 'noLeader') this.#parts.reads.refuse(context, refusals[reason]);
+    if (reason !== 'noLeader') {
+      this.#parts.reads.refuse(context, refusals[reason]);
+    }
   }
 
   notForwarded(): void {}
 
   leaderChanged(): void {
     const { raft, reads, clock, proposeAgain } = this.#parts;
-    if (raft.leader === NO_MEMBER) return;
-    if (raft.role === 'leader') this.#electedAtMs = clock.monotonicMs();
+    if (raft.leader === NO_MEMBER) {
+      return;
+    }
+    if (raft.role === 'leader') {
+      this.#electedAtMs = clock.monotonicMs();
+    }
     reads.refuseAll('leaderChanged');
-    for (const data of this.#held.values()) proposeAgain(data);
+    for (const data of this.#held.values()) {
+      proposeAgain(data);
+    }
     this.#held.clear();
   }
 
   connectionChanged(peer: NodeId, up: boolean): void {
-    if (!up) this.#connectedAtMs.delete(peer);
-    else if (!this.#connectedAtMs.has(peer)) this.#connectedAtMs.set(peer, this.#parts.clock.monotonicMs());
+    if (!up) {
+      this.#connectedAtMs.delete(peer);
+    } else if (!this.#connectedAtMs.has(peer)) {
+      this.#connectedAtMs.set(peer, this.#parts.clock.monotonicMs());
+    }
   }
 
   timedOut(sequence: number, startedMs: number): Refusal {
     const { counts, electionMs } = this.#parts;
     counts.failedProposals++;
     // It was never proposed, and etcd's client sends it again after this error.
-    if (this.#held.delete(sequence)) return { refused: 'deadline' };
+    if (this.#held.delete(sequence)) {
+      return { refused: 'deadline' };
+    }
     const beforeElectionMs = this.#electedAtMs - startedMs;
     if (beforeElectionMs > 0 && beforeElectionMs < 2 * electionMs) {
       return { refused: 'timeout', detail: timeoutCauses.leaderFailure };
     }
-    if (this.#lostConnectionSince(startedMs)) return { refused: 'timeout', detail: timeoutCauses.connectionLost };
+    if (this.#lostConnectionSince(startedMs)) {
+      return { refused: 'timeout', detail: timeoutCauses.connectionLost };
+    }
     return { refused: 'timeout' };
   }
 
   /** A follower asks about its connection to the leader, and a leader about those to a quorum. */
   #lostConnectionSince(sinceMs: number): boolean {
     const { leader, role, inspect } = this.#parts.raft;
-    if (leader === NO_MEMBER) return false;
+    if (leader === NO_MEMBER) {
+      return false;
+    }
     const stayed = (id: NodeId) => id === inspect.config.id || (this.#connectedAtMs.get(id) ?? Infinity) <= sinceMs;
     return role === 'leader' ? !hasQuorum(inspect.configuration, stayed) : !stayed(leader);
   }
@@ -139,7 +159,9 @@ export class RefuseAtOnce implements LeaderLoss {
 
   /** The outcome of pending writes is unknown. */
   leaderChanged(previous: NodeId): void {
-    if (previous === NO_MEMBER) return;
+    if (previous === NO_MEMBER) {
+      return;
+    }
     const { proposals, reads, counts } = this.#parts;
     counts.failedProposals += proposals.size;
     proposals.refuseAll('leaderChanged');

@@ -7,6 +7,8 @@ it('a new leader adds an election timeout to a lease, and looks for expired ones
   const timer = new LeaseTimer(clock, 3_000);
   await clock.advance(100);
   timer.restart([{ id: 1n, ttlSeconds: 15 }]);
-  while (timer.takeExpired(1_000).length === 0) await clock.advance(100);
+  while (timer.takeExpired(1_000).length === 0) {
+    await clock.advance(100);
+  }
   expect(clock.monotonicMs()).toBe(18_500);
 });

@@ -45,7 +45,9 @@ export class LeaseTimer {
     this.#deadlines.clear();
     this.#revoking.clear();
     this.#scan = undefined;
-    for (const { id, ttlSeconds } of leases) this.renew(id, ttlSeconds + this.#extensionMs / 1000);
+    for (const { id, ttlSeconds } of leases) {
+      this.renew(id, ttlSeconds + this.#extensionMs / 1000);
+    }
   }
 
   /** Remaining seconds, negative once expired; undefined for an unknown lease. */
@@ -67,7 +69,9 @@ export class LeaseTimer {
         break;
       }
       const [id, deadline] = value;
-      if (deadline > checkedMs || (this.#revoking.get(id) ?? 0) > now) continue;
+      if (deadline > checkedMs || (this.#revoking.get(id) ?? 0) > now) {
+        continue;
+      }
       this.#revoking.set(id, now + retryMs);
       expired.push(id);
     }

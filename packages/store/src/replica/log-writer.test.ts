@@ -14,11 +14,15 @@ it('blocks only as the sole member on a fast disk, and still commits in groups',
   };
   const writer = new LogWriter({ append }, { durable: () => undefined }, new BlockingWrites(clock, () => isSole));
   const write = async (count) => {
-    for (let i = 0; i < count; i++) writer.add({ entries: [{}], sendAfterPersist: [] });
+    for (let i = 0; i < count; i++) {
+      writer.add({ entries: [{}], sendAfterPersist: [] });
+    }
     await clock.advance(100);
     return writes.at(-1);
   };
-  for (let i = 0; i < 16; i++) expect(await write(1)).toEqual([1, false]);
+  for (let i = 0; i < 16; i++) {
+    expect(await write(1)).toEqual([1, false]);
+  }
   expect(await write(3)).toEqual([3, true]);
   isSole = false;
   expect(await write(1)).toEqual([1, false]);

@@ -49,11 +49,17 @@ export class LogWriter {
   }
 
   add(output: Output): void {
-    if (this.#stopped) return;
+    if (this.#stopped) {
+      return;
+    }
     const nothingToWrite = !needsDisk(output);
-    if (nothingToWrite && output.sendAfterPersist.length === 0) return;
+    if (nothingToWrite && output.sendAfterPersist.length === 0) {
+      return;
+    }
     if (nothingToWrite && this.#running === undefined) {
-      for (const message of output.sendAfterPersist) this.#events.send(message);
+      for (const message of output.sendAfterPersist) {
+        this.#events.send(message);
+      }
       return;
     }
     this.#waiting.push(output);
@@ -72,12 +78,22 @@ export class LogWriter {
     try {
       while (this.#waiting.length > 0) {
         const mayBlock = this.#blocking?.allowed === true;
-        if (mayBlock) await this.#blocking?.gather();
+        if (mayBlock) {
+          await this.#blocking?.gather();
+        }
         const outputs = this.#takeBatch();
         const write = () => this.#wal.append(mergeOutputs(outputs), mayBlock);
-        if (outputs.some(needsDisk)) await (this.#blocking?.measure(write) ?? write());
-        if (this.#stopped) return;
-        for (const output of outputs) for (const message of output.sendAfterPersist) this.#events.send(message);
+        if (outputs.some(needsDisk)) {
+          await (this.#blocking?.measure(write) ?? write());
+        }
+        if (this.#stopped) {
+          return;
+        }
+        for (const output of outputs) {
+          for (const message of output.sendAfterPersist) {
+            this.#events.send(message);
+          }
+        }
         this.#isWriting = this.#waiting.length > 0;
         this.#events.durable((outputs.at(-1) as Output).sequence);
       }
@@ -102,12 +118,18 @@ function needsDisk(output: Output): boolean {
 
 function mergeOutputs(outputs: readonly Output[]): WalBatch {
   const [first] = outputs;
-  if (outputs.length === 1 && first !== undefined) return first;
+  if (outputs.length === 1 && first !== undefined) {
+    return first;
+  }
   let hardState: HardState | undefined;
   const entries: Entry[] = [];
   for (const output of outputs) {
-    if (output.hardState !== undefined) hardState = output.hardState;
-    for (const entry of output.entries) entries.push(entry);
+    if (output.hardState !== undefined) {
+      hardState = output.hardState;
+    }
+    for (const entry of output.entries) {
+      entries.push(entry);
+    }
   }
   return { hardState, entries, install: first?.install };
 }

@@ -40,16 +40,24 @@ export class Maintenance {
       wal.retryPreallocation();
     }
     const { mvcc } = state();
-    if (snapshots.isDue(applied(), mvcc.sizeBytes)) takeSnapshot();
-    if (!snapshots.taking) mvcc.defragment(DEFRAGMENT_VERSIONS);
+    if (snapshots.isDue(applied(), mvcc.sizeBytes)) {
+      takeSnapshot();
+    }
+    if (!snapshots.taking) {
+      mvcc.defragment(DEFRAGMENT_VERSIONS);
+    }
     this.#prune();
-    if (applied() >= recoveredIndex && !this.#pruning && !snapshots.taking) database.measure();
+    if (applied() >= recoveredIndex && !this.#pruning && !snapshots.taking) {
+      database.measure();
+    }
   }
 
   /** Runs one compaction step per event loop iteration until none is left. */
   #prune(): void {
     const { snapshots, tasks, state, guard } = this.#parts;
-    if (this.#pruning || snapshots.taking || state().mvcc.prune(PRUNE_STEPS)) return;
+    if (this.#pruning || snapshots.taking || state().mvcc.prune(PRUNE_STEPS)) {
+      return;
+    }
     this.#pruning = true;
     tasks.add(() => {
       this.#pruning = false;

@@ -29,7 +29,9 @@ async function startMember() {
   broken = undefined;
   failures = [];
   const delay = async () => {
-    if (broken !== undefined) throw broken;
+    if (broken !== undefined) {
+      throw broken;
+    }
     const sync = nextSync;
     nextSync = undefined;
     await sync?.();
@@ -52,7 +54,9 @@ afterEach(() => replica.close());
 
 async function* chunks(asked: () => void = () => undefined): AsyncIterable<Buffer> {
   const mvcc = new Mvcc();
-  for (let i = 0; i < 20; i++) put(mvcc, { key: `${i}`, value: 'x'.repeat(100) });
+  for (let i = 0; i < 20; i++) {
+    put(mvcc, { key: `${i}`, value: 'x'.repeat(100) });
+  }
   using source = new SnapshotSource(mvcc);
   for (let chunk = source.next(500); chunk !== undefined; chunk = source.next(500)) {
     asked();
@@ -81,7 +85,9 @@ it('an interrupted snapshot leaves nothing behind, and the next one is accepted'
   const half = async function* () {
     let sent = 0;
     for await (const chunk of chunks()) {
-      if (sent++ === 3) throw new Error('connection lost');
+      if (sent++ === 3) {
+        throw new Error('connection lost');
+      }
       yield chunk;
     }
   };
@@ -98,7 +104,9 @@ it('only the state in use keeps its files', async () => {
   const { size } = files.contents;
   expect(size).toBeGreaterThan(0);
   // The first is obsolete, and the second replaces the state.
-  for (const index of [50, 60]) await events?.snapshot({ ...message, snapshot: { ...snapshot, index } }, chunks());
+  for (const index of [50, 60]) {
+    await events?.snapshot({ ...message, snapshot: { ...snapshot, index } }, chunks());
+  }
   expect(files.contents.size).toBe(size);
 });
 

@@ -35,13 +35,17 @@ export function encodeReconfiguration(proposalId: ProposalId, { change, added }:
 /** @throws MalformedBytes */
 export function decodeReconfiguration(data: Buffer): Reconfiguration {
   // The leader proposes an empty entry to leave a joint configuration.
-  if (data.length === 0) return leave;
+  if (data.length === 0) {
+    return leave;
+  }
   const reader = new ByteReader(data, 1);
   reader.varint();
   reader.varint();
   const transition = transitions[reader.u8()];
   const changes = readMany(reader, readChange);
-  if (transition === undefined) throw new MalformedBytes('unknown transition');
+  if (transition === undefined) {
+    throw new MalformedBytes('unknown transition');
+  }
   return { change: { transition, changes }, added: readMany(reader, readMember) };
 }
 
@@ -49,8 +53,12 @@ export function decodeReconfiguration(data: Buffer): Reconfiguration {
 export function checkReconfiguration(cluster: ClusterState, { change, added }: Reconfiguration): Refusal | undefined {
   const urls = new Set(cluster.members.flatMap(({ peerUrls }) => peerUrls));
   for (const { id, peerUrls } of added) {
-    if (cluster.member(id) !== undefined || cluster.isRemoved(id)) return { refused: 'memberExists' };
-    if (peerUrls.some((url) => urls.has(url))) return { refused: 'peerUrlExists' };
+    if (cluster.member(id) !== undefined || cluster.isRemoved(id)) {
+      return { refused: 'memberExists' };
+    }
+    if (peerUrls.some((url) => urls.has(url))) {
+      return { refused: 'peerUrlExists' };
+    }
   }
   const known = (id: NodeId) => cluster.member(id) !== undefined || added.some((member) => member.id === id);
   return change.changes.every(({ id }) => known(id)) ? undefined : { refused: 'memberNotFound' };
@@ -58,8 +66,14 @@ export function checkReconfiguration(cluster: ClusterState, { change, added }: R
 
 /** Applies a change that `checkReconfiguration` accepted. */
 export function applyReconfiguration(cluster: ClusterState, { change, added }: Reconfiguration): void {
-  for (const member of added) cluster.put(member);
-  for (const { kind, id } of change.changes) if (kind === 'remove') cluster.remove(id);
+  for (const member of added) {
+    cluster.put(member);
+  }
+  for (const { kind, id } of change.changes) {
+    if (kind === 'remove') {
+      cluster.remove(id);
+    }
+  }
 }
 
 export function logReconfiguration(logger: Logger, { change, added }: Reconfiguration): void {
@@ -67,12 +81,16 @@ export function logReconfiguration(logger: Logger, { change, added }: Reconfigur
     logger.info({ 'added-peer-id': id.toString(16), 'added-peer-peer-urls': peerUrls }, 'added member');
   }
   for (const { kind, id } of change.changes) {
-    if (kind === 'remove') logger.info({ 'removed-remote-peer-id': id.toString(16) }, 'removed member');
+    if (kind === 'remove') {
+      logger.info({ 'removed-remote-peer-id': id.toString(16) }, 'removed member');
+    }
   }
 }
 
 function readChange(reader: ByteReader): MemberChange {
   const kind = kinds[reader.u8()];
-  if (kind === undefined) throw new MalformedBytes('unknown change of a member');
+  if (kind === undefined) {
+    throw new MalformedBytes('unknown change of a member');
+  }
   return { kind, id: reader.varint() as NodeId };
 }

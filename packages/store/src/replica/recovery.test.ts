@@ -21,7 +21,9 @@ const recovered = (disk: SimulatedDisk) =>
   recoverMember(disk, () => ({ identity, cluster: new ClusterState('', initialMembers) }), silentLogger);
 const log = async (disk: SimulatedDisk, ...entries: readonly Entry[]) => {
   const { wal, persisted } = await recovered(disk);
-  if (entries.length > 0) await wal.append({ entries, hardState: undefined, install: undefined });
+  if (entries.length > 0) {
+    await wal.append({ entries, hardState: undefined, install: undefined });
+  }
   await wal.close();
   return persisted.entries.filter(({ index }) => index > persisted.snapshot.index).map(({ data }) => data.toString());
 };
@@ -32,7 +34,9 @@ async function receive(disk: SimulatedDisk, index: number, term: number, voters 
   const writer = new SnapshotWriter(disk, identity, meta);
   await writer.write(clusterChunk(new ClusterState('', initialMembers)));
   using source = new SnapshotSource(new Mvcc());
-  for (let chunk = source.next(1000); chunk !== undefined; chunk = source.next(1000)) await writer.write(chunk);
+  for (let chunk = source.next(1000); chunk !== undefined; chunk = source.next(1000)) {
+    await writer.write(chunk);
+  }
   await writer.finish();
 }
 

@@ -81,12 +81,16 @@ export async function recoverMember(
   checkOwner?.(initial);
   await removeTemporaryFiles(disk);
   await repair();
-  if (recovered.torn !== undefined) logger.warn(recovered.torn, 'cut off the torn end of the last write');
+  if (recovered.torn !== undefined) {
+    logger.warn(recovered.torn, 'cut off the torn end of the last write');
+  }
   const wal = await Wal.open(disk, identity, recovered, stored?.cluster === undefined ? cluster.encode() : undefined);
   reportLogEnd(disk, recovered, wal, logger);
   const entries = entriesAfter(snapshot, recovered);
   // The next entries follow the snapshot, not the old log. Record that, or the next recovery would join the two.
-  if (entries === undefined) await wal.append({ install: snapshot, entries: [], hardState: undefined });
+  if (entries === undefined) {
+    await wal.append({ install: snapshot, entries: [], hardState: undefined });
+  }
   const persisted = { hardState: recovered.hardState, snapshot, entries: entries ?? [] };
   return { identity, wal, cluster, mvcc: stored?.mvcc ?? new Mvcc(files), persisted };
 }
@@ -98,16 +102,22 @@ function reportLogEnd(disk: Disk, { unverified }: Recovered, wal: Wal, logger: L
     const level = unverified === 'missing' ? 'info' : 'warn';
     logger[level]({ file, problem: unverified }, 'cannot verify where the log ended; going on from its last record');
   }
-  if (!wal.recordsEnd) logger.warn({ file }, 'no space to record where the log ends, until the next start');
+  if (!wal.recordsEnd) {
+    logger.warn({ file }, 'no space to record where the log ends, until the next start');
+  }
 }
 
 export async function readSnapshot(disk: Disk, identity: WalIdentity | undefined, files: SlabFiles | undefined) {
   const newest = await SnapshotReader.openNewest(disk, identity);
-  if (newest === undefined) return undefined;
+  if (newest === undefined) {
+    return undefined;
+  }
   try {
     const sink = new StateSink(files);
-    for await (const chunk of newest) sink.add(chunk);
-    while (!sink.settle());
+    for await (const chunk of newest) {
+      sink.add(chunk);
+    }
+    while (!sink.settle()) {}
     return { meta: newest.meta, mvcc: sink.mvcc, cluster: sink.cluster };
   } finally {
     await newest.close();
@@ -140,7 +150,9 @@ function checkReachesSnapshot(disk: Disk, snapshot: SnapshotMeta, recovered: Rec
     hardState.term > snapshot.term || (hardState.term === snapshot.term && hardState.vote === NO_MEMBER);
   // The snapshot may have made all segments with entries unnecessary.
   const isEndKnown = lastIndex > 0 || segments[0]?.sequence === 1;
-  if (!isOnlyVoter || mayBeForced || !isEndKnown || lastIndex >= snapshot.index) return;
+  if (!isOnlyVoter || mayBeForced || !isEndKnown || lastIndex >= snapshot.index) {
+    return;
+  }
   const problem = `it ends with entry ${lastIndex}, before its snapshot of index ${snapshot.index}`;
   throw new CorruptFile(`${disk.path}/${segments.at(-1)?.name}`, position, problem, LOST_ENTRIES);
 }
@@ -155,7 +167,9 @@ export function entriesAfter(
   { entries }: Recovered,
 ): readonly Entry[] | undefined {
   const [first] = entries;
-  if (first === undefined) return entries;
+  if (first === undefined) {
+    return entries;
+  }
   const isJoined = first.index === snapshot.index + 1 || entries[snapshot.index - first.index]?.term === snapshot.term;
   return isJoined ? entries : undefined;
 }

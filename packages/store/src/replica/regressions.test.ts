@@ -43,7 +43,9 @@ class AgreeingPeers implements Peers {
   send(message: Message): boolean {
     this.sent.push(message);
     const answer = this.#answerTo(message);
-    if (answer !== undefined && !this.silent) queueMicrotask(() => this.events?.message(answer));
+    if (answer !== undefined && !this.silent) {
+      queueMicrotask(() => this.events?.message(answer));
+    }
     return true;
   }
 
@@ -100,7 +102,9 @@ it('13766: no crash makes an entry be applied twice, or not at all', async () =>
     let written = 0;
     while (operations < begun + crashAt) {
       await propose(replica, { kind: 'put', request: { key: 'a', value: `${written++}` } });
-      if (written % 3 === 0) await clock.advance(100);
+      if (written % 3 === 0) {
+        await clock.advance(100);
+      }
     }
     disk.crash();
     const again = await start(disk, clock);

@@ -14,8 +14,11 @@ const EXIT_DELAYS_MAX = 60;
 export function exitAfterRemoval(clock: Clock, raft: Raft, exit: () => void): void {
   let delays = 0;
   const tryExit = () => {
-    if (raft.leader === NO_MEMBER && delays++ < EXIT_DELAYS_MAX) clock.setTimer(EXIT_DELAY_MS, tryExit);
-    else exit();
+    if (raft.leader === NO_MEMBER && delays++ < EXIT_DELAYS_MAX) {
+      clock.setTimer(EXIT_DELAY_MS, tryExit);
+    } else {
+      exit();
+    }
   };
   clock.setTimer(EXIT_DELAY_MS, tryExit);
 }

@@ -117,7 +117,9 @@ describe('a single member', () => {
   it('stops permanently when the disk fails', async () => {
     let broken = false;
     const delay = async () => {
-      if (broken) throw new Error('EIO');
+      if (broken) {
+        throw new Error('EIO');
+      }
     };
     const disk = new SimulatedDisk({ random: () => 0, delay });
     const failures: unknown[] = [];

@@ -257,8 +257,11 @@ export class Replica {
   /** Calls back once a member other than `not` is the leader, or after `waitMs`. */
   leaderOtherThan(not: number, waitMs: number, callback: () => void): void {
     const { leader } = this.#raft;
-    if (leader !== NO_MEMBER && leader !== not) callback();
-    else this.#leaderWaiters.add(not, waitMs, callback);
+    if (leader !== NO_MEMBER && leader !== not) {
+      callback();
+    } else {
+      this.#leaderWaiters.add(not, waitMs, callback);
+    }
   }
 
   /**
@@ -299,8 +302,11 @@ export class Replica {
 
   /** Linearizable read: calls `answer` once this member has applied everything committed before the call. */
   read(answer: Answer<undefined>): void {
-    if (this.#stop.signal.aborted) answer({ refused: 'stopped' });
-    else if (this.#reads.add(answer)) this.#loop.scheduleFlush();
+    if (this.#stop.signal.aborted) {
+      answer({ refused: 'stopped' });
+    } else if (this.#reads.add(answer)) {
+      this.#loop.scheduleFlush();
+    }
   }
 
   /**
@@ -308,8 +314,12 @@ export class Replica {
    * @returns false if this member is not the leader
    */
   sendState(to: NodeId): boolean {
-    if (!this.isLeader || this.#stop.signal.aborted) return false;
-    if (!this.#snapshots.taking && this.applied > this.#snapshots.last) this.#guard(() => this.#takeSnapshot());
+    if (!this.isLeader || this.#stop.signal.aborted) {
+      return false;
+    }
+    if (!this.#snapshots.taking && this.applied > this.#snapshots.last) {
+      this.#guard(() => this.#takeSnapshot());
+    }
     const envelope = { from: this.options.memberId, to, term: this.#raft.term };
     const { snapshot } = this.#raft.inspect.log;
     void this.#snapshotTransfers.sendOnceTaken({ ...envelope, kind: 'installSnapshot', snapshot });
@@ -322,7 +332,9 @@ export class Replica {
   }
 
   async close(): Promise<void> {
-    if (this.#stop.signal.aborted) return;
+    if (this.#stop.signal.aborted) {
+      return;
+    }
     this.#stop.abort();
     this.#ticker.stop();
     this.#refuseAll('stopped');
@@ -337,13 +349,23 @@ export class Replica {
   }
 
   #handleOutput(output: Output): void {
-    for (const message of output.sendNow) this.#send(message);
-    if (output.install !== undefined) this.#install(output.install);
+    for (const message of output.sendNow) {
+      this.#send(message);
+    }
+    if (output.install !== undefined) {
+      this.#install(output.install);
+    }
     this.#writer.add(output);
-    for (const entry of output.apply) this.#applier.apply(entry);
+    for (const entry of output.apply) {
+      this.#applier.apply(entry);
+    }
     this.#reads.confirm(output.reads);
-    for (const { data, reason } of output.refused) this.#leaderLoss.proposalRefused(data, reason);
-    for (const { context, reason } of output.refusedReads) this.#leaderLoss.readRefused(context, reason);
+    for (const { data, reason } of output.refused) {
+      this.#leaderLoss.proposalRefused(data, reason);
+    }
+    for (const { context, reason } of output.refusedReads) {
+      this.#leaderLoss.readRefused(context, reason);
+    }
   }
 
   #afterOutputs(): void {
@@ -357,14 +379,20 @@ export class Replica {
     const { leader, term } = this.#raft;
     const leading = this.isLeader;
     const known = this.#known;
-    if (leader === known.leader && term === known.term && leading === known.leading) return;
+    if (leader === known.leader && term === known.term && leading === known.leading) {
+      return;
+    }
     this.#known = { leader, term, leading };
-    if (leader !== NO_MEMBER && leader !== known.leader) this.counts.leaderChanges++;
+    if (leader !== NO_MEMBER && leader !== known.leader) {
+      this.counts.leaderChanges++;
+    }
     const cluster = this.options.clusterId.toString(16);
     this.#parts.logger.info({ cluster, leader, term, role: this.#raft.role }, 'leader changed');
     this.#leaderLoss.leaderChanged(known.leader);
     this.leases.restart(leading ? this.mvcc.leases.all() : []);
-    if (leader === NO_MEMBER) return;
+    if (leader === NO_MEMBER) {
+      return;
+    }
     this.#leaderWaiters.notify(leader);
   }
 
@@ -382,7 +410,9 @@ export class Replica {
     );
     events?.tick(this.#reads.longestWaitMs);
     refused += this.#reads.refuseOverdue();
-    if (refused > 0) logWait(logger, { ...REQUEST_TIMEOUT, ms: requestTimeoutMs(this.options.electionMs) });
+    if (refused > 0) {
+      logWait(logger, { ...REQUEST_TIMEOUT, ms: requestTimeoutMs(this.options.electionMs) });
+    }
     if (this.isLeader) {
       for (const id of this.leases.takeExpired(this.options.electionMs)) {
         this.#logExpiry(id);
@@ -400,7 +430,9 @@ export class Replica {
     const ms = (leases.get(id)?.ttlSeconds ?? 0) * 1000;
     // An API server renews its key by giving it a new lease, and leaves the old one empty.
     const [key] = ms <= LOGGED_TTL_MS_MAX ? leases.keysOf(id) : [];
-    if (key === undefined) return;
+    if (key === undefined) {
+      return;
+    }
     logWait(this.#parts.logger, { ...LEASE_EXPIRY, ms, key });
   }
 
@@ -413,9 +445,12 @@ export class Replica {
 
   #send(message: Message): void {
     this.#parts.events?.sending(message);
-    if (message.kind === 'installSnapshot') void this.#snapshotTransfers.send(message);
-    else if (!this.#parts.peers.send(message) && message.kind === 'propose') {
-      for (const data of message.data) this.#leaderLoss.notForwarded(data);
+    if (message.kind === 'installSnapshot') {
+      void this.#snapshotTransfers.send(message);
+    } else if (!this.#parts.peers.send(message) && message.kind === 'propose') {
+      for (const data of message.data) {
+        this.#leaderLoss.notForwarded(data);
+      }
     }
   }
 
@@ -426,7 +461,9 @@ export class Replica {
   }
 
   #guard(work: () => void): void {
-    if (this.#stop.signal.aborted) return;
+    if (this.#stop.signal.aborted) {
+      return;
+    }
     try {
       work();
     } catch (error) {
@@ -435,7 +472,9 @@ export class Replica {
   }
 
   #fatal(error: unknown): void {
-    if (this.#stop.signal.aborted) return;
+    if (this.#stop.signal.aborted) {
+      return;
+    }
     this.#stop.abort(error);
     this.#ticker.stop();
     this.#refuseAll('stopped');

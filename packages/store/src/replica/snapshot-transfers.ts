@@ -38,8 +38,11 @@ export class SnapshotTransfers {
     const work = async () => {
       try {
         const taken = await snapshots.take(state, meta, stop);
-        if (!taken) full();
-        else if (!stop.aborted) step({ kind: 'snapshotTaken', snapshot: meta, keepFrom });
+        if (!taken) {
+          full();
+        } else if (!stop.aborted) {
+          step({ kind: 'snapshotTaken', snapshot: meta, keepFrom });
+        }
       } catch (error) {
         fatal(error);
       }
@@ -68,14 +71,18 @@ export class SnapshotTransfers {
   /** Sends the snapshot that is being taken, or else the newest. */
   async sendOnceTaken(message: MessageOf<'installSnapshot'>): Promise<void> {
     await this.#taking;
-    if (!this.#parts.stop.aborted) await this.send(message);
+    if (!this.#parts.stop.aborted) {
+      await this.send(message);
+    }
   }
 
   async receive(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> {
     const { snapshots, step, fatal } = this.#parts;
     const state = await snapshots.receive(message.snapshot, chunks).catch((error: unknown) => {
       // A lost sender only fails this transfer, but a failed disk stops the member.
-      if (isDiskBroken(error)) fatal(error);
+      if (isDiskBroken(error)) {
+        fatal(error);
+      }
       throw error;
     });
     this.#received = { meta: message.snapshot, state };
@@ -88,7 +95,9 @@ export class SnapshotTransfers {
   /** Returns the received state once the core has decided to install it. */
   claim(meta: SnapshotMeta): ReceivedState {
     const received = this.#received;
-    if (received?.meta.index !== meta.index) throw new Error(`Snapshot ${meta.index} is to be installed but not here`);
+    if (received?.meta.index !== meta.index) {
+      throw new Error(`Snapshot ${meta.index} is to be installed but not here`);
+    }
     this.#received = undefined;
     this.#parts.snapshots.installed(meta).catch((error: unknown) => this.#parts.fatal(error));
     return received.state;

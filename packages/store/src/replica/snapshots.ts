@@ -81,13 +81,17 @@ export class Snapshots {
   }
 
   isDue(applied: LogIndex, stateBytes: number): boolean {
-    if (this.#taking || this.#receiving || applied <= this.#last) return false;
+    if (this.#taking || this.#receiving || applied <= this.#last) {
+      return false;
+    }
     if (this.#diskFullRetry !== undefined) {
       const { stateBytes: before, retryAtMs } = this.#diskFullRetry;
       return stateBytes < before * RETRY_SIZE_FRACTION || this.#clock.monotonicMs() >= retryAtMs;
     }
     // A snapshot frees space, because the WAL segments before it can be deleted.
-    if (this.#wal.full) return true;
+    if (this.#wal.full) {
+      return true;
+    }
     const logBytes = this.#wal.bytesSinceSnapshot;
     const isLong = applied - this.#last >= this.#policy.snapshotCount || logBytes >= LOG_BYTES_DUE;
     return isLong && logBytes >= stateBytes / STATE_FRACTION;
@@ -121,7 +125,9 @@ export class Snapshots {
       await writer.finish();
       this.#last = meta.index;
     } catch (error) {
-      if (!isDiskFull(error)) throw error;
+      if (!isDiskFull(error)) {
+        throw error;
+      }
       await writer.abandon();
       this.#diskFullRetry = this.#planRetry(state, startedMs);
       this.#logger.warn({ err: error, index: meta.index, sizeBytes }, 'no disk space for a snapshot');
@@ -151,7 +157,9 @@ export class Snapshots {
 
   /** Stores a leader's snapshot and returns its state once the file is durable. */
   async receive(meta: SnapshotMeta, chunks: AsyncIterable<Buffer>): Promise<ReceivedState> {
-    if (this.#receiving) throw new Error(`Cannot receive snapshot ${meta.index}: another one is arriving`);
+    if (this.#receiving) {
+      throw new Error(`Cannot receive snapshot ${meta.index}: another one is arriving`);
+    }
     this.#receiving = true;
     const writer = new SnapshotWriter(this.#disk, this.#identity, meta, 'received.tmp');
     const sink = new StateSink(this.#files);
@@ -160,7 +168,9 @@ export class Snapshots {
         sink.add(chunk);
         await writer.write(chunk);
       }
-      while (!sink.settle()) await this.#clock.sleep(0);
+      while (!sink.settle()) {
+        await this.#clock.sleep(0);
+      }
       await writer.finish();
       return { mvcc: sink.mvcc, cluster: sink.cluster };
     } catch (error) {

@@ -22,8 +22,11 @@ export class StateSink {
 
   /** @throws MalformedBytes */
   add(chunk: Buffer): void {
-    if (chunk[0] === CLUSTER) this.#cluster = ClusterState.decode(chunk.subarray(1));
-    else this.#keys.add(chunk);
+    if (chunk[0] === CLUSTER) {
+      this.#cluster = ClusterState.decode(chunk.subarray(1));
+    } else {
+      this.#keys.add(chunk);
+    }
   }
 
   /** Undefined if no chunk has it. */

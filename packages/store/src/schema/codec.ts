@@ -48,14 +48,20 @@ export function message<T extends object>(fields: Fields<T>, defaults: Partial<T
   );
   compiled.sort((a, b) => a.number - b.number);
   const byNumber: (CompiledField | undefined)[] = [];
-  for (const field of compiled) byNumber[field.number] = field;
+  for (const field of compiled) {
+    byNumber[field.number] = field;
+  }
   return {
     write(writer, value, headerFields) {
       const record = value as Record<string, unknown>;
       for (const { name, tag, type } of compiled) {
         const field = record[name];
-        if (field === undefined || type.skip(field)) continue;
-        if (type.join === undefined) writer.varint(tag);
+        if (field === undefined || type.skip(field)) {
+          continue;
+        }
+        if (type.join === undefined) {
+          writer.varint(tag);
+        }
         type.write(writer, field, headerFields);
       }
     },
@@ -65,9 +71,13 @@ export function message<T extends object>(fields: Fields<T>, defaults: Partial<T
         reader.next(reader.end);
         const field = byNumber[reader.field];
         const read = field === undefined ? undefined : readerOf(field.type, reader.wire);
-        if (field === undefined || read === undefined) reader.skip(reader.end);
-        else if (field.type.join === undefined) record[field.name] = read(reader);
-        else record[field.name] = field.type.join(record[field.name], read(reader));
+        if (field === undefined || read === undefined) {
+          reader.skip(reader.end);
+        } else if (field.type.join === undefined) {
+          record[field.name] = read(reader);
+        } else {
+          record[field.name] = field.type.join(record[field.name], read(reader));
+        }
       }
       return record as T;
     },
@@ -142,7 +152,9 @@ export function choice<V extends string>(names: readonly (V | undefined)[], unkn
     read: (reader) => {
       const number = reader.varint();
       const name = names[number] ?? (number === 0 ? undefined : unknown);
-      if (name === undefined && number !== 0) throw new MalformedBytes(`unknown enum value ${number}`);
+      if (name === undefined && number !== 0) {
+        throw new MalformedBytes(`unknown enum value ${number}`);
+      }
       return name as V;
     },
   };
@@ -175,7 +187,9 @@ export function list<V>(number: number, item: FieldType<V>): FieldType<readonly 
         readPacked: (reader) => {
           const part = reader.part();
           const values: V[] = [];
-          while (!part.done) values.push(item.read(part));
+          while (!part.done) {
+            values.push(item.read(part));
+          }
           return values;
         },
       };
@@ -191,8 +205,12 @@ export function list<V>(number: number, item: FieldType<V>): FieldType<readonly 
     },
     read: (reader) => [item.read(reader)],
     join: (before, one) => {
-      if (before === undefined || before.length === 0) return one;
-      for (const value of one) (before as V[]).push(value);
+      if (before === undefined || before.length === 0) {
+        return one;
+      }
+      for (const value of one) {
+        (before as V[]).push(value);
+      }
       return before;
     },
   };
@@ -211,7 +229,9 @@ export function header<V extends number>(): FieldType<V> {
         revision,
         headerFields.term,
       ].entries()) {
-        if (value === 0) continue;
+        if (value === 0) {
+          continue;
+        }
         writer.varint((number + 1) << 3);
         writer.varint(value);
       }
@@ -221,7 +241,9 @@ export function header<V extends number>(): FieldType<V> {
       let revision = 0;
       const part = reader.part();
       readFields(part, (number, wire) => {
-        if (number !== 3 || wire !== 0) return false;
+        if (number !== 3 || wire !== 0) {
+          return false;
+        }
         revision = part.varint();
         return true;
       });

@@ -70,17 +70,23 @@ export class FrameReader {
   push(chunk: Buffer): void {
     this.#parts.push(chunk);
     this.#length += chunk.length;
-    if (this.#length < this.#needed) return;
+    if (this.#length < this.#needed) {
+      return;
+    }
     let bytes = this.#parts.length === 1 ? chunk : Buffer.concat(this.#parts, this.#length);
     for (;;) {
       this.#needed = LENGTH_BYTES;
-      if (bytes.length < LENGTH_BYTES) break;
+      if (bytes.length < LENGTH_BYTES) {
+        break;
+      }
       const length = bytes.readUInt32BE(0);
       if (length < HEAD_BYTES || length > this.#bytesMax) {
         throw new MalformedBytes(`Frame of ${length} bytes, allowed are ${HEAD_BYTES} to ${this.#bytesMax}`);
       }
       this.#needed = LENGTH_BYTES + length;
-      if (bytes.length < this.#needed) break;
+      if (bytes.length < this.#needed) {
+        break;
+      }
       const payload = bytes.subarray(LENGTH_BYTES + HEAD_BYTES, this.#needed);
       const rest = bytes.subarray(this.#needed);
       this.#onFrame(bytes[LENGTH_BYTES] ?? 0, bytes.readUInt32BE(LENGTH_BYTES + 1), payload);

@@ -23,11 +23,15 @@ export function prefixEnd(prefix: Bytes): Buffer {
 export type ByteString = string;
 
 export function toByteString(bytes: Bytes): ByteString {
-  if (typeof bytes === 'string') return Buffer.from(bytes, 'utf8').toString('latin1');
+  if (typeof bytes === 'string') {
+    return Buffer.from(bytes, 'utf8').toString('latin1');
+  }
   return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
 }
 
 export function toBuffer(bytes: Bytes): Buffer {
-  if (typeof bytes === 'string') return Buffer.from(bytes, 'utf8');
+  if (typeof bytes === 'string') {
+    return Buffer.from(bytes, 'utf8');
+  }
   return Buffer.isBuffer(bytes) ? bytes : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -181,12 +181,19 @@ const requestOp: Codec<RequestOp> = {
   read(reader) {
     let op: RequestOp = NO_OPERATION;
     readFields(reader, (number, wire) => {
-      if (wire !== 2 || number < 1 || number > 4) return false;
+      if (wire !== 2 || number < 1 || number > 4) {
+        return false;
+      }
       const part = reader.part();
-      if (number === 1) op = { kind: 'range', request: rangeRequest.read(part) };
-      else if (number === 2) op = { kind: 'put', request: putRequest.read(part) };
-      else if (number === 3) op = { kind: 'deleteRange', request: deleteRangeRequest.read(part) };
-      else op = { kind: 'txn', request: txnRequest.read(part) };
+      if (number === 1) {
+        op = { kind: 'range', request: rangeRequest.read(part) };
+      } else if (number === 2) {
+        op = { kind: 'put', request: putRequest.read(part) };
+      } else if (number === 3) {
+        op = { kind: 'deleteRange', request: deleteRangeRequest.read(part) };
+      } else {
+        op = { kind: 'txn', request: txnRequest.read(part) };
+      }
       return true;
     });
     return op;
@@ -212,12 +219,19 @@ const responseOp: Codec<ResponseOp> = {
   read(reader) {
     let op: ResponseOp = NO_RESPONSE;
     readFields(reader, (number, wire) => {
-      if (wire !== 2 || number < 1 || number > 4) return false;
+      if (wire !== 2 || number < 1 || number > 4) {
+        return false;
+      }
       const part = reader.part();
-      if (number === 1) op = { kind: 'range', response: rangeResponse.read(part) };
-      else if (number === 2) op = { kind: 'put', response: putResponse.read(part) };
-      else if (number === 3) op = { kind: 'deleteRange', response: deleteRangeResponse.read(part) };
-      else op = { kind: 'txn', response: txnResponse.read(part) };
+      if (number === 1) {
+        op = { kind: 'range', response: rangeResponse.read(part) };
+      } else if (number === 2) {
+        op = { kind: 'put', response: putResponse.read(part) };
+      } else if (number === 3) {
+        op = { kind: 'deleteRange', response: deleteRangeResponse.read(part) };
+      } else {
+        op = { kind: 'txn', response: txnResponse.read(part) };
+      }
       return true;
     });
     return op;

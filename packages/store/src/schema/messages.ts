@@ -22,7 +22,9 @@ export function toLeaseId(value: number | bigint): LeaseId {
     throw new RangeError(`Cannot use ${value} as a lease id`);
   }
   const id = typeof value === 'bigint' && Number.isSafeInteger(Number(value)) ? Number(value) : value;
-  if (typeof id === 'number' && !Number.isSafeInteger(id)) throw new RangeError(`Cannot use ${id} as a lease id`);
+  if (typeof id === 'number' && !Number.isSafeInteger(id)) {
+    throw new RangeError(`Cannot use ${id} as a lease id`);
+  }
   return id as LeaseId;
 }
 

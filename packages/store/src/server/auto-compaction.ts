@@ -20,12 +20,16 @@ export interface CompactionSchedule {
  */
 export function compactionSchedule(mode: string, retention: string): CompactionSchedule | undefined {
   const count = /^\d+$/.test(retention) ? Number(retention) : undefined;
-  if (count === 0 || retention === '') return undefined;
-  if (mode === 'revision' && count !== undefined)
+  if (count === 0 || retention === '') {
+    return undefined;
+  }
+  if (mode === 'revision' && count !== undefined) {
     return { everyMs: BY_REVISION_EVERY_MS, next: (revision) => revision - count };
+  }
   const periodMs = count === undefined ? parseDuration(retention) : count * HOUR_MS;
-  if (periodMs === undefined)
+  if (periodMs === undefined) {
     throw new Error(`error parsing CompactionRetention: time: invalid duration "${retention}"`);
+  }
   // For revisions etcd takes a duration's nanoseconds, which no store reaches.
   return periodMs > 0 && mode === 'periodic' ? periodic(periodMs) : undefined;
 }
@@ -38,7 +42,9 @@ function periodic(periodMs: number): CompactionSchedule {
     everyMs,
     next(revision) {
       samples.push(revision);
-      if ((samples.length - 1) * everyMs < periodMs) return 0;
+      if ((samples.length - 1) * everyMs < periodMs) {
+        return 0;
+      }
       const [oldest = 0] = samples.splice(0, SAMPLES_PER_COMPACTION);
       return oldest;
     },
@@ -54,11 +60,15 @@ export async function compactOnSchedule(
 ): Promise<void> {
   do {
     const revision = schedule.next(replica.mvcc.revision);
-    if (!replica.isLeader || revision <= replica.mvcc.compactRevision) continue;
+    if (!replica.isLeader || revision <= replica.mvcc.compactRevision) {
+      continue;
+    }
     replica.propose({ kind: 'compact', request: { revision } }, undefined, (outcome) => {
-      if (!isRefusal(outcome)) logger.info({ revision }, 'completed auto compaction');
-      else if (outcome.refused !== 'compacted')
+      if (!isRefusal(outcome)) {
+        logger.info({ revision }, 'completed auto compaction');
+      } else if (outcome.refused !== 'compacted') {
         logger.warn({ revision, reason: outcome.refused }, 'failed auto compaction');
+      }
     });
   } while (await pause(clock, schedule.everyMs, signal));
 }

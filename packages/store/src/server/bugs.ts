@@ -20,7 +20,9 @@ const PENDING_MAX = 1_000;
 class RaftWithoutQuorum extends Raft {
   override step(input: Input): void {
     super.step(input);
-    if (this.role !== 'leader') return;
+    if (this.role !== 'leader') {
+      return;
+    }
     const state: RaftState = this.inspect;
     const { configuration } = state;
     state.configuration = { ...configuration, voters: [state.config.id], outgoing: [] };
@@ -41,7 +43,9 @@ function writeBehind(disk: Disk): Disk {
       const writeDurably = async (bytes: Buffer, position: number) => {
         // Nothing awaits a failure: as an unhandled rejection it ends the process, like any failed write of the log.
         written = written.then(() => file.writeDurably(bytes, position)).finally(() => pending--);
-        if (++pending > PENDING_MAX) await written;
+        if (++pending > PENDING_MAX) {
+          await written;
+        }
       };
       const writeLazily = async (bytes: Buffer, position: number) => {
         const copy = Buffer.from(bytes);

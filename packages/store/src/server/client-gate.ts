@@ -26,7 +26,9 @@ export class ClientGate {
     this.#isOpen = true;
     this.#logger.info({}, 'ready to serve client requests');
     for (const [stream, serve] of this.#held) {
-      if (stream.destroyed) continue;
+      if (stream.destroyed) {
+        continue;
+      }
       serve();
       stream.resume();
     }

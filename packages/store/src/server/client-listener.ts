@@ -38,9 +38,13 @@ export function listenForClients(address: Address, tls: TlsFiles, parts: Running
     (socket) => {
       socket.setNoDelay(true);
       socket.setKeepAlive(true, 30_000);
-      if (socket.alpnProtocol === GRPC_PROTOCOL) parts.admit(socket, () => serveGrpc(socket, parts.grpc));
-      else if (socket.alpnProtocol === CLIENT_PROTOCOL) parts.serveFrames(socket);
-      else pages.emit('connection', socket);
+      if (socket.alpnProtocol === GRPC_PROTOCOL) {
+        parts.admit(socket, () => serveGrpc(socket, parts.grpc));
+      } else if (socket.alpnProtocol === CLIENT_PROTOCOL) {
+        parts.serveFrames(socket);
+      } else {
+        pages.emit('connection', socket);
+      }
     },
     (fields) => parts.grpc.logger.warn(fields, REJECTED),
   );
@@ -54,8 +58,11 @@ export function listenWithoutTls(address: Address, parts: RunningMember): Promis
   const server = createServer({ noDelay: true }, (socket) => {
     socket.on('error', (error) => parts.grpc.logger.debug({ err: error }, 'client connection failed'));
     peek(socket, HTTP2_START.length, (start) => {
-      if (start === HTTP2_START) parts.admit(socket, () => serveGrpc(socket, parts.grpc));
-      else pages.emit('connection', socket);
+      if (start === HTTP2_START) {
+        parts.admit(socket, () => serveGrpc(socket, parts.grpc));
+      } else {
+        pages.emit('connection', socket);
+      }
     });
   });
   server.maxConnections = CONNECTIONS_MAX;
@@ -84,7 +91,9 @@ function peek(socket: Socket, sizeBytes: number, then: (start: string) => void):
   const drop = (): Socket => socket.destroy();
   const read = (): void => {
     const start: Buffer | null = socket.read(sizeBytes);
-    if (start === null) return;
+    if (start === null) {
+      return;
+    }
     socket.off('readable', read);
     socket.off('timeout', drop);
     socket.setTimeout(0);

@@ -16,7 +16,9 @@ async function memberWith(history: string) {
       hashing.push(hashes.recordCompaction(mvcc, Number(step)));
       mvcc.compact(Number(step));
       mvcc.prune(100);
-    } else put(mvcc, { key: 'key', value: Buffer.from(step) });
+    } else {
+      put(mvcc, { key: 'key', value: Buffer.from(step) });
+    }
   }
   await Promise.all(hashing);
   return { mvcc, hashes };

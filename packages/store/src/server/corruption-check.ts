@@ -37,14 +37,19 @@ export class CorruptionChecker {
   async initialCheck(): Promise<void> {
     const { replica, hashes, logger } = this.#parts;
     // A new member has nothing to compare.
-    if (replica.recoveredRevision === FIRST_REVISION) return;
+    if (replica.recoveredRevision === FIRST_REVISION) {
+      return;
+    }
     const local = { 'local-member-id': hex(replica.options.memberId) };
     logger.info(local, 'starting initial corruption check');
     // By then the connections to the peers are open.
-    if (replica.cluster.members.length > 1) await replica.leaderKnown();
+    if (replica.cluster.members.length > 1) {
+      await replica.leaderKnown();
+    }
     const own = await hashes.at(replica.mvcc, replica.recoveredRevision);
-    if (isRefusal(own)) logger.warn(local, 'cannot fetch hash from remote peer; local member is behind');
-    else {
+    if (isRefusal(own)) {
+      logger.warn(local, 'cannot fetch hash from remote peer; local member is behind');
+    } else {
       const peers = await this.#askPeers(own);
       if (peers.filter((peer) => this.#differsAtStart(own, peer)).length > 0) {
         const err = new Error(`${hex(replica.options.memberId)} found data inconsistency with peers`);
@@ -64,13 +69,17 @@ export class CorruptionChecker {
       'remote-peer-id': hex(id),
     };
     if (isRefusal(remote)) {
-      if (remote.refused === 'futureRevision') logger.warn(fields, 'cannot fetch hash from slow remote peer');
+      if (remote.refused === 'futureRevision') {
+        logger.warn(fields, 'cannot fetch hash from slow remote peer');
+      }
       if (remote.refused === 'compacted') {
         logger.warn(fields, 'cannot fetch hash from remote peer; local member is behind');
       }
       return false;
     }
-    if (remote.hash === own.hash) return false;
+    if (remote.hash === own.hash) {
+      return false;
+    }
     const isComparable = remote.compactRevision === own.compactRevision;
     logger.warn(
       { ...fields, 'remote-peer-compact-revision': remote.compactRevision, 'remote-peer-hash': remote.hash },
@@ -83,7 +92,9 @@ export class CorruptionChecker {
   async repeat(check: 'periodicCheck' | 'compactHashCheck', everyMs: number, signal: AbortSignal): Promise<void> {
     const { replica, clock } = this.#parts;
     while (await pause(clock, everyMs, signal)) {
-      if (replica.isLeader) await this[check]();
+      if (replica.isLeader) {
+        await this[check]();
+      }
     }
   }
 
@@ -93,14 +104,20 @@ export class CorruptionChecker {
     const failed = ({ refused }: Refusal): void =>
       logger.warn({ err: { message: storeErrors[refused].message } }, 'failed to check hash KV');
     const own = await hashes.at(replica.mvcc, 0);
-    if (isRefusal(own)) return failed(own);
+    if (isRefusal(own)) {
+      return failed(own);
+    }
     const peers = await this.#askPeers(own);
     // After this read, this member has applied whatever a peer had applied when it answered.
     const refusal = await new Promise<Refusal | undefined>((resolve) => replica.read(resolve));
-    if (refusal !== undefined) return failed(refusal);
+    if (refusal !== undefined) {
+      return failed(refusal);
+    }
     const answered = peers.flatMap(({ id, hash }) => (isRefusal(hash) ? [] : [{ id, hash }]));
     const differing = answered.filter(({ id, hash }) => this.#differsFromLeader(own, id, hash));
-    if (differing.length > 0) this.#raiseAlarm();
+    if (differing.length > 0) {
+      this.#raiseAlarm();
+    }
     logger.info({ 'number-of-peers-checked': answered.length }, 'finished peer corruption check');
   }
 
@@ -108,7 +125,9 @@ export class CorruptionChecker {
     const { replica, logger } = this.#parts;
     const { revision, compactRevision } = replica.mvcc;
     const problems: string[] = [];
-    if (remote.revision > revision) problems.push("revision from follower must be less than or equal to leader's");
+    if (remote.revision > revision) {
+      problems.push("revision from follower must be less than or equal to leader's");
+    }
     if (remote.compactRevision > compactRevision) {
       problems.push("compact revision from follower must be less than or equal to leader's");
     }
@@ -124,7 +143,9 @@ export class CorruptionChecker {
       'follower-hash': remote.hash,
       'follower-peer-id': hex(id),
     };
-    for (const problem of problems) logger.warn(fields, problem);
+    for (const problem of problems) {
+      logger.warn(fields, problem);
+    }
     return problems.length > 0;
   }
 
@@ -136,7 +157,9 @@ export class CorruptionChecker {
     for (const own of hashes.ofCompactions.filter(({ hashRevision }) => hashRevision > this.#checkedRevision)) {
       checked++;
       const peers = await this.#askPeers(own);
-      if (peers.length > 0 && this.#judgeCompaction(own, peers)) break;
+      if (peers.length > 0 && this.#judgeCompaction(own, peers)) {
+        break;
+      }
     }
     logger.info({ 'number-of-hashes-checked': checked }, 'finished compaction hash check');
   }
@@ -147,7 +170,9 @@ export class CorruptionChecker {
     const compaction = { revision: own.hashRevision, compactRevision: own.compactRevision };
     let compared = 0;
     for (const { id, hash: remote } of peers) {
-      if (isRefusal(remote) || remote.compactRevision !== own.compactRevision) continue;
+      if (isRefusal(remote) || remote.compactRevision !== own.compactRevision) {
+        continue;
+      }
       if (remote.hash !== own.hash) {
         const fields = { 'leader-hash': own.hash, 'follower-hash': remote.hash, 'follower-peer-id': hex(id) };
         logger.error({ ...compaction, ...fields }, 'failed compaction hash check');
@@ -178,9 +203,13 @@ export class CorruptionChecker {
   #raiseAlarm(): void {
     const { replica, logger } = this.#parts;
     const alarm = { memberId: NO_MEMBER, alarm: 'CORRUPT' } as const;
-    if (replica.cluster.isRaised(alarm)) return;
+    if (replica.cluster.isRaised(alarm)) {
+      return;
+    }
     replica.propose({ kind: 'alarm', request: { ...alarm, on: true } }, undefined, (outcome) => {
-      if (isRefusal(outcome)) logger.warn({ reason: outcome.refused }, 'failed to raise the CORRUPT alarm');
+      if (isRefusal(outcome)) {
+        logger.warn({ reason: outcome.refused }, 'failed to raise the CORRUPT alarm');
+      }
     });
   }
 }

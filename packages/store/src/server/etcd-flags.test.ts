@@ -19,7 +19,9 @@ async function replicaWith(...values) {
   await member.start();
   onTestFinished(() => member.stop());
   await member.replica.leaderKnown();
-  for (const value of values) await propose(member.replica, 'put', { key: 'a', value: Buffer.from(value) });
+  for (const value of values) {
+    await propose(member.replica, 'put', { key: 'a', value: Buffer.from(value) });
+  }
   return member.replica;
 }
 
@@ -44,7 +46,9 @@ test.each([
 ])('a retention of %s compacts the revision of that long ago', (retention, expected, minutes) => {
   const { everyMs, next } = compactionSchedule('periodic', retention);
   const compacted = [];
-  for (let minute = 0; minute <= minutes; minute += everyMs / 60_000) compacted.push([minute, next(100 + minute)]);
+  for (let minute = 0; minute <= minutes; minute += everyMs / 60_000) {
+    compacted.push([minute, next(100 + minute)]);
+  }
   expect(compacted.filter(([, revision]) => revision > 0)).toEqual(expected);
 });
 

@@ -17,10 +17,14 @@ export function checkAsEtcd(given: (name: string) => string | undefined): void {
       .filter(Boolean);
   for (const name of [...listenFlags, ...advertiseFlags]) {
     const problem = urlsOf(name).map(urlProblem).find(Boolean);
-    if (problem) throw new UsageError(`invalid value "${given(name)}" for flag -${name}: ${problem}`, USAGE_EXIT_CODE);
+    if (problem) {
+      throw new UsageError(`invalid value "${given(name)}" for flag -${name}: ${problem}`, USAGE_EXIT_CODE);
+    }
   }
   const named = listenFlags.flatMap(urlsOf).find(hasName);
-  if (named !== undefined) throw new Error(`expected IP in URL for binding (${named})`);
+  if (named !== undefined) {
+    throw new Error(`expected IP in URL for binding (${named})`);
+  }
   const electionMs = Number(given('election-timeout'));
   if (electionMs > ELECTION_MS_MAX) {
     throw new Error(
@@ -42,10 +46,16 @@ export function checkAsEtcd(given: (name: string) => string | undefined): void {
 }
 
 function urlProblem(url: string): string | undefined {
-  if (/^\d[^/]*:/.test(url)) return `parse "${url}": first path segment in URL cannot contain colon`;
+  if (/^\d[^/]*:/.test(url)) {
+    return `parse "${url}": first path segment in URL cannot contain colon`;
+  }
   const [, address, path] = /^(?:https?|unixs?):\/\/([^/]*)(.*)$/.exec(url) ?? [];
-  if (address === undefined) return `URL scheme must be http, https, unix, or unixs: ${url}`;
-  if (!/:\d+$/.test(address)) return `URL address does not have the form "host:port": ${url}`;
+  if (address === undefined) {
+    return `URL scheme must be http, https, unix, or unixs: ${url}`;
+  }
+  if (!/:\d+$/.test(address)) {
+    return `URL address does not have the form "host:port": ${url}`;
+  }
   return path ? `URL must not contain a path: ${url}` : undefined;
 }
 

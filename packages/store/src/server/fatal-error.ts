@@ -15,7 +15,9 @@ export function reportFatal(error: unknown, flags: StoreFlags, logger: Logger): 
   if (isRemoval(error)) {
     logger.warn({ err: { message: 'the member has been permanently removed from the cluster' } }, 'server error');
     logger.warn({}, 'data-dir used by this member must be removed');
-    if (flags['etcd-membership']) return 0;
+    if (flags['etcd-membership']) {
+      return 0;
+    }
   }
   logger.fatal?.({ err: error }, 'cannot go on');
   return messageOf(error).startsWith('Invariant broken') ? PANIC : 1;

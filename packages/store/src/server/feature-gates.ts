@@ -26,14 +26,22 @@ export function readGates(items: readonly string[]): {
   const warnings: string[] = [];
   for (const item of items) {
     const [name = '', text] = item.split('=').map((part) => part.trim());
-    if (text === undefined) throw new Error(`missing bool value for ${name}`);
+    if (text === undefined) {
+      throw new Error(`missing bool value for ${name}`);
+    }
     const value = parseBoolean(text);
-    if (value === undefined) throw new Error(`invalid value of ${item}`);
-    if (name === 'InitialCorruptCheck') initialCorruptCheck = value;
-    else if (name === 'CompactHashCheck') compactHashCheck = value;
-    else if (withoutEffect.includes(name) || isKubernetesGate(name))
+    if (value === undefined) {
+      throw new Error(`invalid value of ${item}`);
+    }
+    if (name === 'InitialCorruptCheck') {
+      initialCorruptCheck = value;
+    } else if (name === 'CompactHashCheck') {
+      compactHashCheck = value;
+    } else if (withoutEffect.includes(name) || isKubernetesGate(name)) {
       warnings.push(`feature gate ${item} has no effect`);
-    else throw new Error(`unrecognized feature gate: ${name}`);
+    } else {
+      throw new Error(`unrecognized feature gate: ${name}`);
+    }
   }
   return { initialCorruptCheck, compactHashCheck, warnings };
 }

@@ -228,9 +228,13 @@ export function checkFlags(values: StoreFlags): void {
   }
   for (const name of ['experimental-compact-hash-check-time', 'compact-hash-check-time'] as const) {
     const ms = values[name];
-    if (ms !== undefined && ms <= 0) throw new Error(`--${name} must be >0 (set to ${formatDuration(ms)})`);
+    if (ms !== undefined && ms <= 0) {
+      throw new Error(`--${name} must be >0 (set to ${formatDuration(ms)})`);
+    }
   }
-  if (values['listen-peer-urls'].length !== 1) throw new Error('Give exactly one --listen-peer-urls');
+  if (values['listen-peer-urls'].length !== 1) {
+    throw new Error('Give exactly one --listen-peer-urls');
+  }
 }
 
 export function warningsOf(values: StoreFlags): readonly string[] {

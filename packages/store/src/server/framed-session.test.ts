@@ -41,11 +41,15 @@ async function answersTo(frames: readonly Frame[]): Promise<ReadonlyMap<number, 
   await new Promise<void>((resolve, reject) => {
     const reader = new FrameReader(2 ** 30, (kind, id) => {
       heard.set(id, kind);
-      if (id === ASKED_LAST) resolve();
+      if (id === ASKED_LAST) {
+        resolve();
+      }
     });
     stream.on('data', (chunk: Buffer) => reader.push(chunk));
     stream.on('close', () => reject(new Error('the stream was closed')));
-    for (const frame of [...frames, last]) stream.write(bytesOf(frame));
+    for (const frame of [...frames, last]) {
+      stream.write(bytesOf(frame));
+    }
   });
   stream.destroy();
   return heard;

@@ -92,7 +92,9 @@ export class FramedSession {
     const onFrame: OnFrame = (kind, id, payload) => this.#frame(kind, id, payload);
     feedFrames(stream, REQUEST_FRAME_BYTES_MAX, parts.logger, onFrame, () => {
       // Backpressure for a client that sends but does not read.
-      if (this.#out.waitingBytes > CONNECTION_OUT_BYTES_MAX) stream.pause();
+      if (this.#out.waitingBytes > CONNECTION_OUT_BYTES_MAX) {
+        stream.pause();
+      }
     });
     stream.on('drain', () => this.#drained());
     stream.on('error', (error) => parts.logger.debug({ err: error }, 'client connection failed'));
@@ -110,25 +112,38 @@ export class FramedSession {
 
   #drained(): void {
     this.#stream.resume();
-    for (const watch of this.#watches.values()) watch.pump();
+    for (const watch of this.#watches.values()) {
+      watch.pump();
+    }
   }
 
   #close(): void {
     this.#closed = true;
-    for (const watch of this.#watches.values()) watch.close();
+    for (const watch of this.#watches.values()) {
+      watch.close();
+    }
     this.#watches.clear();
   }
 
   #frame(kind: number, id: number, payload: Buffer): void {
-    if (this.#closed) return;
+    if (this.#closed) {
+      return;
+    }
     this.#parts.onRequest(kind);
     try {
-      if (kind >= requests.watch && kind <= requests.watchTaken) this.#watchFrame(kind, id, payload);
-      else if (payload.length > REQUEST_BYTES_MAX) this.#refuse(id, { refused: 'requestTooLarge' });
-      else if (this.#inFlight >= CONNECTION_REQUESTS_MAX) this.#refuse(id, { refused: 'tooManyRequests' });
-      else this.#request(kind, id, payload);
+      if (kind >= requests.watch && kind <= requests.watchTaken) {
+        this.#watchFrame(kind, id, payload);
+      } else if (payload.length > REQUEST_BYTES_MAX) {
+        this.#refuse(id, { refused: 'requestTooLarge' });
+      } else if (this.#inFlight >= CONNECTION_REQUESTS_MAX) {
+        this.#refuse(id, { refused: 'tooManyRequests' });
+      } else {
+        this.#request(kind, id, payload);
+      }
     } catch (error) {
-      if (!(error instanceof MalformedBytes)) throw error;
+      if (!(error instanceof MalformedBytes)) {
+        throw error;
+      }
       this.#refuse(id, { refused: 'invalidArgument', detail: error.message });
     }
   }
@@ -207,9 +222,14 @@ export class FramedSession {
     return (outcome) => {
       this.#inFlight--;
       ended?.(isRefusal(outcome) ? storeErrors[outcome.refused].grpcCode : grpcCodes.ok);
-      if (this.#closed) return;
-      if (isRefusal(outcome)) this.#refuse(id, outcome);
-      else this.#out.frame(responses.ok, id, (writer) => codec.write(writer, outcome, this.#headerFields()));
+      if (this.#closed) {
+        return;
+      }
+      if (isRefusal(outcome)) {
+        this.#refuse(id, outcome);
+      } else {
+        this.#out.frame(responses.ok, id, (writer) => codec.write(writer, outcome, this.#headerFields()));
+      }
     };
   }
 
@@ -248,11 +268,15 @@ export class FramedSession {
     const request = watchRequest.read(new ByteReader(payload));
     const refusal = checkKey(request);
     const lacksLeader = request.requireLeader === true && this.#parts.replica.raft.leader === NO_MEMBER;
-    if (refusal !== undefined) this.#refuse(id, refusal);
-    else if (lacksLeader) this.#refuse(id, { refused: 'noLeader' });
-    else if (this.#watches.has(id)) this.#refuse(id, { refused: 'invalidArgument', detail: `watch ${id} exists` });
-    else if (this.#hasTooManyWatches()) this.#refuse(id, { refused: 'tooManyRequests' });
-    else {
+    if (refusal !== undefined) {
+      this.#refuse(id, refusal);
+    } else if (lacksLeader) {
+      this.#refuse(id, { refused: 'noLeader' });
+    } else if (this.#watches.has(id)) {
+      this.#refuse(id, { refused: 'invalidArgument', detail: `watch ${id} exists` });
+    } else if (this.#hasTooManyWatches()) {
+      this.#refuse(id, { refused: 'tooManyRequests' });
+    } else {
       const { replica, clock } = this.#parts;
       const watch = new WatchStream(replica, clock, request, {
         batch: (batch) =>

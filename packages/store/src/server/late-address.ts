@@ -19,14 +19,19 @@ export async function listenOnceAvailable(
       scope.onClose(await open());
       return true;
     } catch (error) {
-      if (error instanceof Error && hasCode(error.cause, 'EADDRNOTAVAIL')) return false;
+      if (error instanceof Error && hasCode(error.cause, 'EADDRNOTAVAIL')) {
+        return false;
+      }
       throw error;
     }
   };
-  if (await tryToOpen()) return;
+  if (await tryToOpen()) {
+    return;
+  }
   logger.info({ url }, 'waiting for this host to get the address');
   scope.run(`listening on ${url}`, async (signal) => {
-    do await pause(clock, RETRY_MS, signal);
-    while (!signal.aborted && !(await tryToOpen()));
+    do {
+      await pause(clock, RETRY_MS, signal);
+    } while (!signal.aborted && !(await tryToOpen()));
   });
 }

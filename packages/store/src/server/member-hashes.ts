@@ -48,11 +48,15 @@ export class MemberHashes {
 
   /** Call it just before the compaction. The hash covers the history that it removes, and pruning waits for the hash. */
   async recordCompaction(mvcc: Mvcc, revision: number): Promise<void> {
-    if (revision <= mvcc.compactRevision || this.#computing >= HASHES_MAX) return;
+    if (revision <= mvcc.compactRevision || this.#computing >= HASHES_MAX) {
+      return;
+    }
     this.#computing++;
     const result = await this.at(mvcc, revision);
     this.#computing--;
-    if (isRefusal(result)) return;
+    if (isRefusal(result)) {
+      return;
+    }
     this.#logger.info({ hash: result.hash, revision, 'compact-revision': result.compactRevision }, 'storing new hash');
     const all = [...this.#ofCompactions, result].sort((a, b) => b.hashRevision - a.hashRevision);
     this.#ofCompactions = all.slice(0, HASHES_MAX);
@@ -60,7 +64,9 @@ export class MemberHashes {
 
   /** @returns undefined for a request of another kind */
   answer(payload: Buffer, replica: Replica): Promise<Buffer> | undefined {
-    if (payload[0] !== HASH_REQUEST) return undefined;
+    if (payload[0] !== HASH_REQUEST) {
+      return undefined;
+    }
     return this.#forPeer(replica.mvcc, Number(payload.toString('utf8', 1)));
   }
 

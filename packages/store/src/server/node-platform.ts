@@ -84,7 +84,9 @@ function peerNetwork(parts: NodePlatformParts): PeerNetwork {
     listen(address, accept) {
       const serve = (socket: Socket): void =>
         accept(socket.setNoDelay(true), `${socket.remoteAddress}:${socket.remotePort}`);
-      if (allowsPlain && address.isPlain) return listen(createServer(serve), address);
+      if (allowsPlain && address.isPlain) {
+        return listen(createServer(serve), address);
+      }
       const server = mutualTlsServer(
         requireTls(peerTls, formatHostPort(address.host, address.port)),
         protocols,

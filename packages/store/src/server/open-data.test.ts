@@ -221,7 +221,9 @@ describe('a directory that etcdutl restored', () => {
       const states = new Map();
       watchWrites(() => {
         const state = checksums().join();
-        if (states.has(state)) return;
+        if (states.has(state)) {
+          return;
+        }
         states.set(state, join(folder, `killed-${copies++}`));
         cpSync(dataDir, states.get(state), { recursive: true, filter: (path) => !path.includes('/member/lock-') });
       });
@@ -245,8 +247,9 @@ describe('a directory that etcdutl restored', () => {
   it('is unchanged after an import on a full disk', async () => {
     restore('bumped');
     watchWrites((name) => {
-      if (name === 'write' && existsSync(at('member/new.tmp')))
+      if (name === 'write' && existsSync(at('member/new.tmp'))) {
         throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+      }
     });
     await expectRefusal('Cannot import');
   });
@@ -279,7 +282,9 @@ describe('a directory without a log', () => {
 
   it('becomes a new store with only what a file system or a killed first start leaves', async () => {
     mkdirSync(at('lost+found'));
-    for (const path of ['.DS_Store', 'LOCK', 'slabs/1', 'member/new.tmp']) write(path);
+    for (const path of ['.DS_Store', 'LOCK', 'slabs/1', 'member/new.tmp']) {
+      write(path);
+    }
     expect(await start()).toMatchObject({ revision: 1, keys: [] });
   });
 
@@ -308,7 +313,9 @@ describe('a directory with the store’s data', () => {
 
   it('is served beside unknown files, which stay', async () => {
     const paths = ['backup.db', 'member/notes.tmp'];
-    for (const path of paths) write(path);
+    for (const path of paths) {
+      write(path);
+    }
     expect(await start()).toEqual(bumped);
     expect(paths.filter((path) => existsSync(at(path)))).toEqual(paths);
   });
@@ -326,7 +333,9 @@ describe('a directory with the store’s data', () => {
   it.each([[['LOCK', 'slabs/1', 'slabs/2']], [['slabs/1', 'slabs/2']], [['slabs/2']]])(
     'is served whole when a killed migration has left %j, which goes',
     async (paths) => {
-      for (const path of paths) write(path);
+      for (const path of paths) {
+        write(path);
+      }
       expect(await start()).toEqual(bumped);
       expect(['LOCK', 'slabs'].filter((path) => existsSync(at(path)))).toEqual([]);
     },
@@ -336,7 +345,9 @@ describe('a directory with the store’s data', () => {
     remove('member/.touch');
     const { mkdir } = promises;
     vi.spyOn(promises, 'mkdir').mockImplementation(async (path, options) => {
-      if (path === at('member/.touch')) throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+      if (path === at('member/.touch')) {
+        throw Object.assign(new Error('full'), { code: 'ENOSPC' });
+      }
       return mkdir(path, options);
     });
     syncBuiltinESMExports();

@@ -39,8 +39,11 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
     await checkPermissions(real.path, logger);
     if (kind === 'etcd' || kind === 'imported') {
       const { importRestored, finishImport } = await import('../import/import.ts');
-      if (kind === 'etcd') await importRestored(real, flags, logger);
-      else await finishImport(real);
+      if (kind === 'etcd') {
+        await importRestored(real, flags, logger);
+      } else {
+        await finishImport(real);
+      }
     }
     const isPurging = kind === 'own' && isPurged(real.path);
     await guardUnlessFull(real, startsAsEtcd === true && !isPurging, logger);
@@ -48,7 +51,9 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
       const fields = { dataDir, files: listed(leftByEtcd) };
       logger.warn(fields, 'etcd was started in this data directory; ignoring its empty files, which can be removed');
     }
-    if (unknown.length > 0) logger.warn({ dataDir, files: listed(unknown) }, 'ignoring unknown files');
+    if (unknown.length > 0) {
+      logger.warn({ dataDir, files: listed(unknown) }, 'ignoring unknown files');
+    }
     await removeFormerSlabs(dataDir);
     const files = new RealSlabFiles(join(real.path, SLABS), logger, onFatal);
     const disk = skipsSync ? withoutSync(real) : real;
@@ -65,9 +70,13 @@ export async function openData(flags: ClusterFlags, parts: DataParts): Promise<M
 async function guardUnlessFull(disk: Disk, withSnap: boolean, logger: Logger): Promise<void> {
   try {
     await guardAgainstEtcd(disk);
-    if (withSnap) await createSnap(disk);
+    if (withSnap) {
+      await createSnap(disk);
+    }
   } catch (error) {
-    if (!isDiskFull(error)) throw error;
+    if (!isDiskFull(error)) {
+      throw error;
+    }
     logger.warn({ err: error }, 'until the next start, nothing keeps etcd from starting empty in this data directory');
   }
 }

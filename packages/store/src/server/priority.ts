@@ -12,6 +12,10 @@ const THREADS = '/proc/self/task';
  */
 export async function raisePriority(): Promise<void> {
   setPriority(PRIORITY);
-  if (process.platform !== 'linux') return;
-  for (const thread of await readdir(THREADS)) setPriority(Number(thread), PRIORITY);
+  if (process.platform !== 'linux') {
+    return;
+  }
+  for (const thread of await readdir(THREADS)) {
+    setPriority(Number(thread), PRIORITY);
+  }
 }

@@ -22,7 +22,9 @@ export function publishAttributes(replica: Replica, clock: Clock, own: OwnAttrib
   let waiting = false;
   const ticker = new Ticker(clock, replica.options.heartbeatMs, () => {
     const known = replica.cluster.member(id);
-    if (waiting || known === undefined || replica.raft.leader === NO_MEMBER || replica.applied === 0) return;
+    if (waiting || known === undefined || replica.raft.leader === NO_MEMBER || replica.applied === 0) {
+      return;
+    }
     const peerUrls = own.advertisePeerUrls.length > 0 ? own.advertisePeerUrls : known.peerUrls;
     const request = { id, name: own.name, peerUrls, clientUrls: own.advertiseClientUrls };
     if (isSame(request, known)) {
@@ -32,7 +34,9 @@ export function publishAttributes(replica: Replica, clock: Clock, own: OwnAttrib
     waiting = true;
     replica.propose({ kind: 'memberAttributes', request }, undefined, (outcome) => {
       waiting = false;
-      if (!isRefusal(outcome)) ticker.stop();
+      if (!isRefusal(outcome)) {
+        ticker.stop();
+      }
     });
   });
   ticker.start();

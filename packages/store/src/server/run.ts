@@ -71,8 +71,9 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
     },
   );
   host.scope.onClose(() => server.close());
-  if (schedule)
+  if (schedule) {
     host.scope.run('auto compaction', (signal) => compactOnSchedule(schedule, server.replica, host, signal));
+  }
   const corruptCheckMs = values['experimental-corrupt-check-time'] ?? values['corrupt-check-time'];
   if (corruptCheckMs > 0) {
     logger.info({ interval: formatDuration(corruptCheckMs) }, 'enabled corruption checking');

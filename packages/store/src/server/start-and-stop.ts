@@ -14,18 +14,24 @@ export async function caughtUp(replica: Replica): Promise<void> {
   for (;;) {
     await replica.leaderKnown();
     const refusal = await new Promise<Refusal | undefined>((resolve) => replica.read(resolve));
-    if (refusal === undefined || refusal.refused === 'stopped') return;
+    if (refusal === undefined || refusal.refused === 'stopped') {
+      return;
+    }
   }
 }
 
 /** A leader that stops in order first transfers its leadership, which saves the others an election timeout. */
 export async function handOverLeadership(replica: Replica): Promise<void> {
-  if (!replica.isLeader) return;
+  if (!replica.isLeader) {
+    return;
+  }
   const { configuration, connected } = replica.raft.inspect;
   const voters = votersOf(configuration);
   // The set is in order of connection, so this is the voter that has been connected longest.
   const successor = [...connected].find((id) => voters.includes(id));
-  if (successor === undefined) return;
+  if (successor === undefined) {
+    return;
+  }
   const { memberId, electionMs } = replica.options;
   replica.transfer(successor);
   // Raft abandons a transfer after an election timeout.

@@ -76,7 +76,9 @@ export function measuredDisk(disk: Disk, { metrics, clock, logger }: Diagnostics
       const tookMs = clock.monotonicMs() - startedMs;
       fsync.observe(tookMs / 1000);
       commit.observe(tookMs / 1000);
-      if (tookMs > FSYNC_MS_MAX) logger.warn(tookFields(tookMs, FSYNC_MS_MAX), 'slow fdatasync');
+      if (tookMs > FSYNC_MS_MAX) {
+        logger.warn(tookFields(tookMs, FSYNC_MS_MAX), 'slow fdatasync');
+      }
     },
   });
   return {

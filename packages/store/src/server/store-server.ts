@@ -128,13 +128,16 @@ function bootstrap(
     logger,
     ownPeerUrls: options.advertisePeerUrls,
   };
-  if (options.startsAsEtcd)
+  if (options.startsAsEtcd) {
     return options.joinsExisting ? joinAsEtcd(options, joining) : bootstrapAsEtcd(options, joining);
+  }
   return options.joinsExisting ? bootstrapFromPeers(options, joining) : bootstrapFromFlags(options);
 }
 
 function migrateLog(data: MemberData, owner: WalIdentity): Bootstrap {
-  if (data.migrateLog === undefined) throw new ForeignData(`Cannot use ${data.disk.path}: it has no cluster state`);
+  if (data.migrateLog === undefined) {
+    throw new ForeignData(`Cannot use ${data.disk.path}: it has no cluster state`);
+  }
   return data.migrateLog(owner);
 }
 
@@ -143,7 +146,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
   const { clock, random, logger, metrics, health, faults, bugs = {}, failures = failureParts({}), platform } = parts;
   const opened: (() => Promise<void>)[] = [];
   const close = async () => {
-    for (const end of opened.splice(0).reverse()) await end();
+    for (const end of opened.splice(0).reverse()) {
+      await end();
+    }
   };
   try {
     const data = await platform.openData(options.dataDir, options);
@@ -218,7 +223,9 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       },
       { ...recovered, persisted: bugs.persisted?.(recovered.persisted) ?? recovered.persisted },
     );
-    if (bugs.read !== undefined) replica.read = bugs.read;
+    if (bugs.read !== undefined) {
+      replica.read = bugs.read;
+    }
     opened.push(() => replica.close());
     opened.push(() => handOverLeadership(replica));
     // In etcd only `member update` changes a peer URL.
@@ -311,7 +318,9 @@ async function replaceState(
     const connect = (address: Address) => platform.peers.connect(address);
     if (await fetchState(recovered, { disk, hub, peerUrls, connect, clock, logger })) {
       logger.info({}, "member/snap was removed; replaced the data with the leader's snapshot");
-    } else logger.warn({ peerUrls }, 'member/snap was removed, but no leader has sent a snapshot; keeping the data');
+    } else {
+      logger.warn({ peerUrls }, 'member/snap was removed, but no leader has sent a snapshot; keeping the data');
+    }
   } finally {
     await hub?.close();
     recovered.mvcc.discard();
@@ -354,9 +363,13 @@ function endWatchesWithoutLeader(
   let leaderless = 0;
   const ticker = new Ticker(routineClock(clock), everyMs, () => {
     leaderless = replica.raft.leader === NO_MEMBER ? leaderless + 1 : 0;
-    if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) return;
+    if (leaderless !== ELECTIONS_WITHOUT_LEADER_MAX) {
+      return;
+    }
     logWait(logger, { ...WITHOUT_LEADER, ms: leaderless * everyMs });
-    for (const session of sessions) session.endWatches('noLeader');
+    for (const session of sessions) {
+      session.endWatches('noLeader');
+    }
     grpc.leaderLost();
   });
   ticker.start();

@@ -34,8 +34,12 @@ export function tlsFlagsOf(side: Side, values: StoreFlags): TlsFlags {
 /** @throws Error with etcd's message */
 function policyOf(values: StoreFlags): TlsFlags['policy'] {
   const { 'tls-min-version': min, 'tls-max-version': max, 'cipher-suites': suites } = values;
-  if (min > max) throw new Error(`min version (${min}) is greater than max version (${max})`);
-  if (min === 'TLS1.3') return { minVersion: 'TLSv1.3' };
+  if (min > max) {
+    throw new Error(`min version (${min}) is greater than max version (${max})`);
+  }
+  if (min === 'TLS1.3') {
+    return { minVersion: 'TLSv1.3' };
+  }
   for (const suite of suites) {
     try {
       tlsPolicyOf({ 'tls-cipher-suites': [suite] });
@@ -55,12 +59,16 @@ export function checkTlsFlags(values: StoreFlags): readonly string[] {
     refuse(problemsWithoutTls(values));
     return ['--unsafe-no-tls: every user of this machine can read and change the data'];
   }
-  if (!values['allow-unsafe-tls']) refuse([...missingCertificates(values), ...plainUrls(values)]);
+  if (!values['allow-unsafe-tls']) {
+    refuse([...missingCertificates(values), ...plainUrls(values)]);
+  }
   return [...warningsOf('client', values), ...warningsOf('peer', values)];
 }
 
 function refuse(problems: readonly string[]): void {
-  if (problems.length > 0) throw new FlagError(problems);
+  if (problems.length > 0) {
+    throw new FlagError(problems);
+  }
 }
 
 function warningsOf(side: Side, values: StoreFlags): readonly string[] {
@@ -68,7 +76,9 @@ function warningsOf(side: Side, values: StoreFlags): readonly string[] {
   const isOpen = !cert || (!ca && !requiresCertificate);
   const open = values[`listen-${side}-urls`].filter((url) => isOpen || isPlain(url));
   const warnings = open.map((url) => `anyone who reaches ${url} can read and change the data`);
-  if (cert && automatic) warnings.push(`ignoring ${side} auto TLS since certs given`);
+  if (cert && automatic) {
+    warnings.push(`ignoring ${side} auto TLS since certs given`);
+  }
   // etcd too requires certificates whenever it has a CA.
   if (cert && ca && !requiresCertificate) {
     const flag = side === 'peer' ? 'peer-client-cert-auth' : 'client-cert-auth';
@@ -95,8 +105,9 @@ export const plainLoopbackUrl = /^http:\/\/(127\.\d+\.\d+\.\d+|\[::1\]|localhost
 
 function problemsWithoutTls(values: StoreFlags): readonly string[] {
   const given: string[] = certificateFlags.filter((name) => values[name] !== undefined);
-  if (values['initial-cluster']?.some((member) => !member.startsWith(`${values.name}=http://`)))
+  if (values['initial-cluster']?.some((member) => !member.startsWith(`${values.name}=http://`))) {
     given.push('initial-cluster');
+  }
   const exposed = values['listen-client-urls'].filter((url) => !plainLoopbackUrl.test(url));
   return [
     ...given.map((name) => `Cannot use --${name} with --unsafe-no-tls`),

@@ -25,14 +25,19 @@ export function handleLeaseRequest(service: Requests, payload: Buffer): Promise<
     } else if (kind === requests.leaseTimeToLive) {
       const { id, keys } = leaseTimeToLiveRequest.read(reader);
       service.timeToLiveAsLeader(id, keys === true, respond(leaseTimeToLiveResponse));
-    } else throw new MalformedBytes(`unknown peer request ${kind}`);
+    } else {
+      throw new MalformedBytes(`unknown peer request ${kind}`);
+    }
   });
 }
 
 function writeResponse<T extends object>(codec: Codec<T>, outcome: T | Refusal): Buffer {
   const writer = new ByteWriter(64);
   writer.u8(isRefusal(outcome) ? responses.error : responses.ok);
-  if (isRefusal(outcome)) writer.bytes(encode(wireError, { kind: outcome.refused }));
-  else codec.write(writer, outcome, NO_HEADER_FIELDS);
+  if (isRefusal(outcome)) {
+    writer.bytes(encode(wireError, { kind: outcome.refused }));
+  } else {
+    codec.write(writer, outcome, NO_HEADER_FIELDS);
+  }
   return writer.finish();
 }

@@ -38,11 +38,15 @@ export async function probePage(
   const [, probe = '', ...only] = path.split('/');
   const all = Object.entries(probes.get(probe) ?? {});
   const named = all.filter(([name]) => only.length === 0 || name === only.join('/'));
-  if (named.length === 0) return NOT_FOUND;
+  if (named.length === 0) {
+    return NOT_FOUND;
+  }
   let report = '';
   let hasFailed = false;
   for (const [name, check] of named) {
-    if (only.length === 0 && query.has('exclude', name)) continue;
+    if (only.length === 0 && query.has('exclude', name)) {
+      continue;
+    }
     const problem = await check(replica);
     reports?.check(probe, name, problem === undefined);
     hasFailed ||= problem !== undefined;
@@ -65,9 +69,15 @@ export async function healthPage(replica: Replica, query: URLSearchParams, repor
 async function reasonOf(replica: Replica, query: URLSearchParams): Promise<string> {
   const raised = [...replica.cluster.alarms.map(({ alarm }) => alarm), ...(replica.hasSpace ? [] : ['NOSPACE'])];
   const alarm = raised.find((name) => !query.has('exclude', name));
-  if (alarm !== undefined) return `ALARM ${alarm}`;
-  if (query.get('serializable') === 'true') return '';
-  if (replica.raft.leader === NO_MEMBER) return 'RAFT NO LEADER';
+  if (alarm !== undefined) {
+    return `ALARM ${alarm}`;
+  }
+  if (query.get('serializable') === 'true') {
+    return '';
+  }
+  if (replica.raft.leader === NO_MEMBER) {
+    return 'RAFT NO LEADER';
+  }
   const problem = await linearizableRead(replica);
   return problem === undefined ? '' : `RANGE ERROR:${problem}`;
 }

@@ -27,9 +27,11 @@ export class LeaseForwarding {
    */
   forward<T extends object>(kind: number, request: Buffer, response: Codec<T>, answer: Answer<T>): void {
     const { leader } = this.#replica.raft;
-    if (leader === NO_MEMBER || this.#replica.isLeader)
+    if (leader === NO_MEMBER || this.#replica.isLeader) {
       answer({ refused: leader === NO_MEMBER ? 'noLeader' : 'leaderChanged' });
-    else void this.#send(leader, Buffer.concat([Buffer.from([kind]), request]), response, answer);
+    } else {
+      void this.#send(leader, Buffer.concat([Buffer.from([kind]), request]), response, answer);
+    }
   }
 
   async #send<T extends object>(leader: NodeId, payload: Buffer, codec: Codec<T>, answer: Answer<T>): Promise<void> {
@@ -40,7 +42,9 @@ export class LeaseForwarding {
 
 function readResponse<T extends object>(bytes: Buffer, codec: Codec<T>): T | Refusal {
   const reader = new ByteReader(bytes);
-  if (reader.u8() === responses.ok) return codec.read(reader);
+  if (reader.u8() === responses.ok) {
+    return codec.read(reader);
+  }
   const { kind, detail } = wireError.read(reader);
   const refused = isStoreErrorKind(kind) ? kind : 'unavailable';
   return { refused, ...(detail === undefined ? {} : { detail }) };

@@ -65,7 +65,9 @@ export class MemberOperations implements ClusterOperations {
 
   async memberAdd(peerUrls: readonly string[], isLearner: boolean) {
     const outcome = await this.#runOnLeader({ kind: 'add', peerUrls, isLearner });
-    if (isRefusal(outcome)) return outcome;
+    if (isRefusal(outcome)) {
+      return outcome;
+    }
     const member = outcome.members.find(({ id }) => id === outcome.id);
     return member === undefined ? ({ refused: 'memberNotFound' } as const) : { member, members: outcome.members };
   }
@@ -84,13 +86,19 @@ export class MemberOperations implements ClusterOperations {
 
   async moveLeader(id: number): Promise<Refusal | undefined> {
     const { replica, clock } = this.#parts;
-    if (!replica.isLeader) return { refused: 'notLeader' };
+    if (!replica.isLeader) {
+      return { refused: 'notLeader' };
+    }
     const target = this.#members().find((member) => member.id === id);
-    if (target === undefined || target.isLearner) return { refused: 'badLeaderTransferee' };
+    if (target === undefined || target.isLearner) {
+      return { refused: 'badLeaderTransferee' };
+    }
     replica.transfer(id as NodeId);
     const untilMs = clock.monotonicMs() + 2 * replica.options.electionMs;
     while (replica.raft.leader !== id) {
-      if (clock.monotonicMs() > untilMs) return { refused: 'timeout' };
+      if (clock.monotonicMs() > untilMs) {
+        return { refused: 'timeout' };
+      }
       await clock.sleep(POLL_MS);
     }
     return undefined;
@@ -98,9 +106,13 @@ export class MemberOperations implements ClusterOperations {
 
   async alarm(request: AlarmAction): Promise<readonly Alarm[] | Refusal> {
     const refusal = request.action === 'get' && this.#parts.alarmsNeedQuorum ? await this.#readIndex() : undefined;
-    if (refusal !== undefined) return refusal;
+    if (refusal !== undefined) {
+      return refusal;
+    }
     const { cluster } = this.#parts.replica;
-    if (request.action === 'get') return cluster.alarms;
+    if (request.action === 'get') {
+      return cluster.alarms;
+    }
     const on = request.action === 'activate';
     const { alarm } = request;
     const single = { memberId: request.memberId as NodeId, alarm };
@@ -108,15 +120,21 @@ export class MemberOperations implements ClusterOperations {
     const changed: Alarm[] = [];
     for (const each of targets) {
       const outcome = await this.#proposeAlarm({ ...each, on });
-      if (isRefusal(outcome)) return outcome;
-      if ('changed' in outcome && outcome.changed) changed.push(each);
+      if (isRefusal(outcome)) {
+        return outcome;
+      }
+      if ('changed' in outcome && outcome.changed) {
+        changed.push(each);
+      }
     }
     return changed;
   }
 
   /** Handles a forwarded operation; undefined if the request is of another kind. */
   answer(payload: Buffer): Promise<Buffer> | undefined {
-    if (payload[0] !== OPERATION) return undefined;
+    if (payload[0] !== OPERATION) {
+      return undefined;
+    }
     const operation: LeaderOperation = JSON.parse(payload.subarray(1).toString());
     return this.#executeAndLog(operation).then((outcome) => Buffer.from(JSON.stringify(outcome)));
   }
@@ -130,8 +148,12 @@ export class MemberOperations implements ClusterOperations {
   async #runOnLeader(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
     const { replica, callPeer } = this.#parts;
     const { leader } = replica.raft;
-    if (replica.isLeader) return this.#executeAndLog(operation);
-    if (leader === NO_MEMBER) return { refused: 'noLeader' };
+    if (replica.isLeader) {
+      return this.#executeAndLog(operation);
+    }
+    if (leader === NO_MEMBER) {
+      return { refused: 'noLeader' };
+    }
     const payload = Buffer.concat([Buffer.from([OPERATION]), Buffer.from(JSON.stringify(operation))]);
     const answer = await callPeer(leader, payload);
     return answer === undefined ? { refused: 'timeout' } : JSON.parse(answer.toString());
@@ -140,13 +162,17 @@ export class MemberOperations implements ClusterOperations {
   async #executeAndLog(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
     const outcome = await this.#execute(operation);
     const message = isRefusal(outcome) ? rejectionMessage(operation.kind, outcome) : undefined;
-    if (message !== undefined) this.#parts.logger.warn({ operation }, message);
+    if (message !== undefined) {
+      this.#parts.logger.warn({ operation }, message);
+    }
     return outcome;
   }
 
   async #execute(operation: LeaderOperation): Promise<ChangeResult | Refusal> {
     const { replica } = this.#parts;
-    if (!replica.isLeader) return { refused: 'leaderChanged' };
+    if (!replica.isLeader) {
+      return { refused: 'leaderChanged' };
+    }
     switch (operation.kind) {
       case 'add':
         return this.#add(operation.peerUrls, operation.isLearner);
@@ -165,11 +191,19 @@ export class MemberOperations implements ClusterOperations {
   async #add(peerUrls: readonly string[], isLearner: boolean): Promise<ChangeResult | Refusal> {
     const { replica, random } = this.#parts;
     const { learners } = replica.raft.inspect.configuration;
-    if (!this.#areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
-    if (isLearner && learners.length >= LEARNERS_MAX) return { refused: 'tooManyLearners' };
-    if (this.#urlsInUse(undefined, peerUrls)) return { refused: 'peerUrlExists' };
+    if (!this.#areValidPeerUrls(peerUrls)) {
+      return { refused: 'memberBadUrls' };
+    }
+    if (isLearner && learners.length >= LEARNERS_MAX) {
+      return { refused: 'tooManyLearners' };
+    }
+    if (this.#urlsInUse(undefined, peerUrls)) {
+      return { refused: 'peerUrlExists' };
+    }
     const refusal = isLearner ? undefined : mayAddVoter(replica);
-    if (refusal !== undefined) return refusal;
+    if (refusal !== undefined) {
+      return refusal;
+    }
     const id = (1 + random.integer(2 ** 52)) as NodeId;
     const member: Member = { id, name: '', peerUrls, clientUrls: [] };
     return this.#reconfigure({ change: singleChange(isLearner ? 'addLearner' : 'addVoter', id), added: [member] }, id);
@@ -177,9 +211,15 @@ export class MemberOperations implements ClusterOperations {
 
   async #update(id: NodeId, peerUrls: readonly string[]): Promise<ChangeResult | Refusal> {
     const known = this.#parts.replica.cluster.member(id);
-    if (known === undefined) return { refused: 'memberNotFound' };
-    if (!this.#areValidPeerUrls(peerUrls)) return { refused: 'memberBadUrls' };
-    if (this.#urlsInUse(id, peerUrls)) return { refused: 'peerUrlExists' };
+    if (known === undefined) {
+      return { refused: 'memberNotFound' };
+    }
+    if (!this.#areValidPeerUrls(peerUrls)) {
+      return { refused: 'memberBadUrls' };
+    }
+    if (this.#urlsInUse(id, peerUrls)) {
+      return { refused: 'peerUrlExists' };
+    }
     const outcome = await this.#command({ kind: 'memberAttributes', request: { ...known, peerUrls } });
     return isRefusal(outcome) ? outcome : { id, members: this.#members() };
   }
@@ -188,9 +228,12 @@ export class MemberOperations implements ClusterOperations {
     const { replica } = this.#parts;
     // A new leader must first apply the changes committed before its election.
     const refusal = (await this.#readIndex()) ?? mayRemove(replica, id);
-    if (refusal !== undefined) return refusal;
-    if (id !== replica.options.memberId)
+    if (refusal !== undefined) {
+      return refusal;
+    }
+    if (id !== replica.options.memberId) {
       return this.#reconfigure({ change: singleChange('remove', id), added: [] }, id);
+    }
     // A leader does not remove itself; it transfers leadership first. Otherwise writes would wait for an election, and
     // with two voters the survivor might never learn of the commit and be unable to win a vote.
     return (await this.#transferLeadership()) ?? this.#runOnLeader({ kind: 'remove', id });

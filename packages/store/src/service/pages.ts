@@ -15,8 +15,12 @@ export function clientPages(replica: Replica, health: Health, metrics: Metrics, 
   return async (target) => {
     const [path = '', search] = target.split('?');
     const query = new URLSearchParams(search);
-    if (path === '/health') return healthPage(replica, query, reports);
-    if (path === '/raft') return jsonPage(200, raftPage(replica));
+    if (path === '/health') {
+      return healthPage(replica, query, reports);
+    }
+    if (path === '/raft') {
+      return jsonPage(200, raftPage(replica));
+    }
     if (path === '/version') {
       const [major, minor] = ETCD_VERSION.split('.');
       return jsonPage(200, { etcdserver: ETCD_VERSION, etcdcluster: `${major}.${minor}.0` });
@@ -24,7 +28,9 @@ export function clientPages(replica: Replica, health: Health, metrics: Metrics, 
     if (path === '/metrics') {
       return { status: 200, type: metrics.registry.contentType, body: await metrics.registry.metrics() };
     }
-    if (path === '/metrics/slis') return textPage(200, health.slis());
+    if (path === '/metrics/slis') {
+      return textPage(200, health.slis());
+    }
     const answer = path.startsWith('/healthz') ? await health.answer(path, query.has('verbose')) : undefined;
     return answer === undefined ? probePage(replica, path, query, reports) : textPage(answer.status, answer.body);
   };
@@ -32,11 +38,15 @@ export function clientPages(replica: Replica, health: Health, metrics: Metrics, 
 
 /** As in etcd, only the client port has them. Upstream: server/embed/etcd.go, configureClientListeners. */
 export function withProfiles(pages: Pages, profiles: Profiles | undefined): Pages {
-  if (profiles === undefined) return pages;
+  if (profiles === undefined) {
+    return pages;
+  }
   return async (target) => {
     const [path = '', search] = target.split('?');
     const answer = await profiles(path, new URLSearchParams(search));
-    if (answer === undefined) return pages(target);
+    if (answer === undefined) {
+      return pages(target);
+    }
     const { 'content-type': type = 'text/html; charset=utf-8', ...headers } = answer.headers;
     return { status: answer.status, type, headers, body: answer.body };
   };

@@ -45,13 +45,19 @@ function electionOf({ raft, cluster, options, isLearner }: Replica): object {
 
 /** The page needs no certificate, so it has no values, and of a key only the resource. */
 export function describeEntry({ kind, data }: Pick<Entry, 'kind' | 'data'>): string {
-  if (kind === 'configuration') return 'change of members';
+  if (kind === 'configuration') {
+    return 'change of members';
+  }
   return data.length === 0 ? 'no-op of a new leader' : describeCommand(decodeCommand(data));
 }
 
 function describeCommand(command: Command | RequestOp): string {
-  if (command.kind === 'put') return `put ${resourceOf(command.request.key)}`;
-  if (command.kind === 'deleteRange') return `delete ${resourceOf(command.request.key)}`;
+  if (command.kind === 'put') {
+    return `put ${resourceOf(command.request.key)}`;
+  }
+  if (command.kind === 'deleteRange') {
+    return `delete ${resourceOf(command.request.key)}`;
+  }
   const write = command.kind === 'txn' ? command.request.success?.find(({ kind }) => kind !== 'range') : undefined;
   return write === undefined ? command.kind : describeCommand(write);
 }

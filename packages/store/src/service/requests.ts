@@ -67,12 +67,17 @@ export class Requests {
    */
   command(command: Command, encoded: Buffer | undefined, answer: Answer<CommandResponse>): void {
     const refusal = checkCommand(command, this.limits);
-    if (refusal !== undefined) answer(refusal);
-    else if (command.kind === 'txn' && isReadOnly(command.request)) this.#readTxn(command.request, answer);
-    else if (encoded !== undefined && encoded.length > this.limits.bytesMax) answer({ refused: 'requestTooLarge' });
-    else if (command.kind === 'txn') {
+    if (refusal !== undefined) {
+      answer(refusal);
+    } else if (command.kind === 'txn' && isReadOnly(command.request)) {
+      this.#readTxn(command.request, answer);
+    } else if (encoded !== undefined && encoded.length > this.limits.bytesMax) {
+      answer({ refused: 'requestTooLarge' });
+    } else if (command.kind === 'txn') {
       this.#replica.propose(command, encoded, (outcome) => answer(limitedTxn(outcome as TxnResponse | Refusal, false)));
-    } else this.#replica.propose(command, encoded, (outcome) => answer(detached(outcome)));
+    } else {
+      this.#replica.propose(command, encoded, (outcome) => answer(detached(outcome)));
+    }
   }
 
   /** A read-only transaction needs only ReadIndex, not a log entry. */
@@ -92,8 +97,11 @@ export class Requests {
       ended?.(outcome);
       answer(outcome);
     };
-    if (request.serializable === true) serve(undefined);
-    else this.#replica.read(serve);
+    if (request.serializable === true) {
+      serve(undefined);
+    } else {
+      this.#replica.read(serve);
+    }
   }
 
   leaseGrant(request: LeaseGrantRequest, answer: Answer<CommandResponse>): void {
@@ -116,16 +124,18 @@ export class Requests {
   }
 
   leaseKeepAlive(id: number | bigint, answer: Answer<LeaseKeepAliveResponse>): void {
-    if (this.#replica.isLeader || this.#forwarding === undefined) this.renewAsLeader(id, answer);
-    else {
+    if (this.#replica.isLeader || this.#forwarding === undefined) {
+      this.renewAsLeader(id, answer);
+    } else {
       const request = encode(leaseIdRequest, { id });
       this.#forwarding.forward(requests.leaseKeepAlive, request, leaseKeepAliveResponse, answer);
     }
   }
 
   leaseTimeToLive(id: number | bigint, withKeys: boolean, answer: Answer<LeaseTimeToLiveResponse>): void {
-    if (this.#replica.isLeader || this.#forwarding === undefined) this.timeToLiveAsLeader(id, withKeys, answer);
-    else {
+    if (this.#replica.isLeader || this.#forwarding === undefined) {
+      this.timeToLiveAsLeader(id, withKeys, answer);
+    } else {
       const request = encode(leaseTimeToLiveRequest, { id, keys: withKeys });
       this.#forwarding.forward(requests.leaseTimeToLive, request, leaseTimeToLiveResponse, answer);
     }
@@ -137,7 +147,9 @@ export class Requests {
       const { mvcc, leases } = this.#replica;
       const lease = mvcc.leases.get(id as LeaseId);
       const left = leases.leftSeconds(id as LeaseId);
-      if (lease === undefined || left === undefined || left <= 0) return { refused: 'leaseNotFound' };
+      if (lease === undefined || left === undefined || left <= 0) {
+        return { refused: 'leaseNotFound' };
+      }
       leases.renew(lease.id, lease.ttlSeconds);
       return { revision: mvcc.revision, id: lease.id, ttlSeconds: lease.ttlSeconds };
     });

@@ -72,7 +72,9 @@ export class WatchStream {
     while (!this.#closed && this.#window > 0 && this.#events.mayBatch()) {
       const taken = this.#replica.mvcc.watches.take(this.#watcher);
       if (taken === undefined) {
-        if (this.#progressAsked) this.#progress();
+        if (this.#progressAsked) {
+          this.#progress();
+        }
         this.#events.current?.();
         return;
       }
@@ -81,7 +83,9 @@ export class WatchStream {
         this.#events.refused(taken);
         return;
       }
-      if (taken.events.length > 0) this.#send(taken);
+      if (taken.events.length > 0) {
+        this.#send(taken);
+      }
       if (this.#watcher.state === 'behind') {
         // Still catching up: yield to the event loop.
         this.#schedule();
@@ -91,7 +95,9 @@ export class WatchStream {
   }
 
   close(): void {
-    if (this.#closed) return;
+    if (this.#closed) {
+      return;
+    }
     this.#closed = true;
     this.#progressTimer?.cancel();
     this.#retryTimer?.cancel();
@@ -99,10 +105,15 @@ export class WatchStream {
   }
 
   #schedule(): void {
-    if (this.#pumpDue || this.#closed) return;
+    if (this.#pumpDue || this.#closed) {
+      return;
+    }
     this.#pumpDue = true;
-    if (this.#watcher?.state === 'behind') this.#replica.tasks.add(() => this.pump());
-    else queueMicrotask(() => this.pump());
+    if (this.#watcher?.state === 'behind') {
+      this.#replica.tasks.add(() => this.pump());
+    } else {
+      queueMicrotask(() => this.pump());
+    }
   }
 
   #send(batch: WatchBatch): void {
@@ -126,7 +137,9 @@ export class WatchStream {
 
   #armProgress(): void {
     this.#progressTimer?.cancel();
-    if (!this.#progressNotify || this.#closed) return;
+    if (!this.#progressNotify || this.#closed) {
+      return;
+    }
     const { progressMs = PROGRESS_INTERVAL_MS } = this.#replica.options;
     this.#progressTimer = routineClock(this.#clock).setTimer(progressMs, () => this.askProgress());
   }

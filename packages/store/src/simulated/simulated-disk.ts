@@ -58,11 +58,15 @@ export class SimulatedDisk implements Disk {
     const file = this.#file(name);
     const incarnation = this.#incarnation;
     const write = (bytes: Buffer, position: number): void => {
-      if (!this.#begins(incarnation)) return;
+      if (!this.#begins(incarnation)) {
+        return;
+      }
       const growth = position + bytes.length - file.sizeBytes;
       const missing = growth > 0 ? Math.max(0, growth - this.#freeBytes) : 0;
       file.write(missing > 0 ? bytes.subarray(0, Math.max(0, bytes.length - missing)) : bytes, position);
-      if (missing > 0) throw new DiskIsFull('ENOSPC: no space left on device, write');
+      if (missing > 0) {
+        throw new DiskIsFull('ENOSPC: no space left on device, write');
+      }
     };
     const sync = async (): Promise<void> => {
       const covered = file.unsynced;
@@ -83,7 +87,9 @@ export class SimulatedDisk implements Disk {
       },
       sync,
       truncate: async (sizeBytes) => {
-        if (this.#begins(incarnation)) file.truncate(sizeBytes);
+        if (this.#begins(incarnation)) {
+          file.truncate(sizeBytes);
+        }
       },
       close: async () => undefined,
     };
@@ -108,7 +114,9 @@ export class SimulatedDisk implements Disk {
   async syncDirectory(): Promise<void> {
     const count = this.#changes.length;
     await this.#flush(this.#incarnation, 'sync the directory', () => undefined);
-    for (const change of this.#changes.splice(0, count)) change(this.#durable);
+    for (const change of this.#changes.splice(0, count)) {
+      change(this.#durable);
+    }
   }
 
   /** The directory as seen by one process. After that process dies, its operations never complete. */
@@ -117,7 +125,9 @@ export class SimulatedDisk implements Disk {
     const incarnation = this.#incarnation;
     const never = () => new Promise<never>(() => undefined);
     const guard = async <T>(work: () => Promise<T>): Promise<T> => {
-      if (incarnation !== this.#incarnation) return never();
+      if (incarnation !== this.#incarnation) {
+        return never();
+      }
       const result = await work();
       return incarnation === this.#incarnation ? result : never();
     };
@@ -143,9 +153,13 @@ export class SimulatedDisk implements Disk {
     this.#incarnation++;
     // A journal orders directory changes, so a crash keeps a prefix of them.
     const kept = Math.floor(this.#options.random() * (this.#changes.length + 1));
-    for (const change of this.#changes.splice(0).slice(0, kept)) change(this.#durable);
+    for (const change of this.#changes.splice(0).slice(0, kept)) {
+      change(this.#durable);
+    }
     this.#files = new Map(this.#durable);
-    for (const file of new Set(this.#files.values())) file.crash(this.#options.random);
+    for (const file of new Set(this.#files.values())) {
+      file.crash(this.#options.random);
+    }
   }
 
   /** Flips one bit. */
@@ -178,7 +192,9 @@ export class SimulatedDisk implements Disk {
   #settle(): void {
     this.#changes = [];
     this.#durable = new Map(this.#files);
-    for (const file of this.#files.values()) file.settle();
+    for (const file of this.#files.values()) {
+      file.settle();
+    }
   }
 
   /** Offset of the file's last durable write. Data before it must never change again. */
@@ -188,14 +204,22 @@ export class SimulatedDisk implements Disk {
 
   /** False if the process is dead, or dies in `onOperation`. */
   #begins(incarnation: number): boolean {
-    if (incarnation === this.#incarnation) this.#options.onOperation?.();
+    if (incarnation === this.#incarnation) {
+      this.#options.onOperation?.();
+    }
     return incarnation === this.#incarnation;
   }
 
   async #flush(incarnation: number, what: string, onFailure: () => void): Promise<void> {
-    if (this.#begins(incarnation)) await this.#options.delay?.();
-    if (incarnation !== this.#incarnation) await new Promise(() => undefined);
-    if (this.failingSyncs === 0) return;
+    if (this.#begins(incarnation)) {
+      await this.#options.delay?.();
+    }
+    if (incarnation !== this.#incarnation) {
+      await new Promise(() => undefined);
+    }
+    if (this.failingSyncs === 0) {
+      return;
+    }
     this.failingSyncs--;
     onFailure();
     throw Object.assign(new Error(`EIO: i/o error, ${what}`), { code: 'EIO' });
@@ -203,7 +227,9 @@ export class SimulatedDisk implements Disk {
 
   get usedBytes(): number {
     let used = 0;
-    for (const { sizeBytes } of this.#files.values()) used += sizeBytes;
+    for (const { sizeBytes } of this.#files.values()) {
+      used += sizeBytes;
+    }
     return used;
   }
 
@@ -212,14 +238,18 @@ export class SimulatedDisk implements Disk {
   }
 
   #change(change: DirectoryChange): void {
-    if (!this.#begins(this.#incarnation)) return;
+    if (!this.#begins(this.#incarnation)) {
+      return;
+    }
     change(this.#files);
     this.#changes.push(change);
   }
 
   #file(name: string): SimulatedFile {
     const file = this.#files.get(name);
-    if (file === undefined) throw Object.assign(new Error(`ENOENT: no such file "${name}"`), { code: 'ENOENT' });
+    if (file === undefined) {
+      throw Object.assign(new Error(`ENOENT: no such file "${name}"`), { code: 'ENOENT' });
+    }
     return file;
   }
 }

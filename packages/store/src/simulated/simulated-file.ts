@@ -35,7 +35,9 @@ export class SimulatedFile {
     this.sizeBytes = Math.max(sizeBefore, end);
     const isData = !isZero(bytes);
     // Zeros beyond the stored bytes need no memory.
-    if (isData) this.#reach(end);
+    if (isData) {
+      this.#reach(end);
+    }
     const before = Buffer.from(this.#bytes.subarray(position, end));
     bytes.copy(this.#bytes, position);
     this.#changes.push({ position, before, sizeBefore, isData, lost: false });
@@ -53,10 +55,14 @@ export class SimulatedFile {
   mergeOverwrites(): void {
     const last = this.#changes.at(-1);
     const earlier = this.#changes.at(-2);
-    if (last === undefined || earlier === undefined) return;
+    if (last === undefined || earlier === undefined) {
+      return;
+    }
     const isSamePlace = last.position === earlier.position && last.before.length === earlier.before.length;
     // The write that made the file is kept apart, so that a crash may leave earlier content and not only none.
-    if (isSamePlace && last.sizeBefore === earlier.sizeBefore) this.#changes.pop();
+    if (isSamePlace && last.sizeBefore === earlier.sizeBefore) {
+      this.#changes.pop();
+    }
   }
 
   /** Makes all changes durable. */
@@ -70,14 +76,20 @@ export class SimulatedFile {
   }
 
   synced(covered: readonly Change[]): void {
-    for (const { position, isData } of covered) if (isData) this.settledBytes = position;
+    for (const { position, isData } of covered) {
+      if (isData) {
+        this.settledBytes = position;
+      }
+    }
     const written = (change: Change) => covered.some((other) => !other.lost && sharesPage(other, change));
     this.#changes = this.#changes.filter((change) => (change.lost ? !written(change) : !covered.includes(change)));
   }
 
   /** Marks changes as lost after a failed sync. */
   forget(covered: readonly Change[]): void {
-    for (const change of covered) change.lost = true;
+    for (const change of covered) {
+      change.lost = true;
+    }
   }
 
   /** Undoes unsynced sectors: either all after some point, or a random subset. */
@@ -90,16 +102,23 @@ export class SimulatedFile {
       const sectors = before.length === 0 ? 0 : Math.ceil((ahead + before.length) / SECTOR_BYTES);
       let undone = 0;
       for (let sector = 0; sector < sectors; sector++) {
-        if (inOrder ? sector < share * sectors : random() <= share) continue;
+        if (inOrder ? sector < share * sectors : random() <= share) {
+          continue;
+        }
         undone++;
         const from = Math.max(0, sector * SECTOR_BYTES - ahead);
         const to = Math.min(before.length, (sector + 1) * SECTOR_BYTES - ahead);
         this.#reach(position + to);
         before.copy(this.#bytes, position + from, from, to);
       }
-      if (undone === sectors && (sectors > 0 || random() > share)) this.sizeBytes = sizeBefore;
-      else this.sizeBytes = Math.max(this.sizeBytes, position + before.length);
-      if (this.#bytes.length > this.sizeBytes) this.#bytes = Buffer.from(this.#bytes.subarray(0, this.sizeBytes));
+      if (undone === sectors && (sectors > 0 || random() > share)) {
+        this.sizeBytes = sizeBefore;
+      } else {
+        this.sizeBytes = Math.max(this.sizeBytes, position + before.length);
+      }
+      if (this.#bytes.length > this.sizeBytes) {
+        this.#bytes = Buffer.from(this.#bytes.subarray(0, this.sizeBytes));
+      }
     }
   }
 
@@ -109,7 +128,9 @@ export class SimulatedFile {
   }
 
   #reach(sizeBytes: number): void {
-    if (sizeBytes <= this.#bytes.length) return;
+    if (sizeBytes <= this.#bytes.length) {
+      return;
+    }
     const grown = Buffer.alloc(Math.max(sizeBytes, Math.min(this.sizeBytes, 2 * this.#bytes.length)));
     this.#bytes.copy(grown);
     this.#bytes = grown;
@@ -127,7 +148,9 @@ function sharesPage(one: Change, other: Change): boolean {
 function isZero(bytes: Buffer): boolean {
   for (let i = 0; i < bytes.length; i += ZEROS.length) {
     const part = bytes.subarray(i, i + ZEROS.length);
-    if (!part.equals(ZEROS.subarray(0, part.length))) return false;
+    if (!part.equals(ZEROS.subarray(0, part.length))) {
+      return false;
+    }
   }
   return true;
 }

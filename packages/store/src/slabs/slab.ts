@@ -42,8 +42,12 @@ export class Slab {
 
   /** Bytes to use at once: any other operation on a slab may overwrite them. */
   peek(offset: number, length: number): Buffer {
-    if (this.memory !== undefined) return this.memory.subarray(offset, offset + length);
-    if (this.#file === undefined) throw new Error(`Cannot read slab ${this.number}: it was dropped`);
+    if (this.memory !== undefined) {
+      return this.memory.subarray(offset, offset + length);
+    }
+    if (this.#file === undefined) {
+      throw new Error(`Cannot read slab ${this.number}: it was dropped`);
+    }
     return this.#file.read(offset, length);
   }
 
@@ -56,8 +60,11 @@ export class Slab {
   /** The caller may reuse the memory afterwards. */
   movedTo(file: SlabFile): void {
     this.memory = undefined;
-    if (this.#dropped) file.remove();
-    else this.#file = file;
+    if (this.#dropped) {
+      file.remove();
+    } else {
+      this.#file = file;
+    }
   }
 
   drop(): void {

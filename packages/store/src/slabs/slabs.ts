@@ -64,7 +64,9 @@ export class Slabs {
   release(number: number, length: number): void {
     const slab = this.at(number);
     slab.liveBytes -= length;
-    if (slab.liveBytes === 0 && slab !== this.#current) this.#drop(slab);
+    if (slab.liveBytes === 0 && slab !== this.#current) {
+      this.#drop(slab);
+    }
   }
 
   /** Whether the slab has so few live bytes that they should be moved elsewhere. */
@@ -79,11 +81,15 @@ export class Slabs {
 
   /** Removes the files. Nothing may be read afterwards. */
   discard(): void {
-    for (const slab of this.#slabs) slab?.drop();
+    for (const slab of this.#slabs) {
+      slab?.drop();
+    }
   }
 
   #reserve(length: number): SlabRef {
-    if (length === 0) return { slab: EMPTY_SLAB, offset: 0, length };
+    if (length === 0) {
+      return { slab: EMPTY_SLAB, offset: 0, length };
+    }
     const current = this.#current;
     const slab = current.usedBytes + length <= current.capacityBytes ? current : this.#newSlabFor(length);
     const offset = slab.usedBytes;
@@ -110,8 +116,9 @@ export class Slabs {
   #continueIn(slab: Slab): Slab {
     const full = this.#current;
     this.#current = slab;
-    if (full.liveBytes === 0) this.#drop(full);
-    else if (!full.isResident) {
+    if (full.liveBytes === 0) {
+      this.#drop(full);
+    } else if (!full.isResident) {
       const memory = this.bytes(full.number);
       this.#files?.write(memory.subarray(0, full.usedBytes), (file) => {
         full.movedTo(file);
@@ -126,14 +133,20 @@ export class Slabs {
   #make(memory: Buffer, isResident: boolean): Slab {
     const slab = new Slab(this.#freeNumbers.pop() ?? this.#slabs.length, memory, isResident);
     this.#slabs[slab.number] = slab;
-    if (isResident) this.#residentBytes += slab.capacityBytes;
+    if (isResident) {
+      this.#residentBytes += slab.capacityBytes;
+    }
     return slab;
   }
 
   #drop(slab: Slab): void {
-    if (slab.number === EMPTY_SLAB) return;
+    if (slab.number === EMPTY_SLAB) {
+      return;
+    }
     slab.drop();
-    if (slab.isResident) this.#residentBytes -= slab.capacityBytes;
+    if (slab.isResident) {
+      this.#residentBytes -= slab.capacityBytes;
+    }
     this.#slabs[slab.number] = undefined;
     this.#freeNumbers.push(slab.number);
   }

@@ -21,7 +21,9 @@ export async function take(watch: AsyncIterable<WatchBatch>, count: number): Pro
         `${kv.modRevision} ${kind} ${kv.key} ${kv.value}${prevKv === undefined ? '' : ` was ${prevKv.value}`}`,
       );
     }
-    if (lines.length >= count) break;
+    if (lines.length >= count) {
+      break;
+    }
   }
   return lines;
 }
@@ -81,7 +83,9 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       ['renewing one that is not', (store) => store.leaseKeepAlive(5), { kind: 'leaseNotFound' }],
     ])('refuses %s with a typed error', async (_what, call, expected) => {
       const store = await make();
-      for (const value of ['1', '2', '3']) await store.put({ key: '/a', value });
+      for (const value of ['1', '2', '3']) {
+        await store.put({ key: '/a', value });
+      }
       await store.compact(3);
       await expect(call(store)).rejects.toMatchObject(expected);
     });
@@ -116,7 +120,9 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
 
     it('ends a watch that is behind a compaction', async () => {
       const store = await make();
-      for (const value of ['1', '2', '3']) await store.put({ key: '/a', value });
+      for (const value of ['1', '2', '3']) {
+        await store.put({ key: '/a', value });
+      }
       await store.compact(4);
       const watching = take(store.watch({ ...all, startRevision: 2 }), 1);
       await expect(watching).rejects.toMatchObject({ kind: 'compacted', compactRevision: 4 });
@@ -132,9 +138,14 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       watch.requestProgress();
       const seen: string[] = [];
       for await (const batch of watch) {
-        for (const { kv } of batch.events)
-          if (kv.key.toString() !== '/progress') seen.push(`${kv.modRevision} ${kv.key}`);
-        if (batch.revision >= revision) break;
+        for (const { kv } of batch.events) {
+          if (kv.key.toString() !== '/progress') {
+            seen.push(`${kv.modRevision} ${kv.key}`);
+          }
+        }
+        if (batch.revision >= revision) {
+          break;
+        }
       }
       expect(seen).toEqual(['2 /a']);
     });
@@ -151,9 +162,13 @@ export function storeContract({ name, make, tellsCompactRevision }: StoreUnderTe
       for await (const { events, revision } of store.watch({ ...all, startRevision: 2 })) {
         const revisions = events.map(({ kv }) => kv.modRevision);
         expect(revisions.at(-1)).toBeLessThanOrEqual(revision);
-        for (const one of new Set(revisions)) expect(revisions.filter((other) => other === one)).toHaveLength(3);
+        for (const one of new Set(revisions)) {
+          expect(revisions.filter((other) => other === one)).toHaveLength(3);
+        }
         seen.push(...new Set(revisions));
-        if (seen.length >= total) break;
+        if (seen.length >= total) {
+          break;
+        }
       }
       expect(seen).toEqual([2, 3, 4, 5, 6]);
     });

@@ -33,7 +33,9 @@ export class Member {
 
   connect(protocol: Dialed['protocol'] = 'frames'): Duplex {
     const { replica } = this;
-    if (replica === undefined) throw new Error('connection refused');
+    if (replica === undefined) {
+      throw new Error('connection refused');
+    }
     const [here, there] = duplexPair();
     // Unlike a socket, a duplex pair does not propagate `destroy`.
     here.on('close', () => there.destroy());
@@ -41,8 +43,9 @@ export class Member {
     this.streams.add(here);
     const requests = new Requests(replica, seededRandom(2));
     const parts = { replica, requests, clock: stallFreeClock, logger: silentLogger, onRequest: () => undefined };
-    if (protocol === 'frames') new FramedSession(there, parts);
-    else {
+    if (protocol === 'frames') {
+      new FramedSession(there, parts);
+    } else {
       const pages = clientPages(replica, new Health(), createMetrics());
       serveGrpc(there, createEtcdApi({ ...parts, cluster: testCluster(requests), pages }));
     }
@@ -57,7 +60,9 @@ export class Member {
   }
 
   breakConnections(): void {
-    for (const stream of this.streams) stream.destroy();
+    for (const stream of this.streams) {
+      stream.destroy();
+    }
     this.streams.clear();
   }
 }

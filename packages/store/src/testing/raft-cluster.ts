@@ -89,7 +89,9 @@ export class TestCluster {
   }
 
   tick(id: number, count = 1): void {
-    for (let i = 0; i < count; i++) this.input(id, { kind: 'tick' });
+    for (let i = 0; i < count; i++) {
+      this.input(id, { kind: 'tick' });
+    }
   }
 
   propose(id: number, ...texts: readonly string[]): void {
@@ -117,7 +119,9 @@ export class TestCluster {
 
   /** Delivers messages until none is left. */
   settle(): void {
-    while (this.wires.length > 0) this.deliver();
+    while (this.wires.length > 0) {
+      this.deliver();
+    }
   }
 
   /** Delivers the messages that are in flight now. */
@@ -125,15 +129,21 @@ export class TestCluster {
     const messages = this.wires;
     this.wires = [];
     for (const message of messages) {
-      if (this.cut.has(message.from) || this.cut.has(message.to) || !this.members.has(message.to)) continue;
-      if (!this.deaf.has(message.to)) this.input(message.to, { kind: 'message', message });
+      if (this.cut.has(message.from) || this.cut.has(message.to) || !this.members.has(message.to)) {
+        continue;
+      }
+      if (!this.deaf.has(message.to)) {
+        this.input(message.to, { kind: 'message', message });
+      }
     }
   }
 
   /** Completes the pending writes of a slow disk. */
   flush(id: number): void {
     const held = this.#held.get(id as NodeId)?.splice(0) ?? [];
-    for (const output of held) this.#persist(id as NodeId, output);
+    for (const output of held) {
+      this.#persist(id as NodeId, output);
+    }
     this.turn(id as NodeId);
   }
 
@@ -152,15 +162,20 @@ export class TestCluster {
       const output = raft.take();
       this.#traceOutput(id, output);
       this.wires.push(...output.sendNow);
-      for (const { context, index } of output.reads) this.reads.push(`${id}: ${context} at ${index}`);
+      for (const { context, index } of output.reads) {
+        this.reads.push(`${id}: ${context} at ${index}`);
+      }
       this.applied.get(id)?.push(...output.apply.filter(({ data, kind }) => data.length > 0 && kind === undefined));
       const last = output.apply.at(-1);
       if (last?.kind === 'configuration') {
         raft.step({ kind: 'configure', index: last.index, change: readChange(last) });
         this.trace.push(`${id} configured ${configurationText(raft.inspect.configuration)}`);
       }
-      if (this.slowDisk.has(id)) this.#held.get(id)?.push(output);
-      else this.#persist(id, output);
+      if (this.slowDisk.has(id)) {
+        this.#held.get(id)?.push(output);
+      } else {
+        this.#persist(id, output);
+      }
     }
   }
 
@@ -174,7 +189,9 @@ export class TestCluster {
     if (first !== undefined) {
       disk.entries = [...disk.entries.filter((entry) => entry.index < first.index), ...output.entries];
     }
-    if (output.hardState !== undefined) disk.hardState = output.hardState;
+    if (output.hardState !== undefined) {
+      disk.hardState = output.hardState;
+    }
     this.wires.push(...output.sendAfterPersist);
     this.member(id).step({ kind: 'persisted', sequence: output.sequence });
   }
@@ -182,16 +199,30 @@ export class TestCluster {
   #traceOutput(id: NodeId, output: Output): void {
     const { hardState, install } = output;
     const trace = (text: string) => this.trace.push(`${id} ${text}`);
-    if (install !== undefined) trace(`install ${install.index}`);
+    if (install !== undefined) {
+      trace(`install ${install.index}`);
+    }
     if (hardState !== undefined) {
       trace(`state term=${hardState.term} vote=${hardState.vote} commit=${hardState.commit}`);
     }
-    if (output.entries.length > 0) trace(`write ${output.entries.map(entryText).join(' ')}`);
-    for (const message of output.sendNow) trace(`send ${messageText(message)}`);
-    for (const message of output.sendAfterPersist) trace(`then send ${messageText(message)}`);
-    if (output.apply.length > 0) trace(`apply ${output.apply.map(entryText).join(' ')}`);
-    for (const { reason } of output.refused) trace(`refuse ${reason}`);
-    for (const { context, reason } of output.refusedReads) trace(`refuse read ${context} ${reason}`);
+    if (output.entries.length > 0) {
+      trace(`write ${output.entries.map(entryText).join(' ')}`);
+    }
+    for (const message of output.sendNow) {
+      trace(`send ${messageText(message)}`);
+    }
+    for (const message of output.sendAfterPersist) {
+      trace(`then send ${messageText(message)}`);
+    }
+    if (output.apply.length > 0) {
+      trace(`apply ${output.apply.map(entryText).join(' ')}`);
+    }
+    for (const { reason } of output.refused) {
+      trace(`refuse ${reason}`);
+    }
+    for (const { context, reason } of output.refusedReads) {
+      trace(`refuse read ${context} ${reason}`);
+    }
   }
 }
 
@@ -203,9 +234,15 @@ function readChange({ data }: Entry): ConfigurationChange {
 export function configurationText(configuration: Configuration): string {
   const { voters, outgoing, learners, learnersNext, autoLeave } = configuration;
   const parts = [`(${voters.join(' ')})${outgoing.length > 0 ? `&&(${outgoing.join(' ')})` : ''}`];
-  if (learners.length > 0) parts.push(`learners=(${learners.join(' ')})`);
-  if (learnersNext.length > 0) parts.push(`next=(${learnersNext.join(' ')})`);
-  if (autoLeave) parts.push('leaves');
+  if (learners.length > 0) {
+    parts.push(`learners=(${learners.join(' ')})`);
+  }
+  if (learnersNext.length > 0) {
+    parts.push(`next=(${learnersNext.join(' ')})`);
+  }
+  if (autoLeave) {
+    parts.push('leaves');
+  }
   return parts.join(' ');
 }
 
@@ -216,7 +253,9 @@ function changeText(change: ConfigurationChange): string {
 }
 
 function entryText(entry: Entry): string {
-  if (entry.kind === 'configuration') return `${entry.term}/${entry.index}<${changeText(readChange(entry))}>`;
+  if (entry.kind === 'configuration') {
+    return `${entry.term}/${entry.index}<${changeText(readChange(entry))}>`;
+  }
   return `${entry.term}/${entry.index}${entry.data.length > 0 ? `"${entry.data}"` : ''}`;
 }
 

@@ -18,7 +18,9 @@ export class Script {
       const [name = '', ...words] = command.trim().split(/\s+/);
       output.push(...this.#command(name, words));
       output.push(...this.#cluster.transcript());
-      for (const read of this.#cluster.reads.splice(0)) output.push(`read ${read}`);
+      for (const read of this.#cluster.reads.splice(0)) {
+        output.push(`read ${read}`);
+      }
     }
     return output;
   }
@@ -73,7 +75,9 @@ export class Script {
     const id = Number(first) as NodeId;
     switch (name) {
       case 'cut':
-        for (const word of words) cluster.cut.add(Number(word) as NodeId);
+        for (const word of words) {
+          cluster.cut.add(Number(word) as NodeId);
+        }
         return [];
       case 'deaf':
         cluster.deaf.add(id);
@@ -143,12 +147,18 @@ function changeOf(words: readonly string[]): ConfigurationChange {
   let transition: ConfigurationChange['transition'] = 'auto';
   for (const word of words) {
     const sign = word[0];
-    if (word === 'leave') continue;
-    if (word === 'implicit') transition = 'jointImplicit';
-    else if (word === 'explicit') transition = 'jointExplicit';
-    else if (sign === 'v' || sign === 'l' || sign === 'r') {
+    if (word === 'leave') {
+      continue;
+    }
+    if (word === 'implicit') {
+      transition = 'jointImplicit';
+    } else if (word === 'explicit') {
+      transition = 'jointExplicit';
+    } else if (sign === 'v' || sign === 'l' || sign === 'r') {
       changes.push({ kind: kinds[sign], id: Number(word.slice(1)) as NodeId });
-    } else if (word !== '') throw new Error(`unknown change "${word}"`);
+    } else if (word !== '') {
+      throw new Error(`unknown change "${word}"`);
+    }
   }
   return { transition, changes };
 }

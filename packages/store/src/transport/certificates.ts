@@ -21,12 +21,15 @@ export interface TlsFlags {
 export async function readCertificates(flags: TlsFlags, host: Host): Promise<TlsFiles | undefined> {
   const { ca, cert, key, automatic, policy } = flags;
   if (!cert && !key) {
-    if (automatic === undefined) return undefined;
+    if (automatic === undefined) {
+      return undefined;
+    }
     // As in etcd, the CA and --client-cert-auth then have no effect.
     return { ...readKeyPair(await selfSigned(automatic, host)), ca: '', isOpen: true, isSelfSigned: true, policy };
   }
-  if (!cert || !key)
+  if (!cert || !key) {
     throw new Error(`KeyFile and CertFile must both be present[key: ${key ?? ''}, cert: ${cert ?? ''}]`);
+  }
   const bundle = ca ? parseFile(ca, readEtcdBundle) : '';
   return { ...readKeyPair({ cert, key }), ca: bundle, isOpen: !ca && !flags.requiresCertificate, policy };
 }
@@ -35,7 +38,9 @@ type Paths = NonNullable<TlsFiles['paths']>;
 
 async function selfSigned({ folder, hosts }: NonNullable<TlsFlags['automatic']>, host: Host): Promise<Paths> {
   const paths = { cert: join(folder, 'cert.pem'), key: join(folder, 'key.pem') };
-  if (existsSync(paths.cert) && existsSync(paths.key)) return paths;
+  if (existsSync(paths.cert) && existsSync(paths.key)) {
+    return paths;
+  }
   host.logger.warn({ path: paths.cert }, 'automatically generate certificates');
   // etcd makes an ECDSA key.
   const { cert, key } = selfSignedPair(hosts, host.clock.now(), host.random, newPrivateKey());

@@ -19,7 +19,9 @@ export function feedFrames(
     try {
       frames.push(chunk);
     } catch (error) {
-      if (!(error instanceof MalformedBytes)) throw error;
+      if (!(error instanceof MalformedBytes)) {
+        throw error;
+      }
       logger.warn({ err: error }, 'connection closed: it sent bytes that are no frames');
       stream.destroy();
       return;

@@ -32,7 +32,9 @@ export function followKeyPair<P extends KeyPair, T>(initial: P, prepare: (pair: 
   let pair = initial;
   let prepared = prepare(initial);
   return () => {
-    if (pair.paths === undefined) return prepared;
+    if (pair.paths === undefined) {
+      return prepared;
+    }
     const read = { ...pair, cert: readText(pair.paths.cert), key: readText(pair.paths.key) };
     if (read.cert !== pair.cert || read.key !== pair.key) {
       prepared = explaining(namesOf(pair.paths), () => prepare(read));

@@ -31,7 +31,9 @@ export interface TlsFiles extends KeyPair {
 
 /** @throws Error with etcd's message if there are none */
 export function requireTls(tls: TlsFiles | undefined, address: string): TlsFiles {
-  if (tls === undefined) throw new Error(`cannot listen on TLS for ${address}: KeyFile and CertFile are not presented`);
+  if (tls === undefined) {
+    throw new Error(`cannot listen on TLS for ${address}: KeyFile and CertFile are not presented`);
+  }
   return tls;
 }
 
@@ -72,9 +74,13 @@ export function mutualTlsServer(
     refused({ err: new Error(message), ...more, remote, 'remote-addr': remote && formatHostPort(remote, remotePort) });
   const alerts = new TlsAlerts('server');
   const server = createServer(optionsOf(tls), (socket) => {
-    if (tls.isOpen) return accept(socket, '');
+    if (tls.isOpen) {
+      return accept(socket, '');
+    }
     const certificate = clientCertificate(socket, tls.ca);
-    if (certificate.kind === 'trusted') return accept(socket, certificate.commonName);
+    if (certificate.kind === 'trusted') {
+      return accept(socket, certificate.commonName);
+    }
     const certificateError = certificate.kind === 'none' ? NO_CERTIFICATE : certificate.reason;
     const prefix = certificate.kind === 'none' ? '' : 'tls: failed to verify certificate: ';
     report(socket, prefix + certificateError, { certificateError });
@@ -101,7 +107,11 @@ export function mutualTlsServer(
 
 /** What the client of a Go server is told when its certificate has this problem. */
 function alertFor(problem: string): TlsAlert {
-  if (problem === NO_CERTIFICATE) return 'certificateRequired';
-  if (problem.includes('unknown authority')) return 'unknownCa';
+  if (problem === NO_CERTIFICATE) {
+    return 'certificateRequired';
+  }
+  if (problem.includes('unknown authority')) {
+    return 'unknownCa';
+  }
   return problem.includes('has expired') ? 'certificateExpired' : 'badCertificate';
 }

@@ -29,6 +29,8 @@ export class OutBuffer {
   #flush(): void {
     const writer = this.#writer;
     this.#writer = undefined;
-    if (writer !== undefined && this.#stream.writable) this.#stream.write(writer.finish());
+    if (writer !== undefined && this.#stream.writable) {
+      this.#stream.write(writer.finish());
+    }
   }
 }

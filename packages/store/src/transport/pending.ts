@@ -21,7 +21,9 @@ export class Pending<T> {
   /** Removes and returns a request. */
   take(number: number): T | undefined {
     const cell = this.#cells.get(number);
-    if (cell === undefined) return undefined;
+    if (cell === undefined) {
+      return undefined;
+    }
     const { value } = cell;
     cell.value = undefined;
     this.#cells.delete(number);

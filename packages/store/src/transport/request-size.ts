@@ -6,7 +6,9 @@ import { REQUEST_BYTES_MAX, REQUEST_FRAME_BYTES_MAX } from '../schema/limits.ts'
  * @throws StoreError requestTooLarge
  */
 export function checkSendable(sizeBytes: number): void {
-  if (sizeBytes <= REQUEST_FRAME_BYTES_MAX) return;
+  if (sizeBytes <= REQUEST_FRAME_BYTES_MAX) {
+    return;
+  }
   const detail = `trying to send message larger than max (${sizeBytes} vs. ${REQUEST_FRAME_BYTES_MAX})`;
   throw new StoreError('requestTooLarge', { message: `rpc error: code = ResourceExhausted desc = ${detail}` });
 }
@@ -18,5 +20,7 @@ export function checkSendable(sizeBytes: number): void {
  */
 export function checkRequestSize(sizeBytes: number): void {
   checkSendable(sizeBytes);
-  if (sizeBytes > REQUEST_BYTES_MAX) throw new StoreError('requestTooLarge');
+  if (sizeBytes > REQUEST_BYTES_MAX) {
+    throw new StoreError('requestTooLarge');
+  }
 }

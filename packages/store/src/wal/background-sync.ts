@@ -19,17 +19,25 @@ export class BackgroundSync {
 
   /** @throws the error of an earlier sync */
   changed(): void {
-    if (this.#failure !== undefined) throw this.#failure.error;
+    if (this.#failure !== undefined) {
+      throw this.#failure.error;
+    }
     this.#isChanged = true;
-    if (this.#running === undefined) this.#schedule();
+    if (this.#running === undefined) {
+      this.#schedule();
+    }
   }
 
   /** Syncs what is left at once. */
   async close(): Promise<void> {
     await this.#running;
     this.#timer?.cancel();
-    if (this.#failure !== undefined) throw this.#failure.error;
-    if (this.#isChanged) await this.#sync();
+    if (this.#failure !== undefined) {
+      throw this.#failure.error;
+    }
+    if (this.#isChanged) {
+      await this.#sync();
+    }
   }
 
   #schedule(): void {
@@ -47,6 +55,8 @@ export class BackgroundSync {
       this.#failure = { error };
     }
     this.#running = undefined;
-    if (this.#isChanged) this.#schedule();
+    if (this.#isChanged) {
+      this.#schedule();
+    }
   }
 }

@@ -13,7 +13,9 @@ export function writeConfiguration(writer: ByteWriter, configuration: Configurat
     configuration.learnersNext,
   ]) {
     writer.varint(ids.length);
-    for (const id of ids) writer.varint(id);
+    for (const id of ids) {
+      writer.varint(id);
+    }
   }
   writer.u8(Number(configuration.autoLeave));
 }
@@ -27,6 +29,8 @@ export function readConfiguration(reader: ByteReader): Configuration {
 /** @throws MalformedBytes */
 export function readIds(reader: ByteReader): NodeId[] {
   const count = reader.varint();
-  if (count < 0 || count > IDS_MAX) throw new MalformedBytes(`${count} members`);
+  if (count < 0 || count > IDS_MAX) {
+    throw new MalformedBytes(`${count} members`);
+  }
   return Array.from({ length: count }, () => reader.varint() as NodeId);
 }

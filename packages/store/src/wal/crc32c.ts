@@ -10,7 +10,9 @@ export function crc32c(bytes: Buffer, start = 0, end = bytes.length, previous = 
   const aligned = Math.min(end, start + (-(bytes.byteOffset + start) & 3));
   const pairs = Math.floor((end - aligned) / STRIDE);
   let crc = single(bytes, start, aligned, ~previous);
-  if (pairs === 0) return ~single(bytes, aligned, end, crc) >>> 0;
+  if (pairs === 0) {
+    return ~single(bytes, aligned, end, crc) >>> 0;
+  }
   const words = new Int32Array(bytes.buffer, bytes.byteOffset + aligned, pairs * 2);
   for (let i = 0; i < words.length; i += 2) {
     const low = crc ^ at(words, i);
@@ -30,7 +32,9 @@ export function crc32c(bytes: Buffer, start = 0, end = bytes.length, previous = 
 
 function single(bytes: Buffer, start: number, end: number, previous: number): number {
   let crc = previous;
-  for (let i = start; i < end; i++) crc = at(table, (crc ^ (bytes[i] as number)) & 255) ^ (crc >>> 8);
+  for (let i = start; i < end; i++) {
+    crc = at(table, (crc ^ (bytes[i] as number)) & 255) ^ (crc >>> 8);
+  }
   return crc;
 }
 
@@ -42,10 +46,13 @@ export function crcTables(polynomial: number): Int32Array {
   const tables = new Int32Array(STRIDE * 256);
   for (let byte = 0; byte < 256; byte++) {
     let crc = byte;
-    for (let bit = 0; bit < 8; bit++) crc = (crc & 1) === 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
+    for (let bit = 0; bit < 8; bit++) {
+      crc = (crc & 1) === 1 ? (crc >>> 1) ^ polynomial : crc >>> 1;
+    }
     tables[byte] = crc;
   }
-  for (let i = 256; i < tables.length; i++)
+  for (let i = 256; i < tables.length; i++) {
     tables[i] = (at(tables, i - 256) >>> 8) ^ at(tables, at(tables, i - 256) & 255);
+  }
   return tables;
 }

@@ -23,7 +23,9 @@ async function writtenLog(more: readonly Entry[] = []): Promise<SimulatedDisk> {
   for (const [i, text] of ['first', 'second', 'third'].entries()) {
     await wal.append({ entries: [entry(i + 1, text)], hardState: i === 0 ? hardState : undefined, install: undefined });
   }
-  for (const each of more) await wal.append({ entries: [each], hardState: undefined, install: undefined });
+  for (const each of more) {
+    await wal.append({ entries: [each], hardState: undefined, install: undefined });
+  }
   await wal.close();
   return disk;
 }
@@ -95,7 +97,9 @@ describe('a log of which a part is missing', () => {
       const recovered = await recover(disk, identity);
       expect(recovered.entries.map(({ data }) => String(data))).toEqual(['first', 'second', 'third']);
       // The leading zero bytes of a length look like unwritten space.
-      if (kept > 3) expect(recovered.torn).toMatchObject({ file: `simulated/${segmentName(1)}`, offset: start });
+      if (kept > 3) {
+        expect(recovered.torn).toMatchObject({ file: `simulated/${segmentName(1)}`, offset: start });
+      }
       expect((await recover(disk, identity)).torn).toBeUndefined();
     },
   );
@@ -117,7 +121,9 @@ describe('a snapshot', () => {
   async function written(): Promise<SimulatedDisk> {
     const disk = new SimulatedDisk({ random: () => 0 });
     const writer = new SnapshotWriter(disk, identity, meta);
-    for (const text of ['one', 'two', 'three']) await writer.write(Buffer.from(text));
+    for (const text of ['one', 'two', 'three']) {
+      await writer.write(Buffer.from(text));
+    }
     await writer.finish();
     return disk;
   }
@@ -125,7 +131,9 @@ describe('a snapshot', () => {
   async function read(disk: SimulatedDisk): Promise<string> {
     const reader = await SnapshotReader.openNewest(disk, identity);
     const chunks: string[] = [];
-    for await (const chunk of reader ?? []) chunks.push(String(chunk));
+    for await (const chunk of reader ?? []) {
+      chunks.push(String(chunk));
+    }
     await reader?.close();
     expect(reader?.meta).toEqual(meta);
     return chunks.join(' ');

@@ -38,7 +38,9 @@ export class DirectWriter {
   static async open(path: string, cached: number): Promise<DirectWriter | undefined> {
     // Despite the types, these constants are missing on some platforms.
     const { O_DIRECT, O_DSYNC }: { readonly O_DIRECT?: number; readonly O_DSYNC?: number } = constants;
-    if (O_DIRECT === undefined || O_DSYNC === undefined) return undefined;
+    if (O_DIRECT === undefined || O_DSYNC === undefined) {
+      return undefined;
+    }
     let file: FileHandle | undefined;
     try {
       file = await open(path, constants.O_RDWR | O_DSYNC | O_DIRECT);
@@ -48,7 +50,9 @@ export class DirectWriter {
       return writer;
     } catch (error) {
       await file?.close();
-      if ((error as NodeJS.ErrnoException).code !== 'EINVAL') throw error;
+      if ((error as NodeJS.ErrnoException).code !== 'EINVAL') {
+        throw error;
+      }
       return undefined;
     }
   }
@@ -67,7 +71,9 @@ export class DirectWriter {
   write(bytes: Buffer, position: number, mayBlock: boolean): Promise<void> | undefined {
     const start = position - (position % BLOCK_BYTES);
     const end = position + bytes.length;
-    if (position !== this.#end) this.#loadBlockPrefix(start, position);
+    if (position !== this.#end) {
+      this.#loadBlockPrefix(start, position);
+    }
     const length = Math.ceil(end / BLOCK_BYTES) * BLOCK_BYTES - start;
     if (bytes.length > WRITE_BYTES_MAX || start + length > this.#sizeBytes) {
       this.forget();
@@ -77,7 +83,9 @@ export class DirectWriter {
     this.#blocks.fill(0, end - start, length);
     return this.#writeBlocks(length, start, mayBlock).then(() => {
       const lastBlock = end - (end % BLOCK_BYTES) - start;
-      if (lastBlock > 0) this.#blocks.copyWithin(0, lastBlock, end - start);
+      if (lastBlock > 0) {
+        this.#blocks.copyWithin(0, lastBlock, end - start);
+      }
       this.#end = end;
     });
   }
@@ -101,14 +109,21 @@ export class DirectWriter {
     return new Promise((resolve, reject) => {
       const writeFrom = (done: number): void => {
         write(this.#direct.fd, this.#blocks, done, length - done, position + done, (error, written) => {
-          if (error !== null) reject(error);
-          else if (done + written < length) writeFrom(done + written);
-          else resolve();
+          if (error !== null) {
+            reject(error);
+          } else if (done + written < length) {
+            writeFrom(done + written);
+          } else {
+            resolve();
+          }
         });
       };
       const done = mayBlock ? writeSync(this.#direct.fd, this.#blocks, 0, length, position) : 0;
-      if (done < length) writeFrom(done);
-      else resolve();
+      if (done < length) {
+        writeFrom(done);
+      } else {
+        resolve();
+      }
     });
   }
 }

@@ -87,7 +87,9 @@ test('a full disk rejects new files but not writes to existing ones', async () =
 test('a slow disk delays a sync by the longest of its faults', async () => {
   const sync = vi.fn();
   const file = await faultyDisk({ open: async () => ({ sync }) }, registry, clock).open('log');
-  for (const delayMs of [100, 50]) registry.add({ kind: 'disk', effect: 'slow', delayMs }, 'a test', 60_000);
+  for (const delayMs of [100, 50]) {
+    registry.add({ kind: 'disk', effect: 'slow', delayMs }, 'a test', 60_000);
+  }
   const synced = file.sync();
   await clock.advance(99);
   expect(sync).not.toHaveBeenCalled();

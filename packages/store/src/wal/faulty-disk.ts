@@ -20,7 +20,9 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
   /** Each fault flips one bit, however often the member starts. A process that has not written yet waits for its first write. */
   const corruptOnce = async (): Promise<void> => {
     const due = withEffect('corrupt').filter((fault) => registry.stateOf(fault)?.hits === 0);
-    if (last === undefined || due.length === 0) return;
+    if (last === undefined || due.length === 0) {
+      return;
+    }
     registry.countHit(...due);
     await corrupt(last);
   };
@@ -33,7 +35,9 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
       await clock.sleep(ms);
       registry.logDelay({ ms });
     }
-    if (isHit('fsync')) throw failure('EIO', 'i/o error, fdatasync');
+    if (isHit('fsync')) {
+      throw failure('EIO', 'i/o error, fdatasync');
+    }
   };
   const wrapFile = (file: DiskFile): DiskFile => ({
     ...file,
@@ -47,7 +51,9 @@ export function faultyDisk(disk: Disk, registry: FaultRegistry, clock: Clock): D
       await beforeSync();
       await file.writeDurably(bytes, position, mayBlock);
       last = { file, position, bytes };
-      if (!registry.isEmpty) await corruptOnce();
+      if (!registry.isEmpty) {
+        await corruptOnce();
+      }
     },
     async sync() {
       await beforeSync();

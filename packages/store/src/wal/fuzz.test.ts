@@ -40,7 +40,9 @@ it('an altered record is never accepted', async () => {
       const written = Buffer.from(writer.finish());
       expect(scanRecord(written, 0)).toMatchObject({ kind: 'record', record, next: written.length });
       const changed = damaged(written, harm);
-      if (!changed.equals(written)) expect(scanRecord(changed, 0).kind).not.toBe('record');
+      if (!changed.equals(written)) {
+        expect(scanRecord(changed, 0).kind).not.toBe('record');
+      }
     }),
     { numRuns: 3000 },
   );
@@ -59,7 +61,9 @@ it('an altered or truncated snapshot is never accepted', async () => {
   const disk = new SimulatedDisk({ random: () => 0 });
   const identity = { clusterId: 7, memberId: 1 };
   const writer = new SnapshotWriter(disk, identity, { index, term, configuration: votersOnly([1 as NodeId]) });
-  for (const chunk of ['one', 'two']) await writer.write(Buffer.from(chunk));
+  for (const chunk of ['one', 'two']) {
+    await writer.write(Buffer.from(chunk));
+  }
   await writer.finish();
   const written = await disk.read(snapshotName(index));
   const refused = async (bytes: Buffer) => {
@@ -68,7 +72,9 @@ it('an altered or truncated snapshot is never accepted', async () => {
     await file.write(bytes, 0);
     try {
       const reader = await SnapshotReader.openNewest(disk, identity);
-      for await (const chunk of reader ?? []) expect(chunk.length).toBeGreaterThan(0);
+      for await (const chunk of reader ?? []) {
+        expect(chunk.length).toBeGreaterThan(0);
+      }
     } catch (error) {
       return error instanceof CorruptFile || error instanceof ForeignData;
     }
@@ -78,7 +84,9 @@ it('an altered or truncated snapshot is never accepted', async () => {
   await fc.assert(
     fc.property(damage, fc.nat(), async (harm, length) => {
       const changed = damaged(written, harm);
-      if (!changed.equals(written)) expect(await refused(changed)).toBe(true);
+      if (!changed.equals(written)) {
+        expect(await refused(changed)).toBe(true);
+      }
       expect(await refused(written.subarray(0, length % written.length))).toBe(true);
     }),
     { numRuns: 1000 },

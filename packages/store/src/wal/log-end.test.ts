@@ -126,7 +126,9 @@ it('a write has one sync, and its end is recorded only after that', async () => 
   const seen: Buffer[] = [];
   let isWatched = false;
   const delay = async () => {
-    if (isWatched) seen.push(await disk.read(LOG_END));
+    if (isWatched) {
+      seen.push(await disk.read(LOG_END));
+    }
   };
   const disk: SimulatedDisk = new SimulatedDisk({ random: () => 0, delay });
   const wal = await Wal.open(disk, identity, await recover(disk));

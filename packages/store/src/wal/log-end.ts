@@ -25,7 +25,9 @@ export type LogEnd = Readonly<Record<(typeof fields)[number], number>>;
 
 /** The file is written after the log, so a valid directory may lack it. */
 export async function readLogEnd(disk: Disk): Promise<LogEnd | 'missing' | 'damaged'> {
-  if (!(await disk.list()).includes(LOG_END)) return 'missing';
+  if (!(await disk.list()).includes(LOG_END)) {
+    return 'missing';
+  }
   const file = await disk.open(LOG_END);
   try {
     return decode(await file.read(0, FILE_BYTES));
@@ -46,7 +48,9 @@ export async function openLogEnd(disk: Disk, end: LogEnd): Promise<DiskFile | un
     return file;
   } catch (error) {
     await file?.close();
-    if (!isDiskFull(error)) throw error;
+    if (!isDiskFull(error)) {
+      throw error;
+    }
     return undefined;
   }
 }
@@ -68,7 +72,11 @@ export function writeLogEnd(file: DiskFile, end: LogEnd): Promise<void> {
 }
 
 function decode(bytes: Buffer): LogEnd | 'damaged' {
-  if (bytes.length < FILE_BYTES) return 'damaged';
-  if (bytes.readUInt32BE(CHECKSUM_AT) !== crc32(bytes.subarray(0, CHECKSUM_AT))) return 'damaged';
+  if (bytes.length < FILE_BYTES) {
+    return 'damaged';
+  }
+  if (bytes.readUInt32BE(CHECKSUM_AT) !== crc32(bytes.subarray(0, CHECKSUM_AT))) {
+    return 'damaged';
+  }
   return Object.fromEntries(fields.map((field, i) => [field, bytes.readDoubleBE(i * FIELD_BYTES)])) as LogEnd;
 }

@@ -10,7 +10,9 @@ const table = crcTables(0xedb88320);
 
 export function crc32(bytes: Uint8Array): number {
   let crc = ~0;
-  for (const byte of bytes) crc = (table[(crc ^ byte) & 255] as number) ^ (crc >>> 8);
+  for (const byte of bytes) {
+    crc = (table[(crc ^ byte) & 255] as number) ^ (crc >>> 8);
+  }
   return ~crc >>> 0;
 }
 

@@ -96,7 +96,9 @@ test.each([
   const lazy = await disk.open('lazy');
   const counts = await spyOnSyncs();
   await lazy.writeLazily(pattern(0, 10), 0);
-  if (isRemoved) await rm(folder, { recursive: true });
+  if (isRemoved) {
+    await rm(folder, { recursive: true });
+  }
   await lazy.close();
   expect(counts()).toEqual(syncs);
   await expect(lazy.size()).rejects.toMatchObject({ code: 'EBADF' });

@@ -16,7 +16,9 @@ export async function openRealDisk(path: string): Promise<Disk> {
   const { ino } = await stat(path);
   /** A restore may replace the directory of a running member, which must then leave the new one alone. */
   const pathOf = async (name: string): Promise<string> => {
-    if ((await stat(path)).ino === ino) return join(path, name);
+    if ((await stat(path)).ino === ino) {
+      return join(path, name);
+    }
     throw new Error(`Cannot use ${path}: it was replaced while this member ran. Start the member again`);
   };
   return {
@@ -36,14 +38,18 @@ export async function openRealDisk(path: string): Promise<Disk> {
 
 async function openFile(path: string): Promise<DiskFile> {
   const handle = await open(path, 'r+').catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT') throw error;
+    if (error.code !== 'ENOENT') {
+      throw error;
+    }
     return open(path, 'wx+', 0o600);
   });
   let direct: Promise<DirectWriter | undefined> | undefined;
   let isNameDurable = false;
   const background = new BackgroundSync(systemClock, async () => {
     await handle.datasync();
-    if (!isNameDurable) await syncDirectoryIfPresent(dirname(path));
+    if (!isNameDurable) {
+      await syncDirectoryIfPresent(dirname(path));
+    }
     isNameDurable = true;
   });
   const writeAll = async (bytes: Buffer, position: number): Promise<void> => {
@@ -58,7 +64,9 @@ async function openFile(path: string): Promise<DiskFile> {
       let done = 0;
       while (done < sizeBytes) {
         const { bytesRead } = await handle.read(bytes, done, sizeBytes - done, position + done);
-        if (bytesRead === 0) break;
+        if (bytesRead === 0) {
+          break;
+        }
         done += bytesRead;
       }
       return bytes.subarray(0, done);
@@ -72,8 +80,11 @@ async function openFile(path: string): Promise<DiskFile> {
         return;
       }
       // Copy to the page cache synchronously; only the fdatasync is worth a trip to the thread pool.
-      if (bytes.length <= COPY_BYTES_MAX) copyToCache(handle.fd, bytes, position);
-      else await writeAll(bytes, position);
+      if (bytes.length <= COPY_BYTES_MAX) {
+        copyToCache(handle.fd, bytes, position);
+      } else {
+        await writeAll(bytes, position);
+      }
       await dataSync(handle.fd);
     },
     async write(bytes, position) {
@@ -97,7 +108,9 @@ async function openFile(path: string): Promise<DiskFile> {
 }
 
 function copyToCache(fd: number, bytes: Buffer, position: number): void {
-  for (let done = 0; done < bytes.length;) done += writeSync(fd, bytes, done, bytes.length - done, position + done);
+  for (let done = 0; done < bytes.length;) {
+    done += writeSync(fd, bytes, done, bytes.length - done, position + done);
+  }
 }
 
 /** The callback API costs half as much as FileHandle's, and this runs for every write. */
@@ -112,7 +125,9 @@ async function syncDirectoryIfPresent(path: string): Promise<void> {
   try {
     await syncDirectory(path);
   } catch (error) {
-    if (!hasCode(error, 'ENOENT')) throw error;
+    if (!hasCode(error, 'ENOENT')) {
+      throw error;
+    }
   }
 }
 

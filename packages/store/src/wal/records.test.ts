@@ -14,7 +14,9 @@ function record(sizeBytes, number = 1, kind = undefined) {
 /** A preallocated file, with these records by their offsets. */
 function segment(records, sizeBytes = 64 << 10) {
   const bytes = Buffer.alloc(sizeBytes);
-  for (const [offset, each] of Object.entries(records)) each.copy(bytes, Number(offset));
+  for (const [offset, each] of Object.entries(records)) {
+    each.copy(bytes, Number(offset));
+  }
   return bytes;
 }
 

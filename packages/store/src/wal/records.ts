@@ -98,12 +98,17 @@ export function scanRecord(bytes: Buffer, offset: number): Scanned {
   }
   const size = bytes.readUInt32BE(offset);
   const checksum = bytes.readUInt32BE(offset + 4);
-  if (size === 0 && checksum === 0) return { kind: 'end' };
+  if (size === 0 && checksum === 0) {
+    return { kind: 'end' };
+  }
   const next = offset + HEADER_BYTES + size;
-  if (size > RECORD_BYTES_MAX || next > bytes.length) return cutOff(`length ${size} leads past the end`);
+  if (size > RECORD_BYTES_MAX || next > bytes.length) {
+    return cutOff(`length ${size} leads past the end`);
+  }
   const actual = crc32c(bytes, offset + 8, next);
-  if (actual !== checksum)
+  if (actual !== checksum) {
     return bad(`checksum ${checksum.toString(16)}, but the bytes have ${actual.toString(16)} (walpb: crc mismatch)`);
+  }
   try {
     const reader = new ByteReader(bytes, offset + HEADER_BYTES, next);
     const type = bytes[offset + 12] ?? 0;
@@ -111,7 +116,9 @@ export function scanRecord(bytes: Buffer, offset: number): Scanned {
     const batch = { number: bytes.readUInt32BE(offset + 8), last: (type & LAST_OF_BATCH) !== 0 };
     return { kind: 'record', record, batch, next };
   } catch (error) {
-    if (error instanceof MalformedBytes) return bad(error.message);
+    if (error instanceof MalformedBytes) {
+      return bad(error.message);
+    }
     throw error;
   }
 }
@@ -122,12 +129,18 @@ export function scanRecord(bytes: Buffer, offset: number): Scanned {
  */
 export function isWhole(bytes: Buffer, offset: number): boolean {
   // A length that spans two sectors may itself be torn.
-  if (offset + HEADER_BYTES > bytes.length || (offset % SECTOR_BYTES) + 4 > SECTOR_BYTES) return false;
+  if (offset + HEADER_BYTES > bytes.length || (offset % SECTOR_BYTES) + 4 > SECTOR_BYTES) {
+    return false;
+  }
   const size = bytes.readUInt32BE(offset);
   const end = offset + HEADER_BYTES + size;
-  if (size === 0 || size > RECORD_BYTES_MAX || end > bytes.length || bytes[end - 1] === 0) return false;
+  if (size === 0 || size > RECORD_BYTES_MAX || end > bytes.length || bytes[end - 1] === 0) {
+    return false;
+  }
   for (let at = Math.ceil(offset / SECTOR_BYTES) * SECTOR_BYTES; at + SECTOR_BYTES <= end; at += SECTOR_BYTES) {
-    if (bytes.subarray(at, at + SECTOR_BYTES).equals(EMPTY_SECTOR)) return false;
+    if (bytes.subarray(at, at + SECTOR_BYTES).equals(EMPTY_SECTOR)) {
+      return false;
+    }
   }
   return true;
 }
@@ -145,16 +158,24 @@ export function laterBatchExists(bytes: Buffer, offset: number, before: BatchMar
   let end = bytes.length;
   while (end - EMPTY_BLOCK.length > offset) {
     const lastBlock = bytes.subarray(end - EMPTY_BLOCK.length, end);
-    if (!lastBlock.equals(EMPTY_BLOCK)) break;
+    if (!lastBlock.equals(EMPTY_BLOCK)) {
+      break;
+    }
     end -= EMPTY_BLOCK.length;
   }
   for (let at = offset + 1; at < end && at + HEADER_BYTES <= bytes.length; at++) {
     // Cheap checks before the checksum: a known type, a plausible length and a plausible batch number.
     const type = (bytes[at + 12] ?? 0) & ~LAST_OF_BATCH;
-    if (type === 0 || type > TYPE_MAX || bytes.readUInt32BE(at) > RECORD_BYTES_MAX) continue;
+    if (type === 0 || type > TYPE_MAX || bytes.readUInt32BE(at) > RECORD_BYTES_MAX) {
+      continue;
+    }
     const ahead = (bytes.readUInt32BE(at + 8) - torn) >>> 0;
-    if (ahead === 0 || ahead > aheadMax) continue;
-    if (scanRecord(bytes, at).kind === 'record') return true;
+    if (ahead === 0 || ahead > aheadMax) {
+      continue;
+    }
+    if (scanRecord(bytes, at).kind === 'record') {
+      return true;
+    }
   }
   return false;
 }

@@ -91,7 +91,9 @@ export async function readLog(
   replay.checkEnd(recorded);
   const last = replay.segments.at(-1);
   const repair = async (): Promise<void> => {
-    if (last !== undefined) await syncTail(disk, last.name, replay);
+    if (last !== undefined) {
+      await syncTail(disk, last.name, replay);
+    }
   };
   return { recovered: replay.result(), repair };
 }
@@ -102,7 +104,9 @@ export async function readUndamagedLog(disk: Disk): Promise<Recovered> {
   try {
     await replaySegments(disk, replay);
   } catch (error) {
-    if (!(error instanceof CorruptFile)) throw error;
+    if (!(error instanceof CorruptFile)) {
+      throw error;
+    }
   }
   return replay.result();
 }
@@ -126,7 +130,9 @@ async function replaySegments(disk: Disk, replay: Replay): Promise<void> {
  */
 async function syncTail(disk: Disk, name: string, replay: Replay): Promise<void> {
   await disk.syncDirectory();
-  if (replay.torn !== undefined) await zeroTornWrite(disk, name, replay);
+  if (replay.torn !== undefined) {
+    await zeroTornWrite(disk, name, replay);
+  }
   const file = await disk.open(name);
   await file.writeDurably(replay.lastBatch, replay.position - replay.lastBatch.length);
   await file.close();
@@ -176,7 +182,9 @@ class Replay {
     for (;;) {
       const scanned = scanRecord(bytes, offset);
       if (scanned.kind === 'record') {
-        if (scanned.batch.number !== this.#batch.number) batchAt = offset;
+        if (scanned.batch.number !== this.#batch.number) {
+          batchAt = offset;
+        }
         this.#record(scanned.record, info, file, offset);
         this.#batch = scanned.batch;
         offset = scanned.next;
@@ -188,7 +196,9 @@ class Replay {
       this.#lacksZeros = offset + HEADER_BYTES > bytes.length || (scanned.kind === 'bad' && scanned.isCutOff);
       const problem = scanned.kind === 'bad' ? scanned.problem : 'written bytes after the end';
       if (scanned.kind === 'end' && isZero(bytes, offset)) {
-        if (offset === 0) throw new CorruptFile(file, 0, 'the segment header is missing', EMPTY_LOG);
+        if (offset === 0) {
+          throw new CorruptFile(file, 0, 'the segment header is missing', EMPTY_LOG);
+        }
         return;
       }
       // Only the last segment can be torn, and never its header: a segment is synced before the next begins, and a
@@ -212,7 +222,9 @@ class Replay {
       const file = `${this.#path}/${segmentName(end.sequence)}`;
       throw new CorruptFile(file, undefined, `"${LOG_END}" says that the log ends in it`, this.#lostEntries(end));
     }
-    if (last === undefined) return;
+    if (last === undefined) {
+      return;
+    }
     const file = `${this.#path}/${last.name}`;
     const endPosition = end?.sequence === last.sequence ? end.position : 0;
     if (end !== undefined && endPosition > this.position) {
@@ -246,7 +258,9 @@ class Replay {
   }
 
   #lostEntries({ lastIndex }: LogEnd): string {
-    if (lastIndex <= this.#lastIndex) return LOST_ENTRIES;
+    if (lastIndex <= this.#lastIndex) {
+      return LOST_ENTRIES;
+    }
     return `tocommit(${lastIndex}) is out of range [lastIndex(${this.#lastIndex})]. ${LOST_ENTRIES}`;
   }
 
@@ -263,8 +277,12 @@ class Replay {
   #checkFollows(next: Buffer): void {
     const before = this.segments.at(-1);
     const header = scanRecord(next, 0);
-    if (before === undefined || header.kind !== 'record') return;
-    if (header.batch.number === (this.#wholeBatches + 1) >>> 0) return;
+    if (before === undefined || header.kind !== 'record') {
+      return;
+    }
+    if (header.batch.number === (this.#wholeBatches + 1) >>> 0) {
+      return;
+    }
     const problem = 'it ends there, but the next segment follows later writes';
     throw new CorruptFile(`${this.#path}/${before.name}`, this.position, problem, LOST_ENTRIES);
   }
@@ -347,7 +365,9 @@ class Replay {
 function isZero(bytes: Buffer, from: number): boolean {
   for (let i = from; i < bytes.length; i += ZEROS.length) {
     const part = bytes.subarray(i, i + ZEROS.length);
-    if (!part.equals(ZEROS.subarray(0, part.length))) return false;
+    if (!part.equals(ZEROS.subarray(0, part.length))) {
+      return false;
+    }
   }
   return true;
 }

@@ -20,7 +20,9 @@ const settle = () => new Promise(setImmediate);
 async function written(...batches) {
   const parts = watchedDisk();
   const wal = await open(parts.disk);
-  for (const batch of batches) await wal.append({ entries: [], ...batch });
+  for (const batch of batches) {
+    await wal.append({ entries: [], ...batch });
+  }
   return { ...parts, wal };
 }
 
@@ -38,8 +40,9 @@ describe('a restart', () => {
 
   it('keeps the first genesis', async () => {
     const { disk } = watchedDisk();
-    for (const genesis of [undefined, 'first', 'second'])
+    for (const genesis of [undefined, 'first', 'second']) {
       await (await open(disk, genesis && Buffer.from(genesis))).close();
+    }
     expect(String((await recover(disk)).genesis)).toBe('first');
   });
 
@@ -99,7 +102,9 @@ describe('a log is refused', () => {
   ])('%s', async (_, records, problem) => {
     const { disk } = watchedDisk();
     const writer = new ByteWriter();
-    for (const record of records) encodeRecord(writer, record, { number: 1, last: true });
+    for (const record of records) {
+      encodeRecord(writer, record, { number: 1, last: true });
+    }
     await (await disk.open(FIRST)).writeDurably(Buffer.concat([writer.finish()], FIRST_SEGMENT_BYTES), 0);
     await expect(recover(disk)).rejects.toThrow(problem);
   });

@@ -74,9 +74,13 @@ it('warns of a file that it cannot create, and goes on with the next', async () 
 
 it('warns once of failures in a row', async () => {
   await write(bytes);
-  for (const name of ['2', '3', '5']) await mkdir(join(path, name));
+  for (const name of ['2', '3', '5']) {
+    await mkdir(join(path, name));
+  }
   for (const failures of [2, 1]) {
-    for (let count = 0; count < failures; count++) files.write(bytes, expect.unreachable);
+    for (let count = 0; count < failures; count++) {
+      files.write(bytes, expect.unreachable);
+    }
     await write(bytes);
   }
   expect(warn).toHaveBeenCalledTimes(2);

@@ -51,7 +51,9 @@ export class RealSlabFiles implements SlabFiles {
 
   write(bytes: Buffer, written: (file: SlabFile) => void): void {
     this.#enqueue(async () => {
-      if (this.#closed) return;
+      if (this.#closed) {
+        return;
+      }
       const file = await this.#create(bytes);
       this.#failing = false;
       written({
@@ -64,22 +66,30 @@ export class RealSlabFiles implements SlabFiles {
   async close(): Promise<void> {
     this.#closed = true;
     await this.#queue;
-    for (const file of this.#open) await this.#remove(file);
+    for (const file of this.#open) {
+      await this.#remove(file);
+    }
     await rm(this.#path, { recursive: true, force: true });
   }
 
   /** A failure loses nothing, because a slab stays in memory until it is written. It is logged once in a row. */
   #enqueue(work: () => Promise<void>): void {
     this.#queue = this.#queue.then(work).catch((error: unknown) => {
-      if (!this.#failing) this.#logger.warn({ err: error, path: this.#path }, 'values stay in memory instead of files');
+      if (!this.#failing) {
+        this.#logger.warn({ err: error, path: this.#path }, 'values stay in memory instead of files');
+      }
       this.#failing = true;
     });
   }
 
   async #create(bytes: Buffer): Promise<OpenFile> {
-    if (this.#lastNumber === 0) await makeFolders(this.#path, 0o700);
+    if (this.#lastNumber === 0) {
+      await makeFolders(this.#path, 0o700);
+    }
     const { bavail, bsize } = await statfs(this.#path);
-    if (bavail * bsize < FREE_BYTES_MIN + this.#sizeBytes) throw new Error(`Only ${bavail * bsize} bytes are free`);
+    if (bavail * bsize < FREE_BYTES_MIN + this.#sizeBytes) {
+      throw new Error(`Only ${bavail * bsize} bytes are free`);
+    }
     const checksums = Uint32Array.from({ length: Math.ceil(bytes.length / PAGE_BYTES) }, (_, page) =>
       crc32(bytes.subarray(page * PAGE_BYTES, (page + 1) * PAGE_BYTES)),
     );
@@ -89,7 +99,9 @@ export class RealSlabFiles implements SlabFiles {
     this.#sizeBytes += file.sizeBytes;
     try {
       // Not `writeFile`, which takes a trip to the thread pool for every 512 KiB.
-      for (let done = 0; done < bytes.length;) done += (await file.handle.write(bytes, done)).bytesWritten;
+      for (let done = 0; done < bytes.length;) {
+        done += (await file.handle.write(bytes, done)).bytesWritten;
+      }
       return file;
     } catch (error) {
       await this.#remove(file);
@@ -98,7 +110,9 @@ export class RealSlabFiles implements SlabFiles {
   }
 
   async #remove(file: OpenFile): Promise<void> {
-    if (!this.#open.delete(file)) return;
+    if (!this.#open.delete(file)) {
+      return;
+    }
     this.#sizeBytes -= file.sizeBytes;
     await file.handle.close();
     await rm(file.path, { force: true });
@@ -115,7 +129,9 @@ export class RealSlabFiles implements SlabFiles {
       try {
         this.#load(file, loaded.start, end - loaded.start);
       } catch (error) {
-        if (!this.#closed) this.#onFatal(error);
+        if (!this.#closed) {
+          this.#onFatal(error);
+        }
         throw error;
       }
       this.#loaded = loaded;
@@ -124,11 +140,15 @@ export class RealSlabFiles implements SlabFiles {
   }
 
   #load({ path, handle, checksums }: OpenFile, start: number, length: number): void {
-    if (this.#pages.length < length) this.#pages = Buffer.allocUnsafeSlow(length);
+    if (this.#pages.length < length) {
+      this.#pages = Buffer.allocUnsafeSlow(length);
+    }
     const readBytes = readSync(handle.fd, this.#pages, 0, length, start);
     for (let at = 0; at < length; at += PAGE_BYTES) {
       const page = this.#pages.subarray(at, Math.min(readBytes, at + PAGE_BYTES));
-      if (crc32(page) === checksums[(start + at) / PAGE_BYTES] && readBytes === length) continue;
+      if (crc32(page) === checksums[(start + at) / PAGE_BYTES] && readBytes === length) {
+        continue;
+      }
       throw new Error(`${path} is corrupt at byte ${start + at}. It holds only copies: start this member again`);
     }
   }

@@ -10,13 +10,17 @@ const meta = { index: 5, term: 2, configuration: { ...votersOnly([1, 2]), learne
 
 async function write(disk, ...chunks) {
   const writer = new SnapshotWriter(disk, identity, meta);
-  for (const chunk of chunks) await writer.write(Buffer.from(chunk));
+  for (const chunk of chunks) {
+    await writer.write(Buffer.from(chunk));
+  }
   await writer.finish();
 }
 
 async function read(disk, owner = identity) {
   const reader = await SnapshotReader.openNewest(disk, owner);
-  if (reader === undefined) return undefined;
+  if (reader === undefined) {
+    return undefined;
+  }
   const chunks = await Array.fromAsync(reader, String);
   await reader.close();
   return { meta: reader.meta, chunks };
@@ -43,7 +47,9 @@ describe('a snapshot', () => {
   it.each([0, 1])('that is abandoned after %i chunks leaves nothing', async (count) => {
     const { disk, openFiles } = watchedDisk();
     const writer = new SnapshotWriter(disk, identity, meta);
-    if (count > 0) await writer.write(Buffer.from('one'));
+    if (count > 0) {
+      await writer.write(Buffer.from('one'));
+    }
     await writer.abandon();
     expect([await disk.list(), openFiles()]).toEqual([[], []]);
   });
@@ -54,7 +60,9 @@ describe('a snapshot', () => {
     const file = { truncate: async () => {}, write: async () => writes++, sync: async () => syncs.push(writes) };
     const writer = new SnapshotWriter({ open: async () => file }, identity, meta);
     const chunk = Buffer.alloc(16 << 20);
-    for (let count = 0; count < 3; count++) await writer.write(chunk);
+    for (let count = 0; count < 3; count++) {
+      await writer.write(chunk);
+    }
     // The first write is that of the metadata.
     expect(syncs).toEqual([3]);
   });
@@ -70,7 +78,9 @@ describe('a snapshot', () => {
 describe('the metadata', () => {
   function encoded(...numbers) {
     const writer = new ByteWriter();
-    for (const number of numbers) writer.varint(number);
+    for (const number of numbers) {
+      writer.varint(number);
+    }
     return writer.finish();
   }
 

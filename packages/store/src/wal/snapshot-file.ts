@@ -54,7 +54,9 @@ export class SnapshotWriter {
   async write(chunk: Buffer): Promise<void> {
     const file = this.#file ?? (await this.#begin());
     await this.#append(file, chunk, crc32(chunk));
-    if (this.#position - this.#synced < UNSYNCED_BYTES_MAX) return;
+    if (this.#position - this.#synced < UNSYNCED_BYTES_MAX) {
+      return;
+    }
     await file.sync();
     this.#synced = this.#position;
   }
@@ -70,7 +72,9 @@ export class SnapshotWriter {
   }
 
   async abandon(): Promise<void> {
-    if (this.#file === undefined) return;
+    if (this.#file === undefined) {
+      return;
+    }
     await this.#file.close();
     await this.#disk.remove(this.#temporary);
   }
@@ -99,12 +103,18 @@ export class SnapshotWriter {
 /** Removes all snapshots but the newest. */
 export async function removeOldSnapshots(disk: Disk): Promise<void> {
   const names = await snapshotNames(disk);
-  for (const name of names.slice(0, -1)) await disk.remove(name);
+  for (const name of names.slice(0, -1)) {
+    await disk.remove(name);
+  }
 }
 
 /** Removes the leftovers of interrupted writes. */
 export async function removeTemporaryFiles(disk: Disk): Promise<void> {
-  for (const name of await disk.list()) if (isTemporaryName(name)) await disk.remove(name);
+  for (const name of await disk.list()) {
+    if (isTemporaryName(name)) {
+      await disk.remove(name);
+    }
+  }
 }
 
 /** Oldest first. */
@@ -150,7 +160,9 @@ export function decodeMeta(
     const configuration = format.readConfiguration(reader);
     return { meta: { index, term, configuration }, checksum: format.checksum };
   } catch (error) {
-    if (error instanceof MalformedBytes) throw corruptSnapshot(path, CHUNK_HEADER_BYTES, error.message);
+    if (error instanceof MalformedBytes) {
+      throw corruptSnapshot(path, CHUNK_HEADER_BYTES, error.message);
+    }
     throw error;
   }
 }

@@ -22,13 +22,17 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
     identity: Pick<WalIdentity, 'clusterId'> | undefined,
   ): Promise<SnapshotReader | undefined> {
     const newest = (await snapshotNames(disk)).at(-1);
-    if (newest === undefined) return undefined;
+    if (newest === undefined) {
+      return undefined;
+    }
     const path = `${disk.path}/${newest}`;
     const file = await disk.open(newest);
     try {
       const chunks = new ChunkReader(file, await file.size(), path);
       const first = await chunks.next(crc32c);
-      if (first === undefined) throw corruptSnapshot(path, 0, 'it is empty');
+      if (first === undefined) {
+        throw corruptSnapshot(path, 0, 'it is empty');
+      }
       const { meta, checksum } = decodeMeta(path, first, identity);
       return new SnapshotReader(meta, chunks, checksum);
     } catch (error) {
@@ -50,7 +54,9 @@ export class SnapshotReader implements AsyncIterable<Buffer> {
   async *[Symbol.asyncIterator](): AsyncGenerator<Buffer> {
     for (;;) {
       const chunk = await this.#chunks.next(this.#checksum);
-      if (chunk === undefined) return;
+      if (chunk === undefined) {
+        return;
+      }
       yield chunk;
     }
   }
@@ -88,10 +94,14 @@ class ChunkReader {
   async next(checksum: Checksum): Promise<Buffer | undefined> {
     const reading = this.#ahead ?? this.#read(0, await this.file.read(0, CHUNK_HEADER_BYTES));
     const { offset, checksum: expected, chunk, nextHeader } = await reading;
-    if (checksum(chunk) !== expected) throw this.#corrupt(offset, 'checksum mismatch');
+    if (checksum(chunk) !== expected) {
+      throw this.#corrupt(offset, 'checksum mismatch');
+    }
     const end = offset + CHUNK_HEADER_BYTES + chunk.length;
     if (chunk.length === 0) {
-      if (end !== this.#sizeBytes) throw this.#corrupt(end, 'bytes after the end');
+      if (end !== this.#sizeBytes) {
+        throw this.#corrupt(end, 'bytes after the end');
+      }
       return undefined;
     }
     this.#ahead = this.#read(end, nextHeader);
@@ -101,7 +111,9 @@ class ChunkReader {
   }
 
   async #read(offset: number, header: Buffer): Promise<ReadChunk> {
-    if (header.length < CHUNK_HEADER_BYTES) throw this.#corrupt(offset, 'the end is missing');
+    if (header.length < CHUNK_HEADER_BYTES) {
+      throw this.#corrupt(offset, 'the end is missing');
+    }
     const size = header.readUInt32BE(0);
     const start = offset + CHUNK_HEADER_BYTES;
     if (size > CHUNK_BYTES_MAX || start + size > this.#sizeBytes) {

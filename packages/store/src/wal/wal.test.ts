@@ -13,7 +13,9 @@ import { Wal } from './wal.ts';
 const identity = { clusterId: 7, memberId: 1 };
 const folders: string[] = [];
 afterEach(async () => {
-  for (const folder of folders.splice(0)) await rm(folder, { recursive: true });
+  for (const folder of folders.splice(0)) {
+    await rm(folder, { recursive: true });
+  }
 });
 
 const disks: Record<string, () => Promise<Disk>> = {
@@ -48,7 +50,9 @@ it('crc32c gives the published check value at any buffer offset', () => {
   for (let start = 0; start < 12; start++) {
     for (let end = start; end < 60; end++) {
       let single = 0;
-      for (let i = start; i < end; i++) single = crc32c(bytes, i, i + 1, single);
+      for (let i = start; i < end; i++) {
+        single = crc32c(bytes, i, i + 1, single);
+      }
       expect(crc32c(bytes, start, end)).toBe(single);
     }
   }
@@ -71,7 +75,9 @@ describe.each(Object.entries(disks))('wal on a %s', (_name, make) => {
     const disk = await make();
     const wal = await openWal(disk);
     await wal.append(batch([entry(1)], state(1)));
-    for (let i = 2; i <= 5; i++) await wal.append(batch([entry(i, 'x'.repeat(7 << 20))], state(i)));
+    for (let i = 2; i <= 5; i++) {
+      await wal.append(batch([entry(i, 'x'.repeat(7 << 20))], state(i)));
+    }
     expect((await disk.list()).filter((name) => name.endsWith('.wal')).length).toBe(3);
     await wal.snapshotTaken(3 as LogIndex);
     await wal.append(batch([entry(6)]));
@@ -189,7 +195,9 @@ describe('a crash', () => {
   it('that lost a middle segment is noticed', async () => {
     const disk = new SimulatedDisk({ random: () => 0 });
     const wal = await openWal(disk);
-    for (let i = 1; i <= 5; i++) await wal.append(batch([entry(i, 'x'.repeat(9 << 20))], state(i)));
+    for (let i = 1; i <= 5; i++) {
+      await wal.append(batch([entry(i, 'x'.repeat(9 << 20))], state(i)));
+    }
     await disk.remove(segmentName(2));
     await expect(recover(disk, identity)).rejects.toThrow(/the segment before it is missing/);
   });

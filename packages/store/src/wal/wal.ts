@@ -81,7 +81,9 @@ export class Wal {
       genesis === undefined || recovered.genesis !== undefined ? [] : [{ kind: 'genesis', data: genesis }];
     if (last !== undefined) {
       const wal = new Wal(disk, identity, recovered, await disk.open(last.name));
-      if (records.length > 0) await wal.#append(records);
+      if (records.length > 0) {
+        await wal.#append(records);
+      }
       wal.#logEnd = await openLogEnd(disk, wal.#end);
       return wal;
     }
@@ -124,12 +126,16 @@ export class Wal {
 
   /** Preallocates the next segment now if the current one is the first, which is too small to be a reserve. */
   ensureReserve(): void {
-    if (this.#capacity < SEGMENT_BYTES && !this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
+    if (this.#capacity < SEGMENT_BYTES && !this.#full && !this.#closed) {
+      this.#spare ??= this.#prepareSpare();
+    }
   }
 
   /** Retries preallocation. Call it periodically while `full` is true. */
   retryPreallocation(): void {
-    if (this.#full && !this.#closed) this.#spare ??= this.#prepareSpare();
+    if (this.#full && !this.#closed) {
+      this.#spare ??= this.#prepareSpare();
+    }
   }
 
   /**
@@ -139,14 +145,26 @@ export class Wal {
   async append(batch: WalBatch, mayBlock = false): Promise<void> {
     const { hardState, entries, install } = batch;
     const records: WalRecord[] = [];
-    if (install !== undefined) records.push({ kind: 'install', index: install.index, term: install.term });
-    for (const entry of entries) records.push({ kind: 'entry', entry });
-    if (hardState !== undefined) records.push({ kind: 'hardState', hardState });
+    if (install !== undefined) {
+      records.push({ kind: 'install', index: install.index, term: install.term });
+    }
+    for (const entry of entries) {
+      records.push({ kind: 'entry', entry });
+    }
+    if (hardState !== undefined) {
+      records.push({ kind: 'hardState', hardState });
+    }
     await this.#append(records, mayBlock);
     this.#lastIndex = entries.at(-1)?.index ?? install?.index ?? this.#lastIndex;
-    if (this.#logEnd !== undefined) await writeLogEnd(this.#logEnd, this.#end);
-    if (hardState !== undefined) this.#hardState = hardState;
-    if (this.#position >= PREPARE_AT_BYTES && !this.#full) this.#spare ??= this.#prepareSpare();
+    if (this.#logEnd !== undefined) {
+      await writeLogEnd(this.#logEnd, this.#end);
+    }
+    if (hardState !== undefined) {
+      this.#hardState = hardState;
+    }
+    if (this.#position >= PREPARE_AT_BYTES && !this.#full) {
+      this.#spare ??= this.#prepareSpare();
+    }
   }
 
   /** Deletes the segments that a durable snapshot at `index` covers. */
@@ -157,11 +175,15 @@ export class Wal {
       await this.#disk.remove((this.#segments.shift() as SegmentInfo).name);
       removed = true;
     }
-    if (removed) await this.#disk.syncDirectory();
+    if (removed) {
+      await this.#disk.syncDirectory();
+    }
   }
 
   async close(): Promise<void> {
-    if (this.#closed) return;
+    if (this.#closed) {
+      return;
+    }
     this.#closed = true;
     const spare = await this.#spare?.catch(() => undefined);
     await spare?.close();
@@ -191,7 +213,9 @@ export class Wal {
     for (let i = from; i < records.length; i++) {
       const recordBytes = recordBytesMax(records[i] as WalRecord);
       // A record too large for any segment extends the current one.
-      if (sizeBytes + recordBytes > freeBytes && (count > 0 || recordBytes < SEGMENT_BYTES - HEAD_BYTES_MAX)) break;
+      if (sizeBytes + recordBytes > freeBytes && (count > 0 || recordBytes < SEGMENT_BYTES - HEAD_BYTES_MAX)) {
+        break;
+      }
       sizeBytes += recordBytes;
       count++;
     }
@@ -206,7 +230,9 @@ export class Wal {
     this.#position += bytes.length;
     this.#bytesSinceSnapshot += bytes.length;
     const segment = this.#segments.at(-1) as SegmentInfo;
-    for (const record of records) segment.highestIndex = Math.max(segment.highestIndex, indexOf(record));
+    for (const record of records) {
+      segment.highestIndex = Math.max(segment.highestIndex, indexOf(record));
+    }
   }
 
   async #roll(): Promise<void> {
@@ -217,7 +243,9 @@ export class Wal {
       spare = await this.#spare;
     }
     this.#spare = undefined;
-    if (spare === undefined) throw diskFullError(this.#disk);
+    if (spare === undefined) {
+      throw diskFullError(this.#disk);
+    }
     await this.#file.close();
     this.#file = spare;
     await this.#begin(SPARE, SEGMENT_BYTES);
@@ -229,7 +257,9 @@ export class Wal {
       const hasSpace = (await this.#disk.freeBytes()) >= SEGMENT_BYTES;
       const spare = hasSpace ? await preallocate(this.#disk, SPARE, SEGMENT_BYTES) : undefined;
       this.#full = spare === undefined;
-      if (this.#full) this.#spare = undefined;
+      if (this.#full) {
+        this.#spare = undefined;
+      }
       return spare;
     };
     const spare = prepare();
@@ -285,13 +315,19 @@ async function preallocate(disk: Disk, name: string, sizeBytes: number): Promise
   let file: DiskFile | undefined;
   try {
     file = await disk.open(name);
-    for (let at = 0; at < sizeBytes; at += ZEROS.length) await file.write(ZEROS.subarray(0, sizeBytes - at), at);
+    for (let at = 0; at < sizeBytes; at += ZEROS.length) {
+      await file.write(ZEROS.subarray(0, sizeBytes - at), at);
+    }
     await file.sync();
     return file;
   } catch (error) {
     await file?.close();
-    if (!isDiskFull(error)) throw error;
-    if (file !== undefined) await disk.remove(name);
+    if (!isDiskFull(error)) {
+      throw error;
+    }
+    if (file !== undefined) {
+      await disk.remove(name);
+    }
     return undefined;
   }
 }

@@ -34,7 +34,9 @@ export function resourcePatches(pod: Pod, autoscaler: VerticalPodAutoscaler, ran
   const cappedByName = capRecommendations(autoscaler, pod, ranges);
   for (const [index, container] of (pod.spec?.containers ?? []).entries()) {
     const capped = cappedByName.get(container.name);
-    if (capped === undefined || Object.keys(capped.target).length === 0) continue;
+    if (capped === undefined || Object.keys(capped.target).length === 0) {
+      continue;
+    }
     const { requests, limits } = container.resources ?? {};
     const resources = {
       ...container.resources,

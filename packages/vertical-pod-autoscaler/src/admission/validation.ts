@@ -10,23 +10,33 @@ export function validateAutoscaler({ spec = {} }: VerticalPodAutoscaler, isNew: 
   const { updatePolicy, resourcePolicy, targetRef, recommenders = [] } = spec;
   if (updatePolicy !== undefined) {
     const { updateMode, minReplicas = 1 } = updatePolicy;
-    if (updateMode === undefined) return 'updateMode is required if UpdatePolicy is used';
-    if (minReplicas <= 0) return `minReplicas has to be positive, got ${minReplicas}`;
+    if (updateMode === undefined) {
+      return 'updateMode is required if UpdatePolicy is used';
+    }
+    if (minReplicas <= 0) {
+      return `minReplicas has to be positive, got ${minReplicas}`;
+    }
   }
   for (const policy of resourcePolicy?.containerPolicies ?? []) {
     const problem = validatePolicy(policy);
-    if (problem !== undefined) return problem;
+    if (problem !== undefined) {
+      return problem;
+    }
   }
   if (isNew && targetRef === undefined) {
     return "targetRef is required. If you're using v1beta1 version of the API, please migrate to v1";
   }
-  if (recommenders.length > 1) return "the current version of VPA object shouldn't specify more than one recommenders";
+  if (recommenders.length > 1) {
+    return "the current version of VPA object shouldn't specify more than one recommenders";
+  }
   return undefined;
 }
 
 function validatePolicy(policy: ContainerPolicy): string | undefined {
   const { containerName = '', mode, controlledValues, minAllowed = {}, maxAllowed = {} } = policy;
-  if (containerName === '') return 'containerPolicies.ContainerName is required';
+  if (containerName === '') {
+    return 'containerPolicies.ContainerName is required';
+  }
   for (const [field, amounts] of Object.entries({ minAllowed, maxAllowed })) {
     for (const [resource, amount] of Object.entries(amounts)) {
       const { nano } = parseQuantity(amount);
@@ -41,7 +51,9 @@ function validatePolicy(policy: ContainerPolicy): string | undefined {
   const crossed = Object.entries(minAllowed).find(
     ([resource, min]) => maxAllowed[resource] !== undefined && compareQuantities(maxAllowed[resource], min) < 0,
   );
-  if (crossed !== undefined) return `max resource for ${crossed[0]} is lower than min`;
+  if (crossed !== undefined) {
+    return `max resource for ${crossed[0]} is lower than min`;
+  }
   if (mode === 'Off' && controlledValues === 'RequestsAndLimits') {
     return "controlledValues shouldn't be specified if container scaling mode is off";
   }

@@ -47,9 +47,13 @@ export class DecayingHistogram {
     const { referenceTimestamp, bucketWeights = {}, totalWeight = 0 } = saved;
     const parts = Object.entries(bucketWeights).filter(([index]) => Number(index) < buckets.count);
     const sum = parts.reduce((all, [, weight]) => all + weight, 0);
-    if (sum === 0) return;
+    if (sum === 0) {
+      return;
+    }
     this.#referenceMs = Date.parse(referenceTimestamp ?? '');
-    for (const [index, weight] of parts) this.#weights[Number(index)] = (weight * totalWeight) / sum;
+    for (const [index, weight] of parts) {
+      this.#weights[Number(index)] = (weight * totalWeight) / sum;
+    }
   }
 
   add(value: number, weight: number, atMs: number): void {
@@ -72,7 +76,9 @@ export class DecayingHistogram {
    */
   percentile(share: number): number {
     const last = this.#weights.findLastIndex((weight) => weight >= EMPTY_WEIGHT);
-    if (last === -1) return 0;
+    if (last === -1) {
+      return 0;
+    }
     const threshold = share * this.#total();
     let sum = 0;
     const found = this.#weights.findIndex((weight) => {
@@ -110,7 +116,9 @@ export class DecayingHistogram {
     if (atMs > this.#referenceMs + HALF_LIVES_MAX * this.#halfLifeMs) {
       const referenceMs = Math.round(atMs / this.#halfLifeMs) * this.#halfLifeMs;
       const factor = 2 ** ((this.#referenceMs - referenceMs) / this.#halfLifeMs);
-      for (const [index, weight] of this.#weights.entries()) this.#weights[index] = weight * factor;
+      for (const [index, weight] of this.#weights.entries()) {
+        this.#weights[index] = weight * factor;
+      }
       this.#referenceMs = referenceMs;
     }
     return 2 ** ((atMs - this.#referenceMs) / this.#halfLifeMs);

@@ -43,7 +43,9 @@ describe('DecayingHistogram', () => {
     ],
   ] as const)('percentile is %s', (_, samples, share, expected) => {
     const histogram = new DecayingHistogram(cpuBuckets, dayMs);
-    for (const [value, weight] of samples) histogram.add(value, weight, startMs);
+    for (const [value, weight] of samples) {
+      histogram.add(value, weight, startMs);
+    }
     const found = histogram.percentile(share);
     expect(found).toBeGreaterThanOrEqual(expected);
     expect(found).toBeLessThanOrEqual(expected * 1.15);
@@ -52,7 +54,9 @@ describe('DecayingHistogram', () => {
   test('an old sample weighs half after each half-life, however long that is', () => {
     for (const days of [2, 500]) {
       const histogram = new DecayingHistogram(cpuBuckets, dayMs);
-      for (let index = 0; index < 3; index++) histogram.add(1, 1, startMs);
+      for (let index = 0; index < 3; index++) {
+        histogram.add(1, 1, startMs);
+      }
       histogram.add(0.1, 1, startMs + days * dayMs);
       expect(histogram.percentile(0.5)).toBeLessThan(0.2);
     }
@@ -67,10 +71,16 @@ describe('DecayingHistogram', () => {
 
   test('a checkpoint restores the whole history, which then accepts new samples', () => {
     const histogram = new DecayingHistogram(cpuBuckets, dayMs);
-    for (let index = 1; index <= 20; index++) histogram.add(index / 10, 0.1, startMs + index * 60_000);
+    for (let index = 1; index <= 20; index++) {
+      histogram.add(index / 10, 0.1, startMs + index * 60_000);
+    }
     const restored = new DecayingHistogram(cpuBuckets, dayMs, JSON.parse(JSON.stringify(histogram.checkpoint())));
-    for (const one of [histogram, restored]) one.add(5, 0.4, startMs + dayMs);
-    for (const share of [0.1, 0.5, 0.9, 0.95]) expect(restored.percentile(share)).toBe(histogram.percentile(share));
+    for (const one of [histogram, restored]) {
+      one.add(5, 0.4, startMs + dayMs);
+    }
+    for (const share of [0.1, 0.5, 0.9, 0.95]) {
+      expect(restored.percentile(share)).toBe(histogram.percentile(share));
+    }
   });
 });
 
@@ -89,7 +99,9 @@ describe('RunningContainer', () => {
   test('counts a reading once, and of each day the highest memory', () => {
     const history = new ContainerHistory(settings);
     const container = new RunningContainer(settings);
-    for (const one of [usage(100, 0), usage(100, 0), usage(900, 1), usage(200, 2)]) container.add(history, one);
+    for (const one of [usage(100, 0), usage(100, 0), usage(900, 1), usage(200, 2)]) {
+      container.add(history, one);
+    }
     expect(history.samples).toBe(3);
     expect(history.memoryPeaks.percentile(0.01)).toBeGreaterThan(900 * MiB);
     container.add(history, usage(100, 3 * 24 * 60));
@@ -108,7 +120,9 @@ describe('RunningContainer', () => {
   test('a second OOM kill does not raise the estimate of the first', () => {
     const found = peak((container, history) => {
       container.add(history, usage(100, 0));
-      for (const minute of [1, 2]) container.addOom(history, 100 * MiB, startMs + minute * 60_000);
+      for (const minute of [1, 2]) {
+        container.addOom(history, 100 * MiB, startMs + minute * 60_000);
+      }
     });
     expect(found).toBeLessThan(215);
   });

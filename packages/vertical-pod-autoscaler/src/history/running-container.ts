@@ -28,7 +28,9 @@ export class RunningContainer {
       history.addCpu(cores, atMs);
       this.#lastCpuMs = atMs;
     }
-    if (atMs >= this.#lastMemoryMs) this.#addMemory(history, bytes, atMs, false);
+    if (atMs >= this.#lastMemoryMs) {
+      this.#addMemory(history, bytes, atMs, false);
+    }
   }
 
   /**
@@ -37,7 +39,9 @@ export class RunningContainer {
    */
   addOom(history: ContainerHistory, requestedBytes: number, atMs: number): void {
     const { oomBumpUpRatio, oomMinBumpUpBytes, memoryIntervalMs } = this.#settings;
-    if (atMs < this.#intervalEndMs - memoryIntervalMs) return;
+    if (atMs < this.#intervalEndMs - memoryIntervalMs) {
+      return;
+    }
     // Exclude the previous OOM estimate, or repeated kills would compound.
     const baseBytes = Math.max(requestedBytes, this.#peakBytes);
     const neededBytes = Math.max(baseBytes + oomMinBumpUpBytes, Math.trunc(baseBytes * oomBumpUpRatio));
@@ -46,11 +50,17 @@ export class RunningContainer {
 
   #addMemory({ memoryPeaks }: ContainerHistory, bytes: number, atMs: number, isOom: boolean): void {
     this.#lastMemoryMs = atMs;
-    if (this.#intervalEndMs === 0) this.#intervalEndMs = atMs;
+    if (this.#intervalEndMs === 0) {
+      this.#intervalEndMs = atMs;
+    }
     if (atMs < this.#intervalEndMs) {
       const before = Math.max(this.#peakBytes, this.#oomPeakBytes);
-      if (bytes <= before) return;
-      if (before > 0) memoryPeaks.subtract(before, 1, this.#intervalEndMs);
+      if (bytes <= before) {
+        return;
+      }
+      if (before > 0) {
+        memoryPeaks.subtract(before, 1, this.#intervalEndMs);
+      }
     } else {
       const { memoryIntervalMs } = this.#settings;
       const passed = Math.floor((atMs - this.#intervalEndMs) / memoryIntervalMs) + 1;
@@ -59,7 +69,10 @@ export class RunningContainer {
       this.#oomPeakBytes = 0;
     }
     memoryPeaks.add(bytes, 1, this.#intervalEndMs);
-    if (isOom) this.#oomPeakBytes = bytes;
-    else this.#peakBytes = bytes;
+    if (isOom) {
+      this.#oomPeakBytes = bytes;
+    } else {
+      this.#peakBytes = bytes;
+    }
   }
 }

@@ -47,7 +47,9 @@ export function capRecommendations(
   const upper = amountsOf('upperBound');
   const capped = new Map<string, CappedRecommendation>();
   for (const [index, { container, recommendation, isLimitKept, resources }] of containers.entries()) {
-    if (recommendation === undefined) continue;
+    if (recommendation === undefined) {
+      continue;
+    }
     const { amounts: target = {}, notes = [] } = targets[index] ?? {};
     capped.set(container.name, {
       target,

@@ -30,7 +30,9 @@ function rangeOf(ranges: readonly LimitRange[], wanted: string): Range {
     const found: Record<string, string | number> = {};
     for (const [resource, amount] of items.flatMap((item) => Object.entries(item[field] ?? {}))) {
       const known = found[resource];
-      if (known === undefined || compareQuantities(amount, known) * sign > 0) found[resource] = amount;
+      if (known === undefined || compareQuantities(amount, known) * sign > 0) {
+        found[resource] = amount;
+      }
     }
     return found;
   };
@@ -49,7 +51,9 @@ export function proportionalLimits({ requests = {}, limits = {} }: Resources, wa
     const limit = limits[resource] ?? range.default[resource] ?? 0;
     const request = requests[resource] ?? 0;
     const next = wanted[resource] ?? 0;
-    if (isZero(limit) || isZero(next)) continue;
+    if (isZero(limit) || isZero(next)) {
+      continue;
+    }
     // A missing request defaults to the limit, so the ratio is 1.
     found[resource] = isZero(request) ? next : scaled(resource, limit, next, request);
   }
@@ -68,7 +72,9 @@ export function requestBounds({ requests = {}, limits = {} }: Resources, range: 
     const boundary = (of: string | number) => (isZero(request) ? of : scaled(resource, request, of, limit));
     // The request itself must not be below the minimum either.
     minimums[resource] = isZero(limit) || compareQuantities(boundary(min), min) < 0 ? min : boundary(min);
-    if (!isZero(limit)) maximums[resource] = boundary(max);
+    if (!isZero(limit)) {
+      maximums[resource] = boundary(max);
+    }
   }
   return { minimums, maximums };
 }

@@ -17,7 +17,9 @@ export interface Part {
 export function withinPodRange(parts: readonly Part[], ranges: Ranges): readonly (Quantities | undefined)[] {
   const factors = new Map(['cpu', 'memory'].map((resource) => [resource, factorOf(resource, parts, ranges)]));
   return parts.map(({ wanted, isLimitKept }) => {
-    if (wanted === undefined || isLimitKept) return wanted;
+    if (wanted === undefined || isLimitKept) {
+      return wanted;
+    }
     const changed = Object.entries(wanted).map(([resource, amount]) => {
       const factor = factors.get(resource) ?? 1;
       return [resource, factor === 1 ? amount : times(resource, amount, factor)];
@@ -39,8 +41,12 @@ function factorOf(resource: string, parts: readonly Part[], { container, pod }: 
   }
   const podMin = amountIn(pod.min);
   const podMax = amountIn(pod.max);
-  if (podMax > limits.fixed && limits.free > podMax - limits.fixed) return (podMax - limits.fixed) / limits.free;
-  if (requests.free > 0 && requests.free + requests.fixed < podMin) return (podMin - requests.fixed) / requests.free;
+  if (podMax > limits.fixed && limits.free > podMax - limits.fixed) {
+    return (podMax - limits.fixed) / limits.free;
+  }
+  if (requests.free > 0 && requests.free + requests.fixed < podMin) {
+    return (podMin - requests.fixed) / requests.free;
+  }
   return 1;
 }
 

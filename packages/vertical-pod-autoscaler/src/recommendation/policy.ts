@@ -34,8 +34,12 @@ export function bound(amounts: Quantities, minimums: Quantities = {}, maximums: 
     const isRaised = compareQuantities(original, minimum) < 0;
     const amount = isRaised ? minimum : original;
     const isLowered = compareQuantities(maximum, 0) !== 0 && compareQuantities(amount, maximum) > 0;
-    if (isRaised) raised.push(resource);
-    if (isLowered) lowered.push(resource);
+    if (isRaised) {
+      raised.push(resource);
+    }
+    if (isLowered) {
+      lowered.push(resource);
+    }
     bounded[resource] = isLowered ? maximum : amount;
   }
   return { amounts: bounded, raised, lowered };

@@ -20,7 +20,9 @@ const GiB = 1024 ** 3;
 /** Half a core and 1 GiB, each minute. */
 function historyOf(minutes: number): ContainerHistory {
   const history = new ContainerHistory(settings.history);
-  for (let minute = 0; minute <= minutes; minute++) history.addCpu(0.5, startMs + minute * minuteMs);
+  for (let minute = 0; minute <= minutes; minute++) {
+    history.addCpu(0.5, startMs + minute * minuteMs);
+  }
   history.memoryPeaks.add(GiB, 1, startMs);
   return history;
 }

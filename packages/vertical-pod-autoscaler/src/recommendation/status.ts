@@ -15,8 +15,12 @@ export function statusAfter(before: AutoscalerStatus | undefined, findings: Find
   const { recommendations, hasPods, unsupported } = findings;
   const isProvided = recommendations.length > 0;
   const conditions: AutoscalerCondition[] = [];
-  if (unsupported !== undefined) conditions.push({ type: 'ConfigUnsupported', status: 'True', message: unsupported });
-  if (!hasPods) conditions.push({ type: 'NoPodsMatched', status: 'True', ...noPods });
+  if (unsupported !== undefined) {
+    conditions.push({ type: 'ConfigUnsupported', status: 'True', message: unsupported });
+  }
+  if (!hasPods) {
+    conditions.push({ type: 'NoPodsMatched', status: 'True', ...noPods });
+  }
   conditions.push({
     type: 'RecommendationProvided',
     status: isProvided ? 'True' : 'False',

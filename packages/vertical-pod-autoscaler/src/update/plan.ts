@@ -38,20 +38,28 @@ const IN_PROGRESS_MS_MAX = 60 * 60_000;
 export function planUpdates(input: UpdateInput): readonly Update[] {
   const { autoscaler, pods, ranges, settings, nowMs } = input;
   const mode = updateModeOf(autoscaler);
-  if (mode === 'Off' || mode === 'Initial' || autoscaler.status?.recommendation === undefined) return [];
+  if (mode === 'Off' || mode === 'Initial' || autoscaler.status?.recommendation === undefined) {
+    return [];
+  }
   const workloads = workloadsOf(input);
   const updates: Update[] = [];
   for (const { pod, difference } of prioritize(autoscaler, pods, ranges, settings, nowMs)) {
     const workload = workloads.get(controllerOf(pod.metadata)?.uid ?? '');
-    if (workload === undefined) continue;
+    if (workload === undefined) {
+      continue;
+    }
     const why = `its requests differ by ${Math.round(difference * 100)} % from the recommendation`;
     if (pod.status?.phase === 'Pending') {
       // A pending pod serves no traffic, so evicting it is not a disruption.
-      if (mode !== 'InPlaceOrRecreate') updates.push({ verb: 'evict', pod, why });
+      if (mode !== 'InPlaceOrRecreate') {
+        updates.push({ verb: 'evict', pod, why });
+      }
       continue;
     }
     const resize = resizeState(pod, nowMs);
-    if (resize === 'in-progress' || !mayDisrupt(workload)) continue;
+    if (resize === 'in-progress' || !mayDisrupt(workload)) {
+      continue;
+    }
     workload.disrupted++;
     const verb = mode === 'InPlaceOrRecreate' && resize === 'none' ? 'resize' : 'evict';
     updates.push({ verb, pod, why: resize === 'failed' ? 'the in-place resize failed' : why });
@@ -73,7 +81,9 @@ function workloadsOf({ autoscaler, pods, replicasOf, settings }: UpdateInput): R
   const workloads = new Map<string, Workload>();
   for (const [uid, live] of byController) {
     const wanted = replicasOf(uid) ?? live.length;
-    if (uid === '' || live.length < required || wanted === 0) continue;
+    if (uid === '' || live.length < required || wanted === 0) {
+      continue;
+    }
     const running = live.filter(({ status }) => status?.phase !== 'Pending').length;
     workloads.set(uid, { wanted, running, tolerated: Math.floor(wanted * settings.evictionTolerance), disrupted: 0 });
   }
@@ -88,7 +98,9 @@ function resizeState({ status }: Stored<Pod>, nowMs: number): 'none' | 'in-progr
   const pending = getCondition(status?.conditions, 'PodResizePending');
   const working = getCondition(status?.conditions, 'PodResizeInProgress');
   const condition = pending ?? working;
-  if (condition?.status !== 'True') return 'none';
+  if (condition?.status !== 'True') {
+    return 'none';
+  }
   const lastedMs = nowMs - Date.parse(condition.lastTransitionTime ?? '');
   if (pending !== undefined) {
     return pending.reason !== 'Deferred' || lastedMs > DEFERRED_MS_MAX ? 'failed' : 'in-progress';

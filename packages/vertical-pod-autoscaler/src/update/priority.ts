@@ -64,8 +64,12 @@ function priorityOf(
   const isUrgent = requested.some(isOutside) || (difference > 0 && hadQuickOom(pod, names, settings.oomMs));
   const startMs = Date.parse(pod.status?.startTime ?? '');
   const isDue = nowMs - startMs >= settings.lifetimeMs && difference >= settings.updateThreshold;
-  if (!isUrgent && !isDue) return undefined;
-  if (!meetsRequirements(autoscaler.spec?.updatePolicy?.evictionRequirements ?? [], requested)) return undefined;
+  if (!isUrgent && !isDue) {
+    return undefined;
+  }
+  if (!meetsRequirements(autoscaler.spec?.updatePolicy?.evictionRequirements ?? [], requested)) {
+    return undefined;
+  }
   return { pod, difference, grows: requested.some(scalesUp) };
 }
 
@@ -73,7 +77,9 @@ function priorityOf(
 function isOutside({ requests, capped: { target, lowerBound, upperBound } }: ContainerRequests): boolean {
   return Object.keys(target).some((resource) => {
     const request = requests[resource];
-    if (request === undefined) return true;
+    if (request === undefined) {
+      return true;
+    }
     const lower = lowerBound[resource];
     const upper = upperBound[resource];
     return (
@@ -115,7 +121,9 @@ function meetsRequirements(
   requested: readonly ContainerRequests[],
 ): boolean {
   return requested.some(({ requests, capped }) => {
-    if (requests['cpu'] === undefined || requests['memory'] === undefined) return true;
+    if (requests['cpu'] === undefined || requests['memory'] === undefined) {
+      return true;
+    }
     return requirements.every(({ resources, changeRequirement }) =>
       resources.some((resource) => {
         const change = milliValue(capped.target[resource] ?? 0) - milliValue(requests[resource] ?? 0);

@@ -38,11 +38,17 @@ export async function converged(cluster: Converging, sinceMs: number, msMax = 60
   for (;;) {
     const askedMs = Date.now();
     const problems = await unconverged(cluster);
-    if (problems.length > 0) wellSinceMs = undefined;
-    else wellSinceMs ??= askedMs;
-    if (wellSinceMs !== undefined && askedMs - wellSinceMs >= STEADY_MS) return Math.max(0, wellSinceMs - sinceMs);
-    if (askedMs - sinceMs > msMax + STEADY_MS)
+    if (problems.length > 0) {
+      wellSinceMs = undefined;
+    } else {
+      wellSinceMs ??= askedMs;
+    }
+    if (wellSinceMs !== undefined && askedMs - wellSinceMs >= STEADY_MS) {
+      return Math.max(0, wellSinceMs - sinceMs);
+    }
+    if (askedMs - sinceMs > msMax + STEADY_MS) {
       throw new Error(`not converged after ${msMax} ms: ${problems.join('; ')}`);
+    }
     await sleep(POLL_MS);
   }
 }
@@ -124,7 +130,9 @@ const conditionOf = (object: Pod | Node, type: string): string | undefined =>
   object.status?.conditions?.find((condition) => condition.type === type)?.status;
 
 function podProblems(pod: Pod): readonly string[] {
-  if (pod.metadata?.deletionTimestamp !== undefined) return [`pod ${nameOf(pod)} is still ending`];
+  if (pod.metadata?.deletionTimestamp !== undefined) {
+    return [`pod ${nameOf(pod)} is still ending`];
+  }
   return conditionOf(pod, 'Ready') === 'True' ? [] : [`pod ${nameOf(pod)} is ${pod.status?.phase} and not Ready`];
 }
 

@@ -36,7 +36,9 @@ export class Daemons {
 
   named(name: string): Daemon {
     const daemon = this.all().find((one) => one.name === name);
-    if (daemon === undefined) throw new Error(`There is no daemon ${name}`);
+    if (daemon === undefined) {
+      throw new Error(`There is no daemon ${name}`);
+    }
     return daemon;
   }
 

@@ -36,7 +36,9 @@ export class Injector {
   async inject(fault: Fault, onStart: (victim: string) => void = () => {}): Promise<Injected> {
     const victim = await this.#victim(fault);
     const startMs = Date.now();
-    if (victim === undefined) return { fault, victim, startMs, endMs: startMs };
+    if (victim === undefined) {
+      return { fault, victim, startMs, endMs: startMs };
+    }
     onStart(victim.name);
     this.#supervisor.hold(victim.name);
     await (fault.target === 'engine' ? this.#breakEngine(fault, victim.pid) : this.#breakDaemon(fault, victim.name));
@@ -53,16 +55,22 @@ export class Injector {
   async #breakEngine({ action, forMs }: Fault, pid: number): Promise<void> {
     process.kill(pid, action === 'kill' ? 'SIGKILL' : 'SIGSTOP');
     await sleep(forMs);
-    if (action === 'pause') process.kill(pid, 'SIGCONT');
+    if (action === 'pause') {
+      process.kill(pid, 'SIGCONT');
+    }
   }
 
   /** Waits briefly for a leader, since the previous fault may have removed it. */
   async #victim({ target, pick }: Fault): Promise<{ readonly name: string; readonly pid: number } | undefined> {
-    if (target === 'engine') return this.#engine.isRunning ? { name: 'engine', pid: this.#engine.pid } : undefined;
+    if (target === 'engine') {
+      return this.#engine.isRunning ? { name: 'engine', pid: this.#engine.pid } : undefined;
+    }
     for (const deadlineMs = Date.now() + ROLE_MS_MAX; ; await sleep(100)) {
       const candidates = await this.#candidates(target);
       const chosen = candidates[Math.floor(pick * candidates.length)];
-      if (chosen !== undefined || Date.now() > deadlineMs) return chosen;
+      if (chosen !== undefined || Date.now() > deadlineMs) {
+        return chosen;
+      }
     }
   }
 

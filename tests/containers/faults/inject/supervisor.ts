@@ -51,10 +51,14 @@ export class Supervisor {
 
   async #run(): Promise<void> {
     while (!this.#stop.signal.aborted) {
-      if (!this.#engine.isRunning && !this.#held.has('engine')) await this.#engine.start();
+      if (!this.#engine.isRunning && !this.#held.has('engine')) {
+        await this.#engine.start();
+      }
       // Node daemons come last: entering a node needs the engine, which may be down.
       const names = this.#daemons.all().sort((a, b) => Number(a.node !== undefined) - Number(b.node !== undefined));
-      for (const { name } of names) await this.#look(name);
+      for (const { name } of names) {
+        await this.#look(name);
+      }
       await sleep(LOOK_MS, undefined, { signal: this.#stop.signal }).catch(() => undefined);
     }
   }
@@ -64,7 +68,9 @@ export class Supervisor {
       this.#deadSinceMs.delete(name);
       return;
     }
-    if (this.#held.has(name)) return;
+    if (this.#held.has(name)) {
+      return;
+    }
     const sinceMs = this.#deadSinceMs.get(name);
     if (sinceMs === undefined) {
       this.endedByThemselves.push({ name, atMs: Date.now() });
@@ -77,7 +83,9 @@ export class Supervisor {
 
   async #restart(name: string): Promise<void> {
     const { code, stderr } = await this.#cluster.wherry(['daemon', 'start', name]);
-    if (code === 0) return;
+    if (code === 0) {
+      return;
+    }
     // Retried as by systemd, for example until the engine that holds the node's namespace is back.
     this.#log(`${name} does not start: ${stderr.trim()}`);
     this.#deadSinceMs.set(name, Date.now());

@@ -38,7 +38,9 @@ function ask() {
   const port = PORTS.first + (asks++ % PORTS.count);
   let done = false;
   const failed = async (reason) => {
-    if (done) return;
+    if (done) {
+      return;
+    }
     done = true;
     const tookMs = Date.now() - sentMs;
     print({ kind: 'lost', sentMs, tookMs, reason, port, endpoint: await endpointOf(port) });
@@ -53,14 +55,20 @@ function ask() {
       });
       response.on('error', (error) => failed(error.message));
       response.on('end', () => {
-        if (response.statusCode !== 200) return failed(`status ${response.statusCode}`);
-        if (done) return;
+        if (response.statusCode !== 200) {
+          return failed(`status ${response.statusCode}`);
+        }
+        if (done) {
+          return;
+        }
         done = true;
         const tookMs = Date.now() - sentMs;
         answered += 1;
         longestMs = Math.max(longestMs, tookMs);
         const pod = /^Hello from (\S+)/.exec(text)?.[1] ?? text.slice(0, 40);
-        if (tookMs > SLOW_MS) print({ kind: 'slow', sentMs, tookMs, pod });
+        if (tookMs > SLOW_MS) {
+          print({ kind: 'slow', sentMs, tookMs, pod });
+        }
       });
     },
   );

@@ -10,9 +10,14 @@ it('the clients count responses, and report refused, aborted and failed requests
   let asked = 0;
   const server = createServer((request, response) => {
     asked += 1;
-    if (asked === 3) request.socket.destroy();
-    else response.writeHead(asked === 5 ? 503 : 200).end('Hello from a\n');
-    if (asked === 12) server.close();
+    if (asked === 3) {
+      request.socket.destroy();
+    } else {
+      response.writeHead(asked === 5 ? 503 : 200).end('Hello from a\n');
+    }
+    if (asked === 12) {
+      server.close();
+    }
   }).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
@@ -23,9 +28,15 @@ it('the clients count responses, and report refused, aborted and failed requests
   let answered = 0;
   for await (const line of createInterface({ input: child.stdout })) {
     const said = JSON.parse(line) as { kind: string; reason: string; answered: number };
-    if (said.kind === 'lost') lost.push(said.reason);
-    if (said.kind === 'count') answered += said.answered;
-    if (answered >= 10 && lost.length >= 4) break;
+    if (said.kind === 'lost') {
+      lost.push(said.reason);
+    }
+    if (said.kind === 'count') {
+      answered += said.answered;
+    }
+    if (answered >= 10 && lost.length >= 4) {
+      break;
+    }
   }
   child.kill('SIGKILL');
   expect(answered).toBe(10);

@@ -51,7 +51,9 @@ export class ServiceClients {
   #stopping = false;
 
   start(url: string, places: readonly ClientPlace[]): void {
-    for (const place of places) this.#start(url, place);
+    for (const place of places) {
+      this.#start(url, place);
+    }
   }
 
   get sent(): number {
@@ -67,7 +69,9 @@ export class ServiceClients {
     this.#stopping = true;
     await Promise.all(
       this.#children.map(async (child) => {
-        if (child.exitCode !== null || child.signalCode !== null) return;
+        if (child.exitCode !== null || child.signalCode !== null) {
+          return;
+        }
         const ended = once(child, 'exit');
         child.kill('SIGTERM');
         await ended;
@@ -89,13 +93,21 @@ export class ServiceClients {
     const child = spawn('nsenter', args, { stdio: ['ignore', 'pipe', 'inherit'] });
     this.#children.push(child);
     child.on('exit', (code, signal) => {
-      if (!this.#stopping) this.#ended.push(`client on ${node} ended with ${code ?? signal}`);
+      if (!this.#stopping) {
+        this.#ended.push(`client on ${node} ended with ${code ?? signal}`);
+      }
     });
     createInterface({ input: child.stdout }).on('line', (line) => {
       const said = JSON.parse(line) as LostRequest | CountLine | SlowRequest;
-      if (said.kind === 'lost') this.lost.push({ ...said, from: node });
-      if (said.kind === 'slow') this.slow.push({ ...said, from: node });
-      if (said.kind !== 'count') return;
+      if (said.kind === 'lost') {
+        this.lost.push({ ...said, from: node });
+      }
+      if (said.kind === 'slow') {
+        this.slow.push({ ...said, from: node });
+      }
+      if (said.kind !== 'count') {
+        return;
+      }
       this.answered += said.answered;
       this.longestMs = Math.max(this.longestMs, said.longestMs);
     });

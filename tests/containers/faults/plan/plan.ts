@@ -44,13 +44,19 @@ function randomRow(row: readonly FaultTarget[], random: Random, durationMs: numb
   const faults: Unnumbered[] = [];
   let bag: typeof all = [];
   for (let atMs = 0; all.length > 0;) {
-    if (bag.length === 0) bag = [...all];
+    if (bag.length === 0) {
+      bag = [...all];
+    }
     const [drawn] = bag.splice(random.integer(bag.length), 1);
-    if (drawn === undefined) break;
+    if (drawn === undefined) {
+      break;
+    }
     atMs += between(random, GAP_MS);
     const forMs = drawn.action === 'kill' ? between(random, KILL_MS) : pauseMs;
     const pick = random.next();
-    if (atMs + forMs > durationMs) break;
+    if (atMs + forMs > durationMs) {
+      break;
+    }
     faults.push({ ...drawn, atMs, forMs, pick });
     atMs += forMs;
   }

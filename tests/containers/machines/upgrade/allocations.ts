@@ -42,7 +42,9 @@ export class Allocations {
       await this.#create(second, `address-${round}`, { clusterIP }).then(() => false, isRefused),
       await this.#create(second, `port-${round}`, { nodePort }).then(() => false, isRefused),
     ];
-    if (refused.every(Boolean)) this.refusals.add(versions);
+    if (refused.every(Boolean)) {
+      this.refusals.add(versions);
+    }
   }
 
   async #create(client, name: string, { clusterIP, nodePort }: { clusterIP?: string; nodePort?: number }) {

@@ -40,8 +40,9 @@ async function workloads() {
 }
 
 async function rolledOut() {
-  for (const workload of ['daemonset/agent', 'deployment/web', 'statefulset/db'])
+  for (const workload of ['daemonset/agent', 'deployment/web', 'statefulset/db']) {
     await cluster.wherry(`rollout status ${workload} --timeout 5m`);
+  }
 }
 
 /** Such as `kubelet: wherry 1.37.0`. */
@@ -71,11 +72,15 @@ beforeAll(async () => {
   watches = clients.map(
     (client, index) => new WatchHistory(controlPlanes[index], client, resources.configmaps, systemClock, true, scope),
   );
-  for (const watch of watches) await watch.start();
+  for (const watch of watches) {
+    await watch.start();
+  }
   writers = clients.map((client, index) => new AcknowledgedWriter(client, controlPlanes[index], 1, 500));
   allocations = new Allocations(clients);
   const urls = nodes.map((node) => `http://${addressOf(node)}:30080/`);
-  for (const url of urls) await eventually(`${url} answers`, async () => (await fetch(url)).text(), SLOW);
+  for (const url of urls) {
+    await eventually(`${url} answers`, async () => (await fetch(url)).text(), SLOW);
+  }
   loads = urls.map((url) => new Load(url, 1, 60_000, 500));
 });
 
@@ -96,7 +101,9 @@ const install = (name: string) => `apt-mark unhold ${name}; apt-get install -y $
 
 async function expectServed() {
   await cluster.healthy();
-  for (const writer of writers) await writer.progress(3);
+  for (const writer of writers) {
+    await writer.progress(3);
+  }
   await rolledOut();
   expect(await workloads()).toEqual(before);
   expect(loads.flatMap(({ failures }) => failures)).toEqual([]);
@@ -143,7 +150,9 @@ test.each(nodes)('%s is drained, gets the new kubelet, and keeps the pods that s
 test('nothing was lost or given out twice', async () => {
   await Promise.all([...writers, allocations].map((each) => each.stop()));
   const acknowledged = writers.flatMap((writer) => [...writer.acknowledged]);
-  for (const writer of writers) expect(await writer.lost()).toEqual([]);
+  for (const writer of writers) {
+    expect(await writer.lost()).toEqual([]);
+  }
   for (const watch of watches) {
     await eventually(`the watch on ${watch.name} has every write`, async () => {
       const seen = new Set(watch.events.map(({ object }) => object.metadata.name));

@@ -18,7 +18,9 @@ const checksumOf = (hash: string, file: string) => createHash(hash).update(readF
 
 beforeEach(async () => {
   rmSync(folder, { recursive: true, force: true });
-  for (const path of [DEBIAN, UBUNTU, join(folder, 'bin')]) mkdirSync(path, { recursive: true });
+  for (const path of [DEBIAN, UBUNTU, join(folder, 'bin')]) {
+    mkdirSync(path, { recursive: true });
+  }
   copyFileSync(join(repository, 'deploy/vms/Vagrantfile'), join(folder, 'Vagrantfile'));
   await succeed('qemu-img', ['create', '-q', '-f', 'qcow2', join(DEBIAN, IMAGE), '1M']);
   const sums = `${'0'.repeat(128)}  ${IMAGE}.other\n${checksumOf('sha512', join(DEBIAN, IMAGE))}  ${IMAGE}\n`;
@@ -63,7 +65,9 @@ test("Debian's cloud image becomes a box for libvirt, with a disk from which clo
 
   // A later cluster needs no server.
   expect(await vagrant(`box add --name wherry-debian-13 ${state}/wherry-debian-13.box`)).toMatchObject({ code: 0 });
-  for (const path of [state, DEBIAN]) rmSync(path, { recursive: true });
+  for (const path of [state, DEBIAN]) {
+    rmSync(path, { recursive: true });
+  }
   expect((await vagrant('up --provider libvirt')).output).toContain('"absent.tgz", which is no file');
 });
 

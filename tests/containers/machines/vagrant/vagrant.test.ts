@@ -39,10 +39,13 @@ const on = (name: string, script: string) => docker('exec', containerOf(name), '
 
 async function removeAll(): Promise<void> {
   const guests = await docker('ps', '-aq', '--filter=label=io.wherry.test=vagrant');
-  for (const id of guests.match(/\w+/g) ?? []) await docker('rm', '--force', '--volumes', id);
+  for (const id of guests.match(/\w+/g) ?? []) {
+    await docker('rm', '--force', '--volumes', id);
+  }
   const names = [FIRST_NETWORK, `vagrant_network_${NETWORK}.`].map((name) => `--filter=name=${name}`);
-  for (const id of (await docker('network', 'ls', '-q', ...names)).match(/\w+/g) ?? [])
+  for (const id of (await docker('network', 'ls', '-q', ...names)).match(/\w+/g) ?? []) {
     await docker('network', 'rm', id);
+  }
   rmSync(builder.home, { recursive: true, force: true });
 }
 

@@ -66,8 +66,9 @@ it('does not open the node’s own ports at the addresses of Services', async ()
   const server = `require('net').createServer((s) => s.on('error', () => 0).end('node')).listen(22, () => console.log('up'))`;
   await once(world.spawn('node', server).stdout, 'data');
   await start('ipvs', to(['pod1'], { externalIps: ['198.51.100.7', IPv4.node] }));
-  for (const host of [clusterIp, '198.51.100.7'])
+  for (const host of [clusterIp, '198.51.100.7']) {
     expect(await answering('outside', 1, host, 22)).toEqual(['ECONNREFUSED']);
+  }
   expect(await answering('outside', 1, IPv4.node, 22)).toEqual(['node']);
   expect(await answering('outside', 1, IPv4.node, 80)).toEqual(['pod1']);
 });

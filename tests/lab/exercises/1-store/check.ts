@@ -8,10 +8,16 @@ function start() {
   function elect(...members) {
     const leader = () => members.find((id) => store.member(id).role === 'leader');
     for (let round = 0; round < 200 && leader() === undefined; round++) {
-      for (const id of members) store.tick(id);
+      for (const id of members) {
+        store.tick(id);
+      }
       // Under a wrong rule the members can refuse each other without end.
-      for (let hop = 0; hop < 16; hop++) store.deliver();
-      if (store.wires.length > 0) break;
+      for (let hop = 0; hop < 16; hop++) {
+        store.deliver();
+      }
+      if (store.wires.length > 0) {
+        break;
+      }
     }
     expect(leader(), `a leader, after\n${store.trace.slice(-12).join('\n')}\n`).toBeDefined();
     return leader();

@@ -5,7 +5,9 @@ test('a pod that has finished leaves its room on the node to the next', async ()
   const { run, apply } = await simulatedCluster({ nodes: 1 });
   // The node has four CPUs, so these run one after the other. Each succeeds after a second.
   const containers = [{ name: 'main', image: 'task:1', resources: { requests: { cpu: '3' } } }];
-  for (const name of ['first', 'second']) await apply(pod(name, { containers, restartPolicy: 'Never' }));
+  for (const name of ['first', 'second']) {
+    await apply(pod(name, { containers, restartPolicy: 'Never' }));
+  }
   await run('sleep 30');
   const phase = (name) => run(`kubectl get pod ${name} -o jsonpath={.status.phase}`);
   expect(await phase('first')).toBe('Succeeded');
@@ -24,8 +26,9 @@ test('a watch tells the same story as two lists', async () => {
   );
 
   const cache = new Set(before.items.map(({ metadata }) => metadata.name));
-  for (const { type, object } of events.split('\n').map((line) => JSON.parse(line)))
+  for (const { type, object } of events.split('\n').map((line) => JSON.parse(line))) {
     cache[type === 'DELETED' ? 'delete' : 'add'](object.metadata.name);
+  }
   expect([...cache]).toEqual((await list()).items.map(({ metadata }) => metadata.name));
 });
 

@@ -7,7 +7,9 @@ const containers = [{ name: 'main', image: 'wherry/echo:1', lifecycle: { preStop
 /** Starts pods behind the Service `web`. */
 async function start(...names) {
   const { run, apply } = await simulatedCluster({ nodes: 1 });
-  for (const name of names) await apply(pod(name, { containers }, { labels: { app: 'web' } }));
+  for (const name of names) {
+    await apply(pod(name, { containers }, { labels: { app: 'web' } }));
+  }
   await run('kubectl create service clusterip web --tcp 80:8080');
   await run('kubectl wait pod --all --for condition=Ready && sleep 2');
   /** The pods that answer 20 requests. */

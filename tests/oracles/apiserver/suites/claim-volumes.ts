@@ -6,9 +6,13 @@ import type { Mutation } from '../mutations.ts';
  * mutation adds a claim, the causes of a refusal are compared without the index of the volume and in any order.
  */
 export function claimVolumesView({ path, value }: Mutation): Case['view'] {
-  if (path.join('.') !== 'spec.volumeClaimTemplates' || !Array.isArray(value)) return undefined;
+  if (path.join('.') !== 'spec.volumeClaimTemplates' || !Array.isArray(value)) {
+    return undefined;
+  }
   return (body) => {
-    if (body.details?.causes === undefined) return body;
+    if (body.details?.causes === undefined) {
+      return body;
+    }
     const texts = body.details.causes.map((cause) => JSON.stringify(cause).replace(/volumes\[\d+\]/g, 'volumes[]'));
     const causes = texts.sort().map((text) => JSON.parse(text));
     return { ...body, message: undefined, details: { ...body.details, causes } };

@@ -164,7 +164,9 @@ function selection(): Case {
 
 export const collections: Suite = {
   *cases(): Iterable<Case> {
-    for (const resource of ['configmaps', 'secrets', 'services'] as const) yield collection(resource);
+    for (const resource of ['configmaps', 'secrets', 'services'] as const) {
+      yield collection(resource);
+    }
     yield selection();
   },
 };

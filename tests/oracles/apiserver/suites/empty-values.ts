@@ -71,7 +71,9 @@ export const emptyValues: Suite = {
   *cases({ resources }): Iterable<Case> {
     for (const { type, field, full, around } of subjects) {
       const resource = resources.get(type);
-      if (resource === undefined) throw new Error(`The official server has no ${type}`);
+      if (resource === undefined) {
+        throw new Error(`The official server has no ${type}`);
+      }
       const { apiVersion, kind } = resource;
       for (const [firstForm, first] of formsOf(full)) {
         for (const [secondForm, second] of formsOf(full)) {

@@ -462,7 +462,9 @@ function spellings(): Case {
 export const extremes: Suite = {
   prepare: () => [begin, served],
   *cases() {
-    for (const [name, request] of single()) yield { name, steps: [request] };
+    for (const [name, request] of single()) {
+      yield { name, steps: [request] };
+    }
     yield rewritten('deep', nested(999));
     yield rewritten(
       'odd',

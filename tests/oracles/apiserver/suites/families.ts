@@ -97,7 +97,9 @@ export const serviceFamilies: Suite = {
     }
     for (const [shape, spec] of Object.entries(shapes)) {
       for (const ipFamilyPolicy of policies.slice(1)) {
-        if (shape === 'external' && ipFamilyPolicy !== 'SingleStack') continue;
+        if (shape === 'external' && ipFamilyPolicy !== 'SingleStack') {
+          continue;
+        }
         const old = shape === 'external' ? spec : { ...spec, ipFamilyPolicy };
         for (const change of changes) {
           const name = named(count++);

@@ -62,7 +62,9 @@ const conditional = new Set([
 ]);
 
 function updateSteps(kind: string, path: string, body: object): readonly Step[] {
-  if (!conditional.has(kind)) return [{ method: 'PUT', path, body }];
+  if (!conditional.has(kind)) {
+    return [{ method: 'PUT', path, body }];
+  }
   return [
     { method: 'GET', path },
     (answers) => {
@@ -80,7 +82,9 @@ function withRevision(body: object, resourceVersion: string | undefined): object
 
 function* updatable(material: Material): Iterable<Sample> {
   for (const sample of material.samples) {
-    if (resourceOf(material, sample).verbs.includes('update')) yield sample;
+    if (resourceOf(material, sample).verbs.includes('update')) {
+      yield sample;
+    }
   }
 }
 

@@ -27,13 +27,17 @@ export const lifecycle: Suite = {
   *cases(material: Material): Iterable<Case> {
     for (const sample of material.samples) {
       const resource = resourceOf(material, sample);
-      if (!resource.verbs.includes('get') || watched.has(sample.kind)) continue;
+      if (!resource.verbs.includes('get') || watched.has(sample.kind)) {
+        continue;
+      }
       yield { name: `${sample.kind} ${sample.metadata.name}`, ...lifeOf(sample, resource) };
     }
   },
   *cleanUp({ samples }: Material): Iterable<Case> {
     for (const { kind, metadata } of samples) {
-      if (kind !== 'Namespace') continue;
+      if (kind !== 'Namespace') {
+        continue;
+      }
       yield { name: `end of Namespace ${metadata.name}`, before: namespaceRemoval(metadata.name ?? ''), steps: [] };
     }
   },
@@ -124,7 +128,9 @@ function updates(path: string, resource: Resource): readonly Step[] {
 
 function scales(path: string, { subresources }: Resource): readonly Step[] {
   const scale = `${path}/scale`;
-  if (!subresources.includes('scale')) return [{ method: 'GET', path: scale }];
+  if (!subresources.includes('scale')) {
+    return [{ method: 'GET', path: scale }];
+  }
   const headers = { 'content-type': 'application/merge-patch+json' };
   return [
     { method: 'GET', path: scale },

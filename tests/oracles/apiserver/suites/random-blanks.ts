@@ -36,7 +36,9 @@ export const randomBlanks: Suite = {
   },
   *cases(material: Material): Iterable<Case> {
     for (const sample of suitedSamples(material)) {
-      for (let index = 0; index < SEQUENCES_PER_SAMPLE; index++) yield sequenceOf(material, sample, index);
+      for (let index = 0; index < SEQUENCES_PER_SAMPLE; index++) {
+        yield sequenceOf(material, sample, index);
+      }
     }
   },
 };
@@ -95,8 +97,12 @@ class Writes {
   draw(): PatientRequest {
     const type = pick(this.#random, ['strategic', 'strategic', 'merge', 'json', 'apply', 'apply', 'apply', 'update']);
     const path = `${this.#path}?fieldManager=${type}`;
-    if (type === 'apply') return this.#apply();
-    if (type === 'json') return patch(path, 'json-patch+json', [this.#operation()]);
+    if (type === 'apply') {
+      return this.#apply();
+    }
+    if (type === 'json') {
+      return patch(path, 'json-patch+json', [this.#operation()]);
+    }
     if (type === 'update') {
       return {
         method: 'PUT',
@@ -119,7 +125,9 @@ class Writes {
 
   /** The whole object with some blanks, or only the branch that has one. */
   #body(): Partial<Sample> {
-    if (this.#random.next() < 0.5) return this.#blanks.scatter(this.#object, 3);
+    if (this.#random.next() < 0.5) {
+      return this.#blanks.scatter(this.#object, 3);
+    }
     const blank = this.#blanks.draw(this.#object);
     return branchTo(mutated(this.#object, blank), blank.path) as object;
   }

@@ -209,7 +209,9 @@ const identities: readonly ApiRequest[] = [
 
 /** Any patch release may be the official server. */
 function withoutBuild(body) {
-  if (body.gitVersion === undefined) return body;
+  if (body.gitVersion === undefined) {
+    return body;
+  }
   const { gitCommit: _commit, gitTreeState: _state, gitVersion, ...rest } = body;
   return { ...rest, gitVersion: /^v\d+\.\d+\./.exec(gitVersion)?.[0] };
 }

@@ -52,13 +52,19 @@ const subjects = readdirSync(folder).flatMap((file) => loadAll(readFileSync(join
 export function* targetsOf({ ownResources, resources }: Material, variant: string): Iterable<Target> {
   for (const [key, resource] of ownResources) {
     const writable = resource.subresources.filter(isWritable);
-    if (writable.length === 0) continue;
+    if (writable.length === 0) {
+      continue;
+    }
     const { apiVersion, kind, verbs } = resource;
     const found = subjects.find(
       (subject) => subject.kind === kind && (subject.apiVersion ?? apiVersion) === apiVersion,
     );
-    if (found === undefined) throw new Error(`${key} has writable subresources, but no document in writes/`);
-    if (!resources.has(key)) throw new Error(`The official server has no ${key}`);
+    if (found === undefined) {
+      throw new Error(`${key} has writable subresources, but no document in writes/`);
+    }
+    if (!resources.has(key)) {
+      throw new Error(`The official server has no ${key}`);
+    }
     const itself = found.status === undefined ? [] : [{ name: '', kind, verbs }];
     for (const subresource of [...itself, ...writable]) {
       const word = [variant, apiVersion.split('/').at(-1), subresource.name || 'itself'].join('-');
@@ -104,14 +110,22 @@ export function comparisonOf(target: Target): Pick<Case, 'literals' | 'view'> {
 
 function comparedPart({ resource, subject }: Target, object): unknown {
   // It is not stored. The case reads the ServiceAccount afterwards.
-  if (object.kind === 'TokenRequest') return object.kind;
+  if (object.kind === 'TokenRequest') {
+    return object.kind;
+  }
   if (object.kind === 'Status') {
     // Each server has its own revisions.
     return { ...object, message: object.message?.replace(/(?<=ResourceVersion in object meta: )\d+/, '<revision>') };
   }
-  if (object.kind !== resource.kind) return object;
-  if (subject.hasController) return withoutControllerWrites(object);
-  if (resource.apiVersion !== 'autoscaling/v1') return object;
+  if (object.kind !== resource.kind) {
+    return object;
+  }
+  if (subject.hasController) {
+    return withoutControllerWrites(object);
+  }
+  if (resource.apiVersion !== 'autoscaling/v1') {
+    return object;
+  }
   // Upstream gives an owner to this annotation, which the conversion adds and no client has sent.
   return withoutOwnersOf(object, ['f:metadata', 'f:annotations', 'f:autoscaling.alpha.kubernetes.io/current-metrics']);
 }
@@ -119,12 +133,20 @@ function comparedPart({ resource, subject }: Target, object): unknown {
 /** Removes a field from all managedFields, with the entries that have no other. */
 function withoutOwnersOf(object, path: readonly string[]): unknown {
   const remove = (fields, [first, ...rest]: readonly string[]): void => {
-    if (fields[first] === undefined) return;
-    if (rest.length > 0) remove(fields[first], rest);
-    if (rest.length === 0 || Object.keys(fields[first]).length === 0) delete fields[first];
+    if (fields[first] === undefined) {
+      return;
+    }
+    if (rest.length > 0) {
+      remove(fields[first], rest);
+    }
+    if (rest.length === 0 || Object.keys(fields[first]).length === 0) {
+      delete fields[first];
+    }
   };
   const entries = object.metadata.managedFields ?? [];
-  for (const { fieldsV1 } of entries) remove(fieldsV1, path);
+  for (const { fieldsV1 } of entries) {
+    remove(fieldsV1, path);
+  }
   object.metadata.managedFields = entries.filter(({ fieldsV1 }) => Object.keys(fieldsV1).length > 0);
   return object;
 }

@@ -50,11 +50,17 @@ function sentMetadata({ name, resource }: Target): object {
 /** Each of these can make a server refuse the whole write, so each is sent in a write of its own. */
 function riskyMetadata({ subresource, title }: Target): readonly object[] {
   // Only the stored ServiceAccount is compared, which no TokenRequest changes.
-  if (subresource.kind === 'TokenRequest') return [];
+  if (subresource.kind === 'TokenRequest') {
+    return [];
+  }
   const identity = [{ uid: SENT_UID }, { name: 'other' }, { namespace: 'other' }, { resourceVersion: '1' }];
   // A pod can be bound only once, so a Binding gets only what must be refused.
-  if (subresource.kind === 'Binding') return identity;
-  if (subresource.kind === 'Eviction') return [{ name: 'other' }, { namespace: 'other' }];
+  if (subresource.kind === 'Binding') {
+    return identity;
+  }
+  if (subresource.kind === 'Eviction') {
+    return [{ name: 'other' }, { namespace: 'other' }];
+  }
   const others = [{ deletionTimestamp: SENT_TIME }, { deletionGracePeriodSeconds: 7 }, { labels: { 'bad key!': 'x' } }];
   // Upstream validates nothing of its own in these two updates. Wherry refuses the finalizer as in any other.
   const skipsValidation = /(CronJob status|StorageVersion itself)$/.test(title);
@@ -87,7 +93,9 @@ function suiteOf(
   function* cases(material: Material): Iterable<Case> {
     for (const way of ways) {
       for (const target of targetsOf(material, `${variant}-${way}`)) {
-        if (!takes(target, way)) continue;
+        if (!takes(target, way)) {
+          continue;
+        }
         const read = { method: 'GET', path: target.path };
         const steps = [creation(target), ...writesOf(material, target, way).flatMap((step) => [step, read])];
         yield { name: `${target.title} by ${way}`, before: removalOf(target), steps, ...comparisonOf(target) };
@@ -97,17 +105,24 @@ function suiteOf(
   return {
     cases,
     *cleanUp(material: Material): Iterable<Case> {
-      for (const { before, name } of cases(material)) yield { name, before, steps: [] };
+      for (const { before, name } of cases(material)) {
+        yield { name, before, steps: [] };
+      }
     },
   };
 }
 
 function takes({ resource, subresource }: Target, way: Way): boolean {
-  if (way === 'post') return subresource.name !== '' && subresource.verbs.includes('create');
-  if (way === 'put') return subresource.verbs.includes('update');
+  if (way === 'post') {
+    return subresource.name !== '' && subresource.verbs.includes('create');
+  }
+  if (way === 'put') {
+    return subresource.verbs.includes('update');
+  }
   // Custom resources take no strategic patch, and upstream fails on an apply to their Scale.
-  if (resource.kind === 'Box' && (way === 'strategic' || (way === 'apply' && subresource.name === 'scale')))
+  if (resource.kind === 'Box' && (way === 'strategic' || (way === 'apply' && subresource.name === 'scale'))) {
     return false;
+  }
   return subresource.verbs.includes('patch');
 }
 
@@ -126,13 +141,17 @@ function write(material: Material, target: Target, way: Way, metadata: object, r
     const content = contentOf(material, target, created.spec);
     const body = { ...content, ...replaced, metadata: { ...identity, ...metadata } };
     const path = `${target.writePath}?fieldManager=writer`;
-    if (way === 'post') return { method: 'POST', path, body };
+    if (way === 'post') {
+      return { method: 'POST', path, body };
+    }
     if (way === 'put') {
       const isOfRevision = 'resourceVersion' in metadata || 'uid' in metadata;
       return { method: 'PUT', path, body, revisionOf: isOfRevision ? undefined : target.path };
     }
     const headers = { 'content-type': patchTypes[way] };
-    if (way === 'apply') return { method: 'PATCH', path: `${path}&force=true`, headers, body };
+    if (way === 'apply') {
+      return { method: 'PATCH', path: `${path}&force=true`, headers, body };
+    }
     return { method: 'PATCH', path, headers, body: way === 'json' ? operationsOf(body) : body };
   };
 }
@@ -151,7 +170,9 @@ function contentOf({ schemas }: Material, { resource, subject, subresource, titl
   const { apiVersion, kind } = resource;
   if (subresource.kind !== kind) {
     const content = otherKinds[subresource.kind];
-    if (content === undefined) throw new Error(`No case writes the ${subresource.kind} of ${title}`);
+    if (content === undefined) {
+      throw new Error(`No case writes the ${subresource.kind} of ${title}`);
+    }
     return { kind: subresource.kind, ...content };
   }
   const change = subject.changes?.[subresource.name];

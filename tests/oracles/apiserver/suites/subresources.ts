@@ -237,8 +237,12 @@ function* casesOf({ path, object, parts }: Whole): Iterable<Case> {
 /** Subresources, written by every verb and patch type. */
 export const subresources: Suite = {
   *cases({ samples }): Iterable<Case> {
-    for (const whole of wholes) yield* casesOf(whole);
+    for (const whole of wholes) {
+      yield* casesOf(whole);
+    }
     const request = samples.find(({ kind }) => kind === 'CertificateSigningRequest');
-    if (request !== undefined) yield* casesOf({ ...requests, object: request });
+    if (request !== undefined) {
+      yield* casesOf({ ...requests, object: request });
+    }
   },
 };

@@ -10,7 +10,9 @@ const groupOf = (apiVersion: string): string => apiVersion.split('/').toReversed
 
 /** Whether two resources are versions of the same one. Only Events span two groups. */
 function isSame(one: Resource, other: Resource): boolean {
-  if (one.kind !== other.kind || one.apiVersion === other.apiVersion) return false;
+  if (one.kind !== other.kind || one.apiVersion === other.apiVersion) {
+    return false;
+  }
   return one.kind === 'Event' || groupOf(one.apiVersion) === groupOf(other.apiVersion);
 }
 
@@ -54,7 +56,9 @@ export const versions: Suite = {
     for (const sample of material.samples) {
       const first = resourceOf(material, sample);
       for (const second of material.resources.values()) {
-        if (!isSame(first, second) || !second.verbs.includes('get')) continue;
+        if (!isSame(first, second) || !second.verbs.includes('get')) {
+          continue;
+        }
         yield {
           name: `${sample.kind} ${sample.metadata.name} in ${second.apiVersion}`,
           ...lifeIn(sample, first, second),

@@ -43,7 +43,9 @@ export const administration: Record<string, Scenario> = {
       );
       await p.settle();
       await p.patch(info, { data: { kubeconfig: 'changed', 'jws-kubeconfig-later0': null } });
-      for (const id of ['plain0', 'held00']) await p.delete(`kube-system:Secret/bootstrap-token-${id}`);
+      for (const id of ['plain0', 'held00']) {
+        await p.delete(`kube-system:Secret/bootstrap-token-${id}`);
+      }
       await p.settle();
       await p.patch('kube-system:Secret/bootstrap-token-later0', {
         stringData: { 'token-secret': 'fedcba9876543210' },
@@ -86,7 +88,9 @@ export const administration: Record<string, Scenario> = {
       // Upstream's first step is at 101 nodes. It annotates a node only when that node changes.
       const names = Array.from({ length: 101 }, (_, index) => `${p.name}.${index}.silent`);
       await p.create(...names.map((name) => node(name)));
-      for (const name of names) await p.patch(`Node/${name}`, { metadata: { labels: { changed: 'true' } } });
+      for (const name of names) {
+        await p.patch(`Node/${name}`, { metadata: { labels: { changed: 'true' } } });
+      }
       await p.settle();
     },
   },
@@ -147,7 +151,9 @@ export const administration: Record<string, Scenario> = {
       await p.create(range('used', '192.168.7.0/24'), range('free', '192.168.8.0/24'));
       await p.settle(`ServiceCIDR ${p.name}.used:status.conditions.Ready.status=True`);
       await p.create(object('Service', 'a', { spec: { clusterIP: '192.168.7.9', ports: [{ port: 80 }] } }));
-      for (const name of ['used', 'free']) await p.delete(`ServiceCIDR/${p.name}.${name}`);
+      for (const name of ['used', 'free']) {
+        await p.delete(`ServiceCIDR/${p.name}.${name}`);
+      }
       await p.settle(`ServiceCIDR ${p.name}.free`);
       await p.delete('Service/a');
       await p.settle(`ServiceCIDR ${p.name}.used`);

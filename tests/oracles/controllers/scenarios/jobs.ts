@@ -77,7 +77,9 @@ export const jobs: Record<string, Scenario> = {
         job('queue', 'ready', { parallelism: 2 }),
       );
       await p.settle();
-      for (const names of [/^leader/, /^slow/, /^queue/]) await p.setPods(names, 1, 'exit-0');
+      for (const names of [/^leader/, /^slow/, /^queue/]) {
+        await p.setPods(names, 1, 'exit-0');
+      }
       await p.settle(ended('leader', 'Complete'));
       await p.setPods(/^queue/, 1, 'exit-1');
       await p.settle(ended('queue', 'Complete'));

@@ -136,7 +136,9 @@ export const policies: Record<string, Scenario> = {
       await p.settle(`Namespace ${p.name}:status.conditions.NamespaceDeletionContentFailure.status=False`);
       await p.patch('Pod/a', released);
       await p.settle('Service web', `Namespace ${p.name}:status.conditions.NamespaceFinalizersRemaining.status=True`);
-      for (const kind of ['ConfigMap', 'Secret']) await p.patch(`${kind}/held`, released);
+      for (const kind of ['ConfigMap', 'Secret']) {
+        await p.patch(`${kind}/held`, released);
+      }
       await p.settle(`Namespace ${p.name}`);
     },
   },

@@ -183,7 +183,9 @@ export const sets: Record<string, Scenario> = {
       await p.settle();
       await p.patch(`Node/${p.name}.b`, taint('x', 'NoSchedule'));
       await p.settle();
-      for (const name of ['plain', 'surging']) await p.patch(`DaemonSet/${name}`, newImage('ready:2'));
+      for (const name of ['plain', 'surging']) {
+        await p.patch(`DaemonSet/${name}`, newImage('ready:2'));
+      }
       await p.settle();
     },
   },

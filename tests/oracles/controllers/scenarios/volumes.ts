@@ -50,8 +50,12 @@ export const volumes: Record<string, Scenario> = {
       await p.settle();
       await p.create(using('user', 'best'), claim('taken', '1Gi', { ...own, volumeName: `${p.name}.small` }));
       await p.settle();
-      for (const name of ['best', 'selecting']) await p.delete(`PersistentVolumeClaim/${name}`);
-      for (const name of ['reserved', 'large', 'named']) await p.delete(`PersistentVolume/${p.name}.${name}`);
+      for (const name of ['best', 'selecting']) {
+        await p.delete(`PersistentVolumeClaim/${name}`);
+      }
+      for (const name of ['reserved', 'large', 'named']) {
+        await p.delete(`PersistentVolume/${p.name}.${name}`);
+      }
       await p.patch(`PersistentVolume/${p.name}.named`, { metadata: { finalizers: null } });
       await p.settle();
       await p.delete('Pod/user');

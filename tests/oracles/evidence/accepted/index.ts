@@ -6,6 +6,8 @@ import { acceptedOfOracles } from './oracles.ts';
 
 /** A scenario of one daemon has the shortest list, since it has no starts, stops and peers. */
 export function acceptedIn(scenario: string): readonly Accepted[] {
-  if (scenario.startsWith('oracle/')) return [...acceptedOfDaemons, ...acceptedOfOracles, ...acceptedOfClusters];
+  if (scenario.startsWith('oracle/')) {
+    return [...acceptedOfDaemons, ...acceptedOfOracles, ...acceptedOfClusters];
+  }
   return isOfCluster(scenario) ? [...acceptedOfDaemons, ...acceptedOfClusters] : acceptedOfDaemons;
 }

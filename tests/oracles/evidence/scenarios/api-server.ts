@@ -11,7 +11,9 @@ const post = (stage: Stage, kind: string) =>
 
 export async function serverWorks(stage: Stage): Promise<void> {
   await stage.testApiServer([]);
-  for (const kind of ['ConfigMap', 'Secret']) stage.everySecond(() => post(stage, kind));
+  for (const kind of ['ConfigMap', 'Secret']) {
+    stage.everySecond(() => post(stage, kind));
+  }
   await defineWidgets(stage, { strategy: 'None' });
 }
 
@@ -32,7 +34,9 @@ export async function extensionsFail(stage: Stage, trouble: Trouble): Promise<vo
       object(`${type}WebhookConfiguration`, 'hooks', { apiVersion: 'admissionregistration.k8s.io/v1', webhooks }),
     );
   }
-  for (const kind of ['ConfigMap', 'Secret']) stage.everySecond(() => post(stage, kind));
+  for (const kind of ['ConfigMap', 'Secret']) {
+    stage.everySecond(() => post(stage, kind));
+  }
 
   const service = { namespace: 'kube-system', name: 'extension', port };
   const spec = { group: 'extension.example.com', version: 'v1', groupPriorityMinimum: 1, versionPriority: 1, service };
@@ -50,7 +54,9 @@ export async function extensionsFail(stage: Stage, trouble: Trouble): Promise<vo
   );
   stage.everySecond(() => get(stage, '/apis/extension.example.com/v1/things'));
   // Nothing limits the time of a conversion but the request's own timeout.
-  if (trouble === 'slow') return;
+  if (trouble === 'slow') {
+    return;
+  }
   await defineWidgets(stage, { strategy: 'Webhook', webhook: { clientConfig, conversionReviewVersions: ['v1'] } });
 }
 
@@ -105,7 +111,8 @@ export async function rangesRunOut(stage: Stage): Promise<void> {
   };
   await eventually('the first address is taken', () => stage.send('GET', `${pathOf('Service', 'default')}/kubernetes`));
   await create({ clusterIP: '10.96.0.1' });
-  for (const nodePort of [30_000, 30_000, undefined, undefined])
+  for (const nodePort of [30_000, 30_000, undefined, undefined]) {
     await create({ type: 'NodePort', ports: [{ port: 80, nodePort }] });
+  }
   stage.everySecond(() => create({}));
 }

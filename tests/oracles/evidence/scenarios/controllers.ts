@@ -129,8 +129,12 @@ export async function controllersWork(stage: Stage, refused: readonly string[]):
   await begin(stage);
   await createWork(stage);
   await createLeftovers(stage);
-  if (refused.includes('UPDATE')) await stage.create(autoscaler('raising', 'deployment', 2));
-  if (refused.length > 0) await refuse(stage, refused);
+  if (refused.includes('UPDATE')) {
+    await stage.create(autoscaler('raising', 'deployment', 2));
+  }
+  if (refused.length > 0) {
+    await refuse(stage, refused);
+  }
   await startManager(stage);
 }
 

@@ -15,7 +15,9 @@ const player =
       side === 'official' ? [`--official=${components}`, `--official-dir=${await officialFolder()}`] : [];
     const { facts, capture } = await playAlone({ name }, ['--seed=1', ...programs]);
     const failed = Object.keys(facts.steps).find((step) => !facts.steps[step]);
-    if (failed !== undefined) throw new Error(`${name} stopped at the step "${failed}" on the ${side} side`);
+    if (failed !== undefined) {
+      throw new Error(`${name} stopped at the step "${failed}" on the ${side} side`);
+    }
     return { [side]: { ...capture, observed: facts.observed } };
   };
 

@@ -37,7 +37,9 @@ function scrapeBeforeDeletions(api: ApiClient): readonly string[] {
   const send = api.send.bind(api);
   api.send = async (request) => {
     const endsSeries = /^\/apis\/(admissionregistration|apiextensions)\./.test(request.path);
-    if (request.method === 'DELETE' && endsSeries) scrapes.push(await get(api, '/metrics'));
+    if (request.method === 'DELETE' && endsSeries) {
+      scrapes.push(await get(api, '/metrics'));
+    }
     return send(request);
   };
   return scrapes;
@@ -49,10 +51,14 @@ export async function apiCases(): Promise<Captures> {
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(stopServers);
   const servers = await startServers(await officialApiServerProgram());
-  for (const server of clientsOf(servers)) cleanUp.defer(() => server.close());
+  for (const server of clientsOf(servers)) {
+    cleanUp.defer(() => server.close());
+  }
   const material = await prepareServers(servers);
   const earlier = { official: [], wherry: scrapeBeforeDeletions(servers.wherry) };
-  for (const suite of apiSuites) await compareServers(servers, material, suite, {});
+  for (const suite of apiSuites) {
+    await compareServers(servers, material, suite, {});
+  }
   const capture = async (side: SideName) => {
     const log = readFileSync(logFiles[side], 'utf8');
     const last = { daemon: 'apiserver', log, metrics: await get(servers[side], '/metrics') };

@@ -117,7 +117,9 @@ export async function volumePluginsRefuse(stage: Stage): Promise<void> {
   const zone = (name: string) => ({ labels: { 'topology.kubernetes.io/zone': name } });
   const drivers = [{ name: 'example.com', nodeID: 'any', allocatable: { count: 1 } }];
   await stage.create(object('CSINode', 'one', { apiVersion: 'storage.k8s.io/v1', spec: { drivers } }));
-  for (const name of ['one', 'two']) await stage.send('PATCH', `${pathOf('Node')}/${name}`, { metadata: zone('here') });
+  for (const name of ['one', 'two']) {
+    await stage.send('PATCH', `${pathOf('Node')}/${name}`, { metadata: zone('here') });
+  }
   for (const name of ['far', 'single', 'further']) {
     const accessModes = [name === 'single' ? 'ReadWriteOncePod' : 'ReadWriteOnce'];
     const bound = claim(name, '1Gi', { accessModes, volumeName: `disks.${name}` });

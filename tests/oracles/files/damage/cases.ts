@@ -19,7 +19,9 @@ export function casesOf({ files }: Setup): readonly Case[] {
   for (const file of files) {
     const subject = file.flag === undefined ? file.name : `--${file.flag}`;
     for (const damage of damages) {
-      if (canHave(file, damage)) cases.push({ name: `${subject}: ${damage}`, files: [file], damage });
+      if (canHave(file, damage)) {
+        cases.push({ name: `${subject}: ${damage}`, files: [file], damage });
+      }
     }
   }
   for (const damage of ['emptied', 'cut', 'removed', 'changed', 'replaced'] as const) {

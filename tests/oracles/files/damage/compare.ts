@@ -22,11 +22,15 @@ export function readRecord(setup: Setup): Map<string, Outcome> {
 
 function writeRecord(setup: Setup, outcomes: ReadonlyMap<string, Outcome>): void {
   const intact = outcomes.get(INTACT);
-  if (intact?.probe === undefined) throw new Error(`${setup.name} exits without damage: ${intact?.complaints}`);
+  if (intact?.probe === undefined) {
+    throw new Error(`${setup.name} exits without damage: ${intact?.complaints}`);
+  }
   const usual = intact.probe;
   const lines = casesOf(setup).flatMap(({ name }) => {
     const outcome = outcomes.get(name);
-    if (outcome === undefined) return [];
+    if (outcome === undefined) {
+      return [];
+    }
     const answers = Object.entries(outcome.probe ?? {}).filter(
       ([key, value]) => name === INTACT || value !== usual[key],
     );
@@ -38,15 +42,21 @@ function writeRecord(setup: Setup, outcomes: ReadonlyMap<string, Outcome>): void
 /** The starts share a site. The other cases mostly wait, so they run side by side. */
 async function play(setup: Setup, side: Side, cases: readonly Case[], take: (each: Case, outcome: Outcome) => void) {
   const inOneSite = async (some: readonly Case[]): Promise<void> => {
-    if (some.length === 0) return;
+    if (some.length === 0) {
+      return;
+    }
     await using site = await openSite(setup, side);
-    for (const each of some) take(each, await site.run(each));
+    for (const each of some) {
+      take(each, await site.run(each));
+    }
   };
   await inOneSite(cases.filter(({ isWhileRunning }) => !isWhileRunning));
   const running = cases.filter(({ isWhileRunning }) => isWhileRunning);
   // Every site is closed before a failure is reported.
   for (const result of await Promise.allSettled(running.map((each) => inOneSite([each])))) {
-    if (result.status === 'rejected') throw result.reason;
+    if (result.status === 'rejected') {
+      throw result.reason;
+    }
   }
 }
 
@@ -69,8 +79,12 @@ export async function compare(setup: Setup, isChosen: (each: Case) => boolean = 
     const official = recorded.get(each.name);
     const problems = official === undefined ? ['is not recorded'] : problemsOf(each, official, outcome);
     const isAccepted = Object.hasOwn(accepted, each.name);
-    if (problems.length > 0 && !isAccepted) lines.push(`${each.name}: ${problems.join('; ')}`);
-    if (problems.length === 0 && isAccepted) lines.push(`${each.name}: is accepted, but does not differ`);
+    if (problems.length > 0 && !isAccepted) {
+      lines.push(`${each.name}: ${problems.join('; ')}`);
+    }
+    if (problems.length === 0 && isAccepted) {
+      lines.push(`${each.name}: is accepted, but does not differ`);
+    }
   });
   return lines;
 }

@@ -18,7 +18,9 @@ export function canHave({ text }: File, damage: Damage): boolean {
 export function applyDamage(path: string, file: File, damage: Damage, fill: (text: string) => string): void {
   if (damage === 'removed' || damage === 'a folder') {
     rmSync(path);
-    if (damage === 'a folder') mkdirSync(path);
+    if (damage === 'a folder') {
+      mkdirSync(path);
+    }
     return;
   }
   // A daemon that watches the file must not find it empty in between.
@@ -35,7 +37,9 @@ function damagedText({ text, other }: File, damage: Exclude<Damage, 'removed' | 
     case 'cut':
       return text.slice(0, half);
     case 'changed':
-      if (isPem(text)) return withFlippedBit(text, (bytes) => offsetInKey(text, bytes));
+      if (isPem(text)) {
+        return withFlippedBit(text, (bytes) => offsetInKey(text, bytes));
+      }
       // A token stays a valid header, and any other text gets a byte that no syntax allows.
       return text.slice(0, half) + (/^[\w-]+\n$/.test(text) ? 'X' : '\0') + text.slice(half + 1);
     case 'changed at its end':

@@ -53,7 +53,9 @@ export function issue({ name, group, key = newPrivateKey() }: Identity, authorit
     usages: authority === undefined ? ['cert sign'] : ['digital signature', 'server auth', 'client auth'],
     isAuthority: authority === undefined,
   };
-  if (authority === undefined) return { key, cert: createCertificate(template, own) };
+  if (authority === undefined) {
+    return { key, cert: createCertificate(template, own) };
+  }
   return { key, cert: createCertificate(template, signerOf(authority.key), parseBundle(authority.cert)[0]) };
 }
 

@@ -14,18 +14,26 @@ const { positionals, values } = parseArgs({
 });
 const names = setups.map(({ name }) => name);
 const unknown = positionals.find((name) => !names.includes(name));
-if (unknown !== undefined) throw new Error(`There is no setup "${unknown}". There are: ${names.join(', ')}`);
+if (unknown !== undefined) {
+  throw new Error(`There is no setup "${unknown}". There are: ${names.join(', ')}`);
+}
 
 const isChosen = ({ name }: Case): boolean => name.includes(values.case);
 
 for (const setup of setups) {
-  if (positionals.length > 0 && !positionals.includes(setup.name)) continue;
+  if (positionals.length > 0 && !positionals.includes(setup.name)) {
+    continue;
+  }
   if (values.record) {
     await record(setup, values.anew, isChosen);
     continue;
   }
   const problems = await compare(setup, isChosen);
   process.stdout.write(`${setup.name}: ${problems.length} of ${casesOf(setup).filter(isChosen).length} cases differ\n`);
-  for (const problem of problems) process.stdout.write(`  ${problem}\n`);
-  if (problems.length > 0) process.exitCode = 1;
+  for (const problem of problems) {
+    process.stdout.write(`  ${problem}\n`);
+  }
+  if (problems.length > 0) {
+    process.exitCode = 1;
+  }
 }

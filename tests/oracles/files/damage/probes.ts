@@ -87,8 +87,12 @@ export async function clientProbe(mock: Mock, path: string, signal: AbortSignal)
   mock.disconnect();
   let after = await next();
   // client-go closes all its connections when it finds a new certificate, also the one that is just opening.
-  if (after === NO_REQUEST) await sleep(CLOSING_MS);
-  if (after === NO_REQUEST) after = await next();
+  if (after === NO_REQUEST) {
+    await sleep(CLOSING_MS);
+  }
+  if (after === NO_REQUEST) {
+    after = await next();
+  }
   return { 'the server sees': before, 'after a reconnect': after };
 }
 

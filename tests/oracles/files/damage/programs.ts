@@ -23,7 +23,9 @@ export async function commandOf(daemon: ProgramKind, side: Side): Promise<readon
 }
 
 async function official(daemon: ProgramKind): Promise<string> {
-  if (daemon === 'store') return join(await unpackedPackage('etcd-server', 'trixie'), 'usr/bin/etcd');
+  if (daemon === 'store') {
+    return join(await unpackedPackage('etcd-server', 'trixie'), 'usr/bin/etcd');
+  }
   const folder = await fetchOfficial([
     'kube-apiserver',
     'kube-controller-manager',

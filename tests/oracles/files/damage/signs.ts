@@ -60,7 +60,9 @@ export function complaintsOf(log: string, files: readonly File[], hasExited: boo
   const factsOf = (some: readonly string[]) => signsOf(some).length + namedFiles(some, files).length;
   for (const [index, line] of lines.entries()) {
     const isLast = hasExited && index === lines.length - 1;
-    if (isLast || factsOf([...kept, line]) > factsOf(kept)) kept.push(line);
+    if (isLast || factsOf([...kept, line]) > factsOf(kept)) {
+      kept.push(line);
+    }
   }
   return kept;
 }

@@ -49,7 +49,9 @@ export async function openSite(setup: Setup, side: Side): Promise<Site> {
   if (prepare !== undefined) {
     const probe = () => prepare().then(() => ({}));
     const first = await run({ name: 'preparation', files: [] }, { ...surroundings, probe });
-    if (first.exitCode !== undefined) throw new Error(`${setup.name} exits: ${first.complaints.join('\n')}`);
+    if (first.exitCode !== undefined) {
+      throw new Error(`${setup.name} exits: ${first.complaints.join('\n')}`);
+    }
   }
   const kept = parts.move();
   return { run: (each) => run(each, surroundings), [Symbol.asyncDispose]: () => kept.disposeAsync() };
@@ -80,11 +82,17 @@ async function runCase(
   { name, files, damage, isWhileRunning }: Case,
 ): Promise<Outcome> {
   const damageFiles = (): void => {
-    if (damage === undefined) return;
-    for (const file of files) applyDamage(join(place.folder, file.name), file, damage, (text) => fill(text, place));
+    if (damage === undefined) {
+      return;
+    }
+    for (const file of files) {
+      applyDamage(join(place.folder, file.name), file, damage, (text) => fill(text, place));
+    }
   };
   writeFiles(setup, place);
-  if (!isWhileRunning) damageFiles();
+  if (!isWhileRunning) {
+    damageFiles();
+  }
   place.mock.disconnect();
   place.mock.forget();
   // Without Go's garbage collector a start takes less time.
@@ -101,7 +109,9 @@ async function runCase(
     await until(async () => signal.aborted || (await hasStarted()));
     if (isWhileRunning) {
       await probe(signal);
-      if (signal.aborted) throw new Error('it has exited without damage');
+      if (signal.aborted) {
+        throw new Error('it has exited without damage');
+      }
       // Stopped meanwhile, it cannot see a file that is half written.
       process.kill(-Number(child.pid), 'SIGSTOP');
       log = '';

@@ -11,7 +11,9 @@ export function problemsOf({ files, isWhileRunning }: Case, official: Outcome, w
   const problems: string[] = [];
   for (const [question, answer] of Object.entries(official.probe ?? {})) {
     const own = wherry.probe?.[question];
-    if (own !== answer) problems.push(`${question}: upstream ${answer}, Wherry ${own}`);
+    if (own !== answer) {
+      problems.push(`${question}: upstream ${answer}, Wherry ${own}`);
+    }
   }
   // A daemon that cannot start names the file, also where upstream does not.
   const failsToStart = wherry.exitCode !== undefined && !isWhileRunning;
@@ -20,7 +22,9 @@ export function problemsOf({ files, isWhileRunning }: Case, official: Outcome, w
     ...wanted.filter((name) => !namedFiles(wherry.complaints, files).includes(name)),
     ...signsOf(official.complaints).filter((sign) => !signsOf(wherry.complaints).includes(sign)),
   ];
-  if (missing.length > 0) problems.push(`the log lacks "${missing.join('", "')}" (it has ${lastWords})`);
+  if (missing.length > 0) {
+    problems.push(`the log lacks "${missing.join('", "')}" (it has ${lastWords})`);
+  }
   return problems;
 }
 

@@ -36,7 +36,9 @@ function ofPlugin(plugin: string, subject: Omit<ServerSubject, 'flags'>): Subjec
 }
 
 function imageVerdict({ path, body }: { path: string; body: string }): object | number | undefined {
-  if (path !== '/images') return undefined;
+  if (path !== '/images') {
+    return undefined;
+  }
   const review = JSON.parse(body);
   const [{ image }] = review.spec.containers;
   return image === 'broken' ? 400 : { ...review, status: { allowed: image === 'good' } };
@@ -182,7 +184,9 @@ limits: [{ type: Namespace, qps: 1, burst: 1, cacheSize: 10 }]
     // At one event a second, only a server that needs a second for each of them would refuse none.
     for (let count = 0; count < EVENTS; count++) {
       const { code } = await api.request('POST', '/api/v1/namespaces/default/events', { body });
-      if (code !== 201) return { 'many events': code };
+      if (code !== 201) {
+        return { 'many events': code };
+      }
     }
     return { 'many events': 201 };
   },

@@ -23,7 +23,9 @@ export async function whoIs(api: Api, token: string): Promise<string | number> {
     token,
     body: {},
   });
-  if (code !== 201) return code;
+  if (code !== 201) {
+    return code;
+  }
   const { username, uid = '', groups } = body.status.userInfo;
   return `${username} (${uid}) in ${groups.join(', ')}`;
 }
@@ -46,8 +48,12 @@ jwt:
     'anonymous is empty': `${HEAD}anonymous: {}`,
   },
   answer({ path }) {
-    if (path === '/issuer/keys') return { keys: [{ ...publicKey.export({ format: 'jwk' }), kid: 'only' }] };
-    if (path !== '/issuer/.well-known/openid-configuration') return undefined;
+    if (path === '/issuer/keys') {
+      return { keys: [{ ...publicKey.export({ format: 'jwk' }), kid: 'only' }] };
+    }
+    if (path !== '/issuer/.well-known/openid-configuration') {
+      return undefined;
+    }
     return { issuer: issuerUrl, jwks_uri: `${issuerUrl}/keys` };
   },
   async prepare({ mock }) {
@@ -60,7 +66,9 @@ jwt:
     const isDiscovered = () => mock.calls.some(({ path }) => path.startsWith('/issuer/.well-known'));
     const hasKeys = () => mock.calls.some(({ path }) => path === '/issuer/keys');
     const endMs = Date.now() + KEYS_MS_MAX;
-    while ((await who({})) === 401 && isDiscovered() && !hasKeys() && Date.now() < endMs) await sleep(100);
+    while ((await who({})) === 401 && isDiscovered() && !hasKeys() && Date.now() < endMs) {
+      await sleep(100);
+    }
     return {
       'a right token': await who({}),
       'of another team': await who({ team: 'red' }),

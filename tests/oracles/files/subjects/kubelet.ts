@@ -55,10 +55,14 @@ const LISTEN_MS = 300;
 
 /** With -v=5 the kubelet logs its configuration. */
 async function configuration(output: string, folder: string) {
-  if (!output.includes('"Starting to listen"')) return undefined;
+  if (!output.includes('"Starting to listen"')) {
+    return undefined;
+  }
   await sleep(LISTEN_MS);
   const later = readFileSync(join(folder, 'output'), 'utf8');
-  if (later.includes('Failed to listen')) return undefined;
+  if (later.includes('Failed to listen')) {
+    return undefined;
+  }
   return JSON.parse(/"KubeletConfiguration" configuration=<\n(.*?)\n >/s.exec(output)?.[1] ?? '');
 }
 

@@ -57,7 +57,9 @@ detectLocalMode: ClusterCIDR
     // The proxy then validates its configuration, writes it with the defaults, and changes nothing on the host.
     flags: ['--write-config-to=$FOLDER/written.yaml'],
     configuration(output, folder) {
-      if (!output.includes('Wrote configuration')) return undefined;
+      if (!output.includes('Wrote configuration')) {
+        return undefined;
+      }
       const written = readFileSync(join(folder, 'written.yaml'));
       rmSync(join(folder, 'written.yaml'));
       return readYaml(written).value as Json;

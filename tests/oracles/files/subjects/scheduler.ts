@@ -34,9 +34,13 @@ const pods = {
 } as const;
 
 function extender({ path, body }: Call): object | number | undefined {
-  if (path !== '/extender/filter') return undefined;
+  if (path !== '/extender/filter') {
+    return undefined;
+  }
   const { Pod: pod, Nodes } = JSON.parse(body);
-  if (pod.metadata.name.startsWith('failing')) return 500;
+  if (pod.metadata.name.startsWith('failing')) {
+    return 500;
+  }
   return pod.metadata.name.startsWith('refused') ? { Nodes: { items: [] }, FailedNodes: { general: 'no' } } : { Nodes };
 }
 

@@ -35,8 +35,12 @@ const same = (amounts: Fields) => ({ requests: amounts, limits: amounts });
 
 /** Creates the neighbour if it is absent, and else changes or deletes it. */
 function toggle({ pick, present }: Draw, kind: string, name: string, whole: Fields, patch: Fields): Step {
-  if (!present.has(name)) return present.add(name) && { create: whole };
-  if (pick(true, true, false)) return { update: { kind, name }, with: patch };
+  if (!present.has(name)) {
+    return present.add(name) && { create: whole };
+  }
+  if (pick(true, true, false)) {
+    return { update: { kind, name }, with: patch };
+  }
   present.delete(name);
   return { remove: { kind, name } };
 }
@@ -44,7 +48,9 @@ function toggle({ pick, present }: Draw, kind: string, name: string, whole: Fiel
 const data = (kind: string, name: string) => (draw: Draw) => {
   const { pick, word } = draw;
   // The official kubelet remounts a required volume that was missing only after its back-off, so it stays missing here.
-  if (['map', 'secret'].includes(name) && !draw.present.has(name)) return annotate({ a: word });
+  if (['map', 'secret'].includes(name) && !draw.present.has(name)) {
+    return annotate({ a: word });
+  }
   const value = kind === 'Secret' ? btoa(word) : word;
   // A projected volume has those of `secret` and `extra-map`, and a key in both would be written in either order.
   const [first, second] = name === 'secret' ? ['c', 'd'] : ['a', 'b'];

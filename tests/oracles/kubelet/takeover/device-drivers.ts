@@ -8,7 +8,9 @@ import { DRA_DRIVER, GPU, KUBELET_ROOT, PREPARED_FOLDER } from './pods.ts';
 const socket = `${KUBELET_ROOT}/plugins_registry/${DRA_DRIVER}.sock`;
 const devices = [{ requestNames: ['one'], poolName: 'pool', deviceName: 'device' }];
 
-for (const folder of [PREPARED_FOLDER, `${KUBELET_ROOT}/plugins_registry`]) await mkdir(folder, { recursive: true });
+for (const folder of [PREPARED_FOLDER, `${KUBELET_ROOT}/plugins_registry`]) {
+  await mkdir(folder, { recursive: true });
+}
 await rm(socket, { force: true });
 await serve(socket, {
   'pluginregistration.Registration': {

@@ -40,7 +40,9 @@ export class Life {
   async begin(kubelet: readonly string[]): Promise<void> {
     const { client, node } = this;
     node.startKubelet(kubelet);
-    for (const name of ['first', 'second']) this.#disks.push(await node.addDisk(name));
+    for (const name of ['first', 'second']) {
+      this.#disks.push(await node.addDisk(name));
+    }
     await client.create(resources.namespaces, { metadata: { name: node.namespace } });
     await client.create(resources.configmaps, { metadata: { name: 'settings' }, data: { changes: '0' } }, this.#in);
     await client.create(resources.secrets, { metadata: { name: 'secret' }, stringData: { key: 'value' } }, this.#in);
@@ -68,15 +70,21 @@ export class Life {
     for (const kind of wanted) {
       const pod = await client.create(resources.pods, podOf(kind, generation), this.#in);
       this.names.set(pod.metadata.uid, pod.metadata.name);
-      if (kind !== 'devices') continue;
+      if (kind !== 'devices') {
+        continue;
+      }
       const status = allocationFor(pod);
       await client.patch(resources.resourceclaims, name, { status }, { ...this.#in, subresource: 'status' });
     }
     for (const kind of wanted) {
       await this.until(`${name}-${kind}`, { phase: kind === 'done' ? 'Failed' : 'Running' });
-      if (kind === 'files' || kind === 'storage') await this.run(`${name}-${kind}`, LEAVE_TRACES);
+      if (kind === 'files' || kind === 'storage') {
+        await this.run(`${name}-${kind}`, LEAVE_TRACES);
+      }
     }
-    if (!wanted.includes('too-large')) return;
+    if (!wanted.includes('too-large')) {
+      return;
+    }
     // The API server refuses more than the node has. All of it does not fit beside the other pods.
     const { allocatable } = (await client.get(resources.nodes, this.node.name)).status;
     await this.#resize(`${name}-too-large`, resourcesOf(allocatable.cpu, '64Mi'));
@@ -105,7 +113,9 @@ export class Life {
     await client.patch(resources.configmaps, 'settings', { data: { changes } }, this.#in);
     node.startKubelet(kubelet);
     for (const { metadata } of await this.pods()) {
-      if (!metadata.name.endsWith('-files')) continue;
+      if (!metadata.name.endsWith('-files')) {
+        continue;
+      }
       const check = async () => expect(await this.run(metadata.name, 'cat /v/settings/changes')).toBe(changes);
       await eventually(`${metadata.name} on ${node.name} has the new ConfigMap`, check, SLOW);
     }
@@ -175,7 +185,9 @@ export class Life {
   }
 
   async delete(pods: readonly string[]): Promise<void> {
-    for (const pod of pods) await this.client.delete(resources.pods, pod, this.#in);
+    for (const pod of pods) {
+      await this.client.delete(resources.pods, pod, this.#in);
+    }
     const check = async () => {
       const names = (await this.pods()).map(({ metadata }) => metadata.name);
       expect(names.filter((name) => pods.includes(name))).toEqual([]);

@@ -89,7 +89,9 @@ export class TakeoverNode {
   }
 
   async stopKubelet(): Promise<void> {
-    if (this.#kubelet !== undefined) await killChild(this.#kubelet);
+    if (this.#kubelet !== undefined) {
+      await killChild(this.#kubelet);
+    }
   }
 
   /** Runs a script on the node. */
@@ -133,7 +135,9 @@ export class TakeoverNode {
     const script = `${MOUNT_CGROUPS}\nrm -f containerd.sock${bootScript(this.#site)}touch /run/booted; wait`;
     this.#init = this.#spawn('boot', [...inNewNamespaces(this.#site), '--cgroup', 'sh', '-ec', script]);
     const hasBooted = () => {
-      if (!existsSync(`/proc/${this.#init?.pid}/root/run/booted`)) throw new Error(`see ${this.#site.folder}/boot.log`);
+      if (!existsSync(`/proc/${this.#init?.pid}/root/run/booted`)) {
+        throw new Error(`see ${this.#site.folder}/boot.log`);
+      }
     };
     await eventually(`${this.name} has booted`, hasBooted, SLOW);
     const csiDriver = join(repository, 'tests/harness/csi/hostpath-driver.ts');

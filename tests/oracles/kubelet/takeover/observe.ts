@@ -53,7 +53,9 @@ export class Observer {
       const earlier = status.initContainerStatuses?.includes(container) ? undefined : lastState;
       const facts = { restartCount, ready, state, lastState: earlier, allocatedResources, limits };
       lines.push(`${name}: ${JSON.stringify(facts, withoutTimesAndIds)}`);
-      if (state.running === undefined) continue;
+      if (state.running === undefined) {
+        continue;
+      }
       const inside = await this.#life.run(metadata.name, LOOK_AROUND);
       lines.push(
         ...inside
@@ -86,7 +88,9 @@ export class Observer {
   }
 
   #numbered(device: string): string {
-    if (!this.#devices.includes(device)) this.#devices.push(device);
+    if (!this.#devices.includes(device)) {
+      this.#devices.push(device);
+    }
     return `device ${this.#devices.indexOf(device)}`;
   }
 
@@ -103,7 +107,9 @@ export class Observer {
 
 /** Also sorts keys. */
 function withoutTimesAndIds(key: string, value: unknown): unknown {
-  if (key.endsWith('At') || key === 'containerID') return undefined;
+  if (key.endsWith('At') || key === 'containerID') {
+    return undefined;
+  }
   const isObject = typeof value === 'object' && value !== null && !Array.isArray(value);
   return isObject ? Object.fromEntries(Object.entries(value).sort()) : value;
 }

@@ -47,7 +47,9 @@ export class Stage {
 
   async close(): Promise<void> {
     await this.#client?.close();
-    for (const node of this.#nodes) await node.remove();
+    for (const node of this.#nodes) {
+      await node.remove();
+    }
     await this.#cluster.down();
     await run('docker', ['rmi', IMAGE]);
     rmSync(this.#cluster.home, { recursive: true, force: true });
@@ -56,7 +58,9 @@ export class Stage {
 
 async function makeImage(folder: string): Promise<void> {
   const root = join(folder, 'root');
-  for (const name of ['bin', 'etc', 'tmp']) mkdirSync(join(root, name), { recursive: true });
+  for (const name of ['bin', 'etc', 'tmp']) {
+    mkdirSync(join(root, name), { recursive: true });
+  }
   writeFileSync(join(root, 'etc/passwd'), 'root:x:0:0::/:/bin/sh\n');
   const pack =
     'cp "$(command -v busybox)" bin/busybox; chroot . /bin/busybox --install -s /bin; tar -cf ../image.tar .';

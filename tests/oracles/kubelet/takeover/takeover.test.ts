@@ -36,7 +36,9 @@ async function everywhere(step: (life: Life) => Promise<unknown>, check: (seen: 
   const compare = async () => {
     const [judge, ...others] = await Promise.all(observers.map((observer) => observer.observe()));
     const found = others.flatMap((other, index) => differences(judge, other, lives[index + 1].node.name));
-    if (found.length > 0) throw new Error(`\n${found.join('\n')}`);
+    if (found.length > 0) {
+      throw new Error(`\n${found.join('\n')}`);
+    }
     check(judge.join('\n'));
   };
   await eventually('the nodes look alike', compare, { ...SLOW, everyMs: 3000 });

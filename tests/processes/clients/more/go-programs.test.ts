@@ -68,7 +68,9 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
   afterAll(async () => {
     for (const child of running) {
       const ended = once(child, 'exit');
-      if (child.exitCode === null && child.kill('SIGKILL')) await ended;
+      if (child.exitCode === null && child.kill('SIGKILL')) {
+        await ended;
+      }
     }
     await cluster.kubectl(['delete', 'namespace', NAMESPACE]);
     await cluster.kubectl(['delete', 'ingressclass', 'traefik']);
@@ -84,7 +86,9 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
     };
     await eventually('both pods are on the screen', async () => {
       const screen = await shown();
-      for (const name of await podNames()) expect(screen).toContain(name);
+      for (const name of await podNames()) {
+        expect(screen).toContain(name);
+      }
     });
   });
 
@@ -92,7 +96,9 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
     const args = ['--kubeconfig', cluster.kubeconfig, '--namespace', NAMESPACE, 'web', '--no-follow'];
     const { code, stderr } = await run(path('stern'), args);
     expect(code).toBe(0);
-    for (const name of await podNames()) expect(stderr).toContain(`+ ${name}`);
+    for (const name of await podNames()) {
+      expect(stderr).toContain(`+ ${name}`);
+    }
   });
 
   it('CoreDNS answers for services, also for new ones', async () => {
@@ -131,7 +137,9 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
     start('prometheus', [`--config.file=${configuration}`, data, `--web.listen-address=127.0.0.1:${port}`]);
     await eventually('all pods are targets', async () => {
       const targets = await succeed('curl', ['-sf', `http://127.0.0.1:${port}/api/v1/targets`]);
-      for (const name of await podNames()) expect(targets).toContain(`"__meta_kubernetes_pod_name":"${name}"`);
+      for (const name of await podNames()) {
+        expect(targets).toContain(`"__meta_kubernetes_pod_name":"${name}"`);
+      }
       expect(targets).toContain('"__meta_kubernetes_node_name"');
       expect(targets).toContain('"__meta_kubernetes_service_name":"web"');
     });
@@ -156,7 +164,9 @@ describe.skipIf(programs === undefined)('programs written in Go', { timeout: 120
     ]);
     await eventually('Traefik sends to both pods', async () => {
       const services = await succeed('curl', ['-sf', `http://127.0.0.1:${admin}/api/http/services`]);
-      for (const address of addresses.split(' ')) expect(services).toContain(`http://${address}:8080`);
+      for (const address of addresses.split(' ')) {
+        expect(services).toContain(`http://${address}:8080`);
+      }
     });
     await cluster.kubectlOk([
       'wait',

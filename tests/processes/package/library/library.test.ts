@@ -32,7 +32,9 @@ const definition = {
 
 test('the example passes', async () => {
   const user = newUser();
-  for (const name of ['vitest', '@kubernetes/client-node']) user.link(name);
+  for (const name of ['vitest', '@kubernetes/client-node']) {
+    user.link(name);
+  }
   copyFileSync(join(root, 'examples/vitest/cluster.test.ts'), join(user.cwd, 'cluster.test.ts'));
   const vitest = [
     join(repository, 'node_modules/vitest/vitest.mjs'),
@@ -58,7 +60,9 @@ test.each([
   [{ FAULTS: 'on', CLOCK: 'virtual', REPAIRED: 'on' }, []],
 ])("with %j, the example controller's tests find %j", async (settings, found) => {
   const user = newUser();
-  for (const name of ['vitest', '@kubernetes/client-node']) user.link(name);
+  for (const name of ['vitest', '@kubernetes/client-node']) {
+    user.link(name);
+  }
   cpSync(join(root, 'examples/controller'), user.cwd, { recursive: true });
   const vitest = [
     join(repository, 'node_modules/vitest/vitest.mjs'),

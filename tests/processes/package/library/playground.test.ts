@@ -22,8 +22,9 @@ test('the installed package serves the playground and the manual until it is int
   const user = newUser();
   const { child, link } = await serve(user);
   const [script] = /assets\/\w+\/main\.js/.exec(await (await fetch(link)).text());
-  for (const path of [script, script.replace('main', 'worker'), 'docs/', 'docs/pagefind/pagefind.js', 'LICENSE.txt'])
+  for (const path of [script, script.replace('main', 'worker'), 'docs/', 'docs/pagefind/pagefind.js', 'LICENSE.txt']) {
     expect((await fetch(link + path)).status, path).toBe(200);
+  }
 
   const taken = await run(command, ['playground', '--port', new URL(link).port], user);
   expect(taken).toMatchObject({ code: 1, stderr: expect.stringContaining('choose another with --port') });
@@ -45,7 +46,9 @@ test("the installed package plays, checks, publishes and links a teacher's cours
 
   expect(await wherry('course', 'publish', 'my course', 'my course')).toMatchObject({ code: 1 });
   expect(await wherry('course', 'publish', 'my course', 'site')).toMatchObject({ code: 0 });
-  for (const path of ['site/CNAME', 'site/assets/logo.svg']) writeFileSync(join(user.cwd, path), '');
+  for (const path of ['site/CNAME', 'site/assets/logo.svg']) {
+    writeFileSync(join(user.cwd, path), '');
+  }
   expect(await wherry('course', 'publish', 'my course', 'site')).toMatchObject({ code: 0 });
   const kept = ['CNAME', 'assets/logo.svg', 'docs/index.html'].map((path) => existsSync(join(user.cwd, 'site', path)));
   expect(kept).toEqual([true, true, true]);

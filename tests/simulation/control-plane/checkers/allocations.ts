@@ -19,10 +19,14 @@ const holdings: Readonly<Record<string, (object: never) => readonly string[]>> =
 export function checkAllocations({ stored }: CheckContext): Check {
   return ({ kind, key, now }) => {
     const heldBy = holdings[kind] as ((object: ApiObject) => readonly string[]) | undefined;
-    if (heldBy === undefined || now === undefined) return;
+    if (heldBy === undefined || now === undefined) {
+      return;
+    }
     for (const other of stored.list(kind)) {
       const shared = other === now ? undefined : heldBy(other).find((held) => heldBy(now).includes(held));
-      if (shared !== undefined) throw new Error(`${kind} ${key} has ${shared}, and so has ${objectKey(other)}`);
+      if (shared !== undefined) {
+        throw new Error(`${kind} ${key} has ${shared}, and so has ${objectKey(other)}`);
+      }
     }
   };
 }

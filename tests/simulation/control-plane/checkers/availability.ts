@@ -22,7 +22,9 @@ export function checkAvailability({ stored, deletesPods }: CheckContext): Check 
   const sawPod = (now: Pod | undefined, before: Pod | undefined): void => {
     const deployment = deploymentOf(stored, now ?? before);
     const { uid = '', name } = deployment?.metadata ?? {};
-    if (deployment === undefined || name === GUARDED) return;
+    if (deployment === undefined || name === GUARDED) {
+      return;
+    }
     const { app } = deployment.spec?.selector.matchLabels ?? {};
     const available = stored
       .list<Pod>('Pod')
@@ -32,9 +34,15 @@ export function checkAvailability({ stored, deletesPods }: CheckContext): Check 
       .filter((pod) => isPodReady(pod) && pod.metadata?.deletionTimestamp === undefined).length;
     // The status can be older than a scaling that was undone at once, and whose deletions are still under way.
     const isCurrent = available >= (deployment.spec?.replicas ?? 1) && areSetsSynced(stored, uid);
-    if (isComplete(deployment) && isCurrent) held.add(uid);
-    if (isTaken(now, before)) held.delete(uid);
-    if (!held.has(uid)) return;
+    if (isComplete(deployment) && isCurrent) {
+      held.add(uid);
+    }
+    if (isTaken(now, before)) {
+      held.delete(uid);
+    }
+    if (!held.has(uid)) {
+      return;
+    }
     const promised = leastPods(deployment);
     if (available < promised) {
       throw new Error(`Deployment ${objectKey(deployment)} has ${available} pods available, ${promised} promised`);
@@ -42,10 +50,16 @@ export function checkAvailability({ stored, deletesPods }: CheckContext): Check 
   };
 
   return ({ kind, now, before }) => {
-    if (deletesPods) return;
-    if (kind === 'Pod') sawPod(now as Pod | undefined, before as Pod | undefined);
+    if (deletesPods) {
+      return;
+    }
+    if (kind === 'Pod') {
+      sawPod(now as Pod | undefined, before as Pod | undefined);
+    }
     const replicas = (object: unknown) => (object as Deployment | undefined)?.spec?.replicas;
-    if (kind === 'Deployment' && replicas(now) !== replicas(before)) held.delete((now ?? before)?.metadata?.uid ?? '');
+    if (kind === 'Deployment' && replicas(now) !== replicas(before)) {
+      held.delete((now ?? before)?.metadata?.uid ?? '');
+    }
   };
 }
 
@@ -80,7 +94,9 @@ function isComplete({ metadata, spec, status }: Deployment): boolean {
 
 /** Whether the pod crashed, lost its node or was evicted. */
 function isTaken(now: Pod | undefined, before: Pod | undefined): boolean {
-  if (getCondition(now?.status?.conditions, 'DisruptionTarget') !== undefined) return true;
+  if (getCondition(now?.status?.conditions, 'DisruptionTarget') !== undefined) {
+    return true;
+  }
   const isEnding = now === undefined || now.metadata?.deletionTimestamp !== undefined;
   return before !== undefined && isPodReady(before) && !isEnding && !isPodReady(now);
 }

@@ -8,14 +8,19 @@ export function checkIdentities({ stored, onLook }: CheckContext): Check {
     const running = new Map<string, string>();
     for (const { uid, containers } of await stored.pods()) {
       const identity = identities.get(uid);
-      if (identity === undefined || !containers.some(({ phase }) => phase === 'running')) continue;
+      if (identity === undefined || !containers.some(({ phase }) => phase === 'running')) {
+        continue;
+      }
       const other = running.get(identity);
-      if (other !== undefined) throw new Error(`Two pods run as ${identity}: ${other} and ${uid}`);
+      if (other !== undefined) {
+        throw new Error(`Two pods run as ${identity}: ${other} and ${uid}`);
+      }
       running.set(identity, uid);
     }
   });
   return ({ kind, now }) => {
-    if (kind === 'Pod' && now !== undefined && controllerOf(now.metadata)?.kind === 'StatefulSet')
+    if (kind === 'Pod' && now !== undefined && controllerOf(now.metadata)?.kind === 'StatefulSet') {
       identities.set(now.metadata?.uid ?? '', objectKey(now));
+    }
   };
 }

@@ -38,9 +38,15 @@ export function watchInvariants(parts: Pick<CheckContext, 'cluster' | 'stored' |
   let steadyMs = 0;
   const doubtedMs = new WeakMap<OpenWrite, number>();
   const isDoubtful = (write: OpenWrite): boolean => {
-    if (!write.hasFailed && write.host.life.isRunning) return false;
-    if (!doubtedMs.has(write)) doubtedMs.set(write, steadyMs);
-    if (steadyMs < (doubtedMs.get(write) ?? 0) + MEMORY_MS) return true;
+    if (!write.hasFailed && write.host.life.isRunning) {
+      return false;
+    }
+    if (!doubtedMs.has(write)) {
+      doubtedMs.set(write, steadyMs);
+    }
+    if (steadyMs < (doubtedMs.get(write) ?? 0) + MEMORY_MS) {
+      return true;
+    }
     requests.open.delete(write);
     return false;
   };
@@ -65,9 +71,15 @@ export function watchInvariants(parts: Pick<CheckContext, 'cluster' | 'stored' |
     checkReplicas,
   ].map((make) => make(context));
   const again = (): void => {
-    if (isSteady(cluster)) steadyMs += LOOK_MS;
-    for (const write of requests.open) isDoubtful(write);
-    for (const look of looks) Promise.resolve(look()).catch(fail);
+    if (isSteady(cluster)) {
+      steadyMs += LOOK_MS;
+    }
+    for (const write of requests.open) {
+      isDoubtful(write);
+    }
+    for (const look of looks) {
+      Promise.resolve(look()).catch(fail);
+    }
     timeline.after(LOOK_MS, again);
   };
   again();
@@ -75,7 +87,9 @@ export function watchInvariants(parts: Pick<CheckContext, 'cluster' | 'stored' |
     fail(new Error(`${daemon} has crashed: ${cause instanceof Error ? cause.stack : cause}`, { cause }));
   stored.onWrite((written) => {
     try {
-      for (const check of checks) check(written);
+      for (const check of checks) {
+        check(written);
+      }
     } catch (error) {
       fail(error);
     }

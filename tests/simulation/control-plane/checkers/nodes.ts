@@ -37,9 +37,13 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
   };
   onLook(() => {
     for (const { metadata: { name = '' } = {} } of stored.list('Node')) {
-      if (!isAlive(name) || !canRenewLeases()) suspectMs.set(name, Number.POSITIVE_INFINITY);
+      if (!isAlive(name) || !canRenewLeases()) {
+        suspectMs.set(name, Number.POSITIVE_INFINITY);
+      }
       const lease = stored.get<Lease>('Lease', `kube-node-lease/${name}`);
-      if (hasExpired(lease, cluster.world.clock.now())) unheardMs.set(name, steadyMs() + MEMORY_MS);
+      if (hasExpired(lease, cluster.world.clock.now())) {
+        unheardMs.set(name, steadyMs() + MEMORY_MS);
+      }
     }
   });
 
@@ -50,33 +54,48 @@ export function checkNodes({ cluster, stored, requests, steadyMs, onLook }: Chec
     }
     const taint = tainted.get(name);
     if (evicts(now) && !evicts(before)) {
-      if (readyOf(now)?.status === 'True') throw new Error(`Node ${name} is Ready, and was tainted`);
+      if (readyOf(now)?.status === 'True') {
+        throw new Error(`Node ${name} is Ready, and was tainted`);
+      }
       const sinceMs = taint !== undefined && steadyMs() < taint.untilMs ? taint.sinceMs : timeline.nowMs;
       tainted.set(name, { sinceMs, untilMs: Number.POSITIVE_INFINITY });
     }
-    if (taint !== undefined && evicts(before) && !evicts(now)) taint.untilMs = steadyMs() + MEMORY_MS;
+    if (taint !== undefined && evicts(before) && !evicts(now)) {
+      taint.untilMs = steadyMs() + MEMORY_MS;
+    }
     checkFullDisruption(stored.list<Node>('Node'));
   };
   const sawEviction = ({ metadata, spec }: Pod): void => {
     const { nodeName = '', tolerations = [] } = spec ?? {};
     const others = stored.get<Node>('Node', nodeName)?.spec?.taints?.filter(({ key }) => key !== UNREACHABLE) ?? [];
-    if (others.some(({ effect }) => effect === 'NoExecute')) return;
+    if (others.some(({ effect }) => effect === 'NoExecute')) {
+      return;
+    }
     const { sinceMs = 0, untilMs = 0 } = tainted.get(nodeName) ?? {};
-    if (steadyMs() >= untilMs)
+    if (steadyMs() >= untilMs) {
       throw new Error(`Pod ${metadata?.name} was evicted from ${nodeName}, which has no taint`);
+    }
     const { tolerationSeconds = 0 } = tolerations.find(({ key }) => key === UNREACHABLE) ?? {};
     const afterMs = Math.round(timeline.nowMs - sinceMs);
-    if (afterMs < Number(tolerationSeconds) * 1000)
+    if (afterMs < Number(tolerationSeconds) * 1000) {
       throw new Error(`Pod ${metadata?.name} tolerates ${tolerationSeconds} s, and was evicted after ${afterMs} ms`);
+    }
   };
 
   return ({ kind, now, before }) => {
     const { name = '', namespace } = now?.metadata ?? {};
-    if (now === undefined) return;
-    if (kind === 'Node') sawNode(name, now as Node, before as Node | undefined);
-    if (kind === 'Pod' && isEvicted(now as Pod) && !isEvicted(before as Pod | undefined)) sawEviction(now as Pod);
-    if (namespace === 'kube-node-lease' && kind === 'Lease' && suspectMs.get(name) === Number.POSITIVE_INFINITY)
+    if (now === undefined) {
+      return;
+    }
+    if (kind === 'Node') {
+      sawNode(name, now as Node, before as Node | undefined);
+    }
+    if (kind === 'Pod' && isEvicted(now as Pod) && !isEvicted(before as Pod | undefined)) {
+      sawEviction(now as Pod);
+    }
+    if (namespace === 'kube-node-lease' && kind === 'Lease' && suspectMs.get(name) === Number.POSITIVE_INFINITY) {
       suspectMs.set(name, steadyMs() + MEMORY_MS);
+    }
   };
 }
 
@@ -88,9 +107,12 @@ function hasExpired(lease: Lease | undefined, nowMs: number): boolean {
 
 /** Earlier nodes were rightly tainted while this one still counted as ready. */
 function checkFullDisruption(nodes: readonly Node[]): void {
-  if (!nodes.every(isUnknown)) return;
+  if (!nodes.every(isUnknown)) {
+    return;
+  }
   const since = (node: Node) => readyOf(node)?.lastTransitionTime ?? '';
   const last = nodes.find((node) => evicts(node) && nodes.every((other) => since(other) <= since(node)));
-  if (last !== undefined)
+  if (last !== undefined) {
     throw new Error(`All nodes are unreachable, and ${last.metadata?.name} got a NoExecute taint`);
+  }
 }

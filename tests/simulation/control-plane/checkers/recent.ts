@@ -19,7 +19,9 @@ export class Recent {
     const nowMs = this.#nowMs();
     const values = (this.#known.get(key) ?? []).filter(({ untilMs }) => untilMs > nowMs);
     const last = values.at(-1);
-    if (last?.untilMs === Number.POSITIVE_INFINITY) last.untilMs = nowMs + MEMORY_MS;
+    if (last?.untilMs === Number.POSITIVE_INFINITY) {
+      last.untilMs = nowMs + MEMORY_MS;
+    }
     this.#known.set(key, [...values, { value, untilMs: Number.POSITIVE_INFINITY }]);
   }
 

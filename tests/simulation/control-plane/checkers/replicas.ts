@@ -22,7 +22,9 @@ export function checkReplicas(context: CheckContext): Check {
   const created = (pod: Pod): void => {
     const owner = controllerOf(pod.metadata);
     const namespace = pod.metadata?.namespace ?? '';
-    if (owner === undefined) return;
+    if (owner === undefined) {
+      return;
+    }
     const active = ownedBy(owner.uid).filter(isPodActive);
     // After a lost response the controller retries before it can observe the pod that it created.
     const allowed = wanted.most(owner.uid) + context.doubtful('POST', `/namespaces/${namespace}/pods`);
@@ -32,23 +34,39 @@ export function checkReplicas(context: CheckContext): Check {
     if (owner.kind === 'StatefulSet') {
       const ordinal = Number(pod.metadata?.name?.split('-').at(-1));
       const most = wanted.most(owner.uid);
-      if (ordinal >= most) throw new Error(`StatefulSet ${owner.name} of ${most} got pod ${ordinal}`);
+      if (ordinal >= most) {
+        throw new Error(`StatefulSet ${owner.name} of ${most} got pod ${ordinal}`);
+      }
     }
-    if (owner.kind === 'DaemonSet') checkNodes(context, owner.name, namespace, ownedBy(owner.uid));
+    if (owner.kind === 'DaemonSet') {
+      checkNodes(context, owner.name, namespace, ownedBy(owner.uid));
+    }
   };
 
   return ({ kind, now, before }) => {
-    if (now === undefined) return;
+    if (now === undefined) {
+      return;
+    }
     const uid = now.metadata?.uid ?? '';
-    if (kind === 'Pod' && before === undefined) created(now as Pod);
-    if (kind === 'StatefulSet') wanted.set(uid, (now as StatefulSet).spec?.replicas ?? 1);
-    if (kind === 'Deployment') wanted.set(uid, mostPods(now as Deployment));
-    if (kind !== 'ReplicaSet') return;
+    if (kind === 'Pod' && before === undefined) {
+      created(now as Pod);
+    }
+    if (kind === 'StatefulSet') {
+      wanted.set(uid, (now as StatefulSet).spec?.replicas ?? 1);
+    }
+    if (kind === 'Deployment') {
+      wanted.set(uid, mostPods(now as Deployment));
+    }
+    if (kind !== 'ReplicaSet') {
+      return;
+    }
     const set = now as ReplicaSet;
     const replicas = set.spec?.replicas ?? 1;
     wanted.set(uid, replicas);
     const grew = replicas > ((before as ReplicaSet | undefined)?.spec?.replicas ?? 0);
-    if (grew) checkSurge(context, set, wanted);
+    if (grew) {
+      checkSurge(context, set, wanted);
+    }
   };
 }
 
@@ -62,19 +80,25 @@ function checkSurge({ stored, doubtful }: CheckContext, grown: ReplicaSet, wante
   const owner = controllerOf(grown.metadata);
   // A controller that has not yet observed a ReplicaSet that it created cannot count it when the template changes
   // again.
-  if (owner === undefined || doubtful('POST', `/namespaces/${grown.metadata?.namespace}/replicasets`) > 0) return;
+  if (owner === undefined || doubtful('POST', `/namespaces/${grown.metadata?.namespace}/replicasets`) > 0) {
+    return;
+  }
   const sets = stored
     .list<ReplicaSet>('ReplicaSet')
     .filter(({ metadata }) => controllerOf(metadata)?.uid === owner.uid);
   const sum = sets.reduce((total, { spec }) => total + (spec?.replicas ?? 1), 0);
   const most = wanted.most(owner.uid);
-  if (sum > most) throw new Error(`Deployment ${owner.name} asks for ${sum} pods, ${most} allowed`);
+  if (sum > most) {
+    throw new Error(`Deployment ${owner.name} asks for ${sum} pods, ${most} allowed`);
+  }
 }
 
 function checkNodes(context: CheckContext, name: string, namespace: string, pods: readonly Pod[]): void {
   const counts = new Map<string, number>();
   for (const pod of pods) {
-    if (isPodTerminal(pod) || pod.metadata?.deletionTimestamp !== undefined) continue;
+    if (isPodTerminal(pod) || pod.metadata?.deletionTimestamp !== undefined) {
+      continue;
+    }
     const node = JSON.stringify(pod.spec?.affinity?.nodeAffinity ?? pod.spec?.nodeName);
     counts.set(node, (counts.get(node) ?? 0) + 1);
   }
@@ -83,6 +107,8 @@ function checkNodes(context: CheckContext, name: string, namespace: string, pods
   // With maxSurge, a node may have an old pod and its replacement.
   const most = (maxSurge === 0 ? 1 : 2) + context.doubtful('POST', `/namespaces/${namespace}/pods`);
   for (const count of counts.values()) {
-    if (count > most) throw new Error(`DaemonSet ${name} has ${count} pods for one node`);
+    if (count > most) {
+      throw new Error(`DaemonSet ${name} has ${count} pods for one node`);
+    }
   }
 }

@@ -86,7 +86,9 @@ export class User {
     const policy = how === undefined ? {} : { propagationPolicy: how };
     const { client } = this.#parts;
     for (const [key, { metadata }] of this.#wanted) {
-      if (metadata?.namespace === name && resource.kind === 'Namespace') this.#wanted.delete(key);
+      if (metadata?.namespace === name && resource.kind === 'Namespace') {
+        this.#wanted.delete(key);
+      }
     }
     this.#wanted.delete(`${resource.kind} ${objectKey({ metadata: { name, ...scope } })}`);
     const what = `delete ${resource.resource} ${name} ${how ?? ''}`;
@@ -118,8 +120,12 @@ export class User {
         trace.note([7], () => `user: ${what}`);
         return;
       } catch (error) {
-        if (isDone(error)) return;
-        if (error instanceof StatusError && (error.code === 422 || error.code === 400)) timeline.fail(error);
+        if (isDone(error)) {
+          return;
+        }
+        if (error instanceof StatusError && (error.code === 422 || error.code === 400)) {
+          timeline.fail(error);
+        }
         await this.wait(RETRY_MS);
       }
     }

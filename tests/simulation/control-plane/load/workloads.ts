@@ -48,10 +48,13 @@ const rollingDeployment: Make = (user, namespace, name) => {
     },
     change: async () => {
       const dice = user.between(1, 10);
-      if (dice <= 4) await patch({ template: pods(++version) });
-      else if (dice <= 6) await patch({ template: pods(Math.max(1, version - 1)) });
-      else if (dice <= 9) await patch({ replicas: user.between(0, 6) });
-      else {
+      if (dice <= 4) {
+        await patch({ template: pods(++version) });
+      } else if (dice <= 6) {
+        await patch({ template: pods(Math.max(1, version - 1)) });
+      } else if (dice <= 9) {
+        await patch({ replicas: user.between(0, 6) });
+      } else {
         // A new Deployment with the same name must adopt the orphans, and nothing else.
         await user.delete(resources.deployments, namespace, name, user.pick(['Background', 'Orphan', 'Foreground']));
         await make();
@@ -196,11 +199,14 @@ const ports: Make = (user, namespace, name) => {
       );
     },
     change: async () => {
-      if (user.random.next() < 0.3)
+      if (user.random.next() < 0.3) {
         return user.patch(resources.deployments, namespace, name, { spec: { template: pods() } });
+      }
       const index = user.between(1, 3);
       const spec = { type: user.pick(['ClusterIP', 'NodePort']) };
-      if (user.random.next() < 0.5) return user.patch(resources.services, namespace, `${name}-${index}`, { spec });
+      if (user.random.next() < 0.5) {
+        return user.patch(resources.services, namespace, `${name}-${index}`, { spec });
+      }
       await user.delete(resources.services, namespace, `${name}-${index}`);
       await make(index);
     },

@@ -24,7 +24,9 @@ async function serverWith(mitigations = [], settings = {}) {
       const { body } = await cluster.run(send(`${CONFIG_MAPS}?watch=true&${query}`));
       const seen = { text: '', hasEnded: false };
       const read = async () => {
-        for await (const chunk of body) seen.text += chunk;
+        for await (const chunk of body) {
+          seen.text += chunk;
+        }
       };
       void Promise.allSettled([read()]).then(() => Object.assign(seen, { hasEnded: true }));
       return seen;
@@ -48,7 +50,9 @@ it.each([
 
 describe('the watch cache', () => {
   const loseQuorum = ({ cluster, kill }) => {
-    for (const name of STORES.filter((store) => !cluster.store.leads(store))) kill(name);
+    for (const name of STORES.filter((store) => !cluster.store.leads(store))) {
+      kill(name);
+    }
   };
 
   it('ends its watches and refuses lists after 33 s without a leader, until there is one again', async () => {
@@ -72,7 +76,9 @@ describe('the watch cache', () => {
     expect((await get(`${CONFIG_MAPS}?limit=5&resourceVersion=0`)).status).toBe(504);
     expect((await get(`${CONFIG_MAPS}/kube-root-ca.crt?resourceVersion=0`)).status).toBe(504);
     expect((await get('/readyz')).text).toMatch(/\[-]etcd failed.*\[\+]informer-sync ok/s);
-    for (const name of STORES) start(name);
+    for (const name of STORES) {
+      start(name);
+    }
     await advance(15);
     expect((await get(`${CONFIG_MAPS}?resourceVersion=0`)).status).toBe(200);
   });
@@ -136,7 +142,9 @@ describe('a starting API server', () => {
 
   it('answers after 5 s without a quorum, and exits a minute later', async () => {
     const { cluster, kill, start, advance, get, until } = await serverWith([], { stores: 3 });
-    for (const name of ['store-2', 'store-3', 'apiserver']) kill(name);
+    for (const name of ['store-2', 'store-3', 'apiserver']) {
+      kill(name);
+    }
     start('apiserver');
     const startedMs = cluster.world.clock.now();
     await advance(4);
@@ -235,7 +243,9 @@ it.each([
   const read = async () => {
     for await (const chunk of stalled.body) {
       text += chunk;
-      if (text.includes('large-70')) return false;
+      if (text.includes('large-70')) {
+        return false;
+      }
     }
     return true;
   };

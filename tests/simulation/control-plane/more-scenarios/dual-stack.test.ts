@@ -19,7 +19,9 @@ it('nodes, endpoints and load balancers have addresses of both IP families', asy
     });
   };
 
-  for (const name of ['n1', 'n2']) await client.create(resources.nodes, { metadata: { name } });
+  for (const name of ['n1', 'n2']) {
+    await client.create(resources.nodes, { metadata: { name } });
+  }
   await until(() => stored.list('Node').every(({ spec }) => spec.podCIDRs));
   expect(stored.list('Node').map(({ spec }) => [spec.podCIDR, ...spec.podCIDRs])).toEqual([
     ['10.244.0.0/24', '10.244.0.0/24', 'fd00:10:244::/64'],

@@ -20,7 +20,11 @@ it.each([
     name: undefined,
   });
   void (async () => {
-    for await (const { type, object } of watch) if (object.metadata.name === 'after') seen.push(type);
+    for await (const { type, object } of watch) {
+      if (object.metadata.name === 'after') {
+        seen.push(type);
+      }
+    }
   })().catch((error) => seen.push(error));
   const leader = STORES.find((name) => cluster.store.leads(name));
   daemons[fault](leader);
@@ -43,7 +47,9 @@ it.each([
   await client.create(resources.configmaps, configMap('before'));
   const before = ready('web').map(identityOf);
   const followersFirst = STORES.toSorted((one, other) => cluster.store.leads(one) - cluster.store.leads(other));
-  for (const name of followersFirst.slice(0, count)) kill(name);
+  for (const name of followersFirst.slice(0, count)) {
+    kill(name);
+  }
   // The last member holds a write for 7 s. Without any member, it waits for the request's own timeout.
   await advance(1);
   await expect(client.create(resources.configmaps, configMap('refused'))).rejects.toThrow(message);

@@ -23,7 +23,9 @@ it.each(['mitigated', 'upstream'])(
     const { cluster, client, stored, until, deploy, kill, start, pods } = await scenario({ hollowNodes: 1, failures });
     const store = storeOf(cluster);
     const keys = ['/registry/configmaps/kube-public/broken', '/registry/secrets/kube-public/broken'];
-    for (const key of keys) await cluster.run(store.put({ key, value: Buffer.from('garbage') }));
+    for (const key of keys) {
+      await cluster.run(store.put({ key, value: Buffer.from('garbage') }));
+    }
     await deploy('before', 1);
 
     for (const name of ['apiserver-1', 'controller-manager-1']) {
@@ -32,8 +34,11 @@ it.each(['mitigated', 'upstream'])(
     }
     const ready = cluster.run(cluster.untilReady());
     // kube-apiserver has an informer of Secrets, so it serves without becoming ready.
-    if (failures === 'upstream') await expect(ready).rejects.toThrow('1 informers not started yet: [*v1.Secret]');
-    else await ready;
+    if (failures === 'upstream') {
+      await expect(ready).rejects.toThrow('1 informers not started yet: [*v1.Secret]');
+    } else {
+      await ready;
+    }
     await client.delete(resources.deployments, 'before', inDefault);
     // The new manager waits for the Lease, and its garbage collector 30 s for the two resources.
     await until(() => pods('before').length === 0, 90);
@@ -44,7 +49,9 @@ it.each(['mitigated', 'upstream'])(
     await until(() => used().pods === '1');
     await expect(client.list(resources.configmaps)).rejects.toThrow(keys[0]);
 
-    for (const key of keys) await cluster.run(store.deleteRange({ key }));
+    for (const key of keys) {
+      await cluster.run(store.deleteRange({ key }));
+    }
     await cluster.run(cluster.untilReady());
     expect((await client.list(resources.configmaps)).items).not.toEqual([]);
     // The manager's informer has backed off.

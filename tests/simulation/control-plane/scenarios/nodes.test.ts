@@ -58,8 +58,9 @@ it.each([
 
 it('the pods of a lost zone are replaced in the other', async () => {
   const { cluster, client, until, deploy, ready } = await scenario({ nodes: 3 });
-  for (const [name, zone] of Object.entries({ 'node-1': 'a', 'node-2': 'a', 'node-3': 'b' }))
+  for (const [name, zone] of Object.entries({ 'node-1': 'a', 'node-2': 'a', 'node-3': 'b' })) {
     await client.patch(resources.nodes, name, { metadata: { labels: { [ZONE]: zone } } });
+  }
   const spread = { maxSkew: 1, topologyKey: ZONE, whenUnsatisfiable: 'ScheduleAnyway' };
   await deploy('web', 4, {
     topologySpreadConstraints: [{ ...spread, labelSelector: { matchLabels: { app: 'web' } } }],

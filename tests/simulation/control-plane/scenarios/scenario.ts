@@ -31,8 +31,11 @@ export async function scenario(settings = {}) {
   function until(holds, secondsMax = 30) {
     const startMs = clock.now();
     const poll = async () => {
-      for (; !(await holds()); await clock.sleep(POLL_MS))
-        if (clock.now() - startMs >= secondsMax * 1000) throw new Error(`Not within ${secondsMax} s: ${holds}`);
+      for (; !(await holds()); await clock.sleep(POLL_MS)) {
+        if (clock.now() - startMs >= secondsMax * 1000) {
+          throw new Error(`Not within ${secondsMax} s: ${holds}`);
+        }
+      }
       return (clock.now() - startMs) / 1000;
     };
     return cluster.run(poll());

@@ -80,7 +80,9 @@ it('writes that are forwarded to a killed leader fail after 7 s, and reads are s
   expect((await cluster.run(read)).code).toBe(200);
   const failed = await cluster.run(writes);
   expect(failed).toMatchObject(Array(2).fill({ code: 500, seconds: 7 }));
-  for (const { message } of failed) expect(message).toMatch(/^etcdserver: request timed out/);
+  for (const { message } of failed) {
+    expect(message).toMatch(/^etcdserver: request timed out/);
+  }
 });
 
 it('with early-election a killed leader is replaced at once', async () => {
@@ -98,7 +100,9 @@ it('a leader that is stopped in order hands its leadership over', async () => {
 
 it('a member without a leader holds a write until there is one', async () => {
   const { cluster, create, followers, advance } = await storeScenario(3);
-  for (const name of followers) cluster.process(name).kill();
+  for (const name of followers) {
+    cluster.process(name).kill();
+  }
   await advance(3);
   const write = create();
   await advance(10);

@@ -21,7 +21,9 @@ export function describeSeeds(first: number, count: number): void {
       for (let seed = from; seed < from + SEEDS_PER_TEST; seed++) {
         const outcome = await runSeed(seed);
         const { failure } = outcome;
-        if (failure !== undefined) throw new Error(`Seed ${seed}: ${failure}\nReplay: ${replayCommand(seed)}`);
+        if (failure !== undefined) {
+          throw new Error(`Seed ${seed}: ${failure}\nReplay: ${replayCommand(seed)}`);
+        }
         answered += outcome.answered;
         faults += outcome.faults;
       }

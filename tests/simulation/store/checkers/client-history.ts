@@ -13,38 +13,54 @@ import type { Operation } from './operations.ts';
 export function clientHistory(operations: readonly Operation[]): Seen<StoreInput, StoreOutput>[] {
   return operations.flatMap((operation) => {
     const input = operation.refused === undefined ? inputOf(operation.asked) : undefined;
-    if (input === undefined) return [];
+    if (input === undefined) {
+      return [];
+    }
     const { what: client, startedMs, endedMs = Number.POSITIVE_INFINITY } = operation;
     return [{ client, input, output: outputOf(operation), startedMs, endedMs }];
   });
 }
 
 function inputOf(asked: Operation['asked']): StoreInput | undefined {
-  if (asked?.kind === 'put' || asked?.kind === 'deleteRange') return { success: [actionOf(asked)] };
+  if (asked?.kind === 'put' || asked?.kind === 'deleteRange') {
+    return { success: [actionOf(asked)] };
+  }
   if (asked?.kind === 'range') {
     // The model does not cover reads at past revisions.
     return asked.request.revision === undefined ? { success: [actionOf(asked)] } : undefined;
   }
-  if (asked?.kind !== 'txn') return undefined;
+  if (asked?.kind !== 'txn') {
+    return undefined;
+  }
   const { compare = [], success = [], failure = [] } = asked.request;
   return { compare: compare.map(conditionOf), success: success.map(actionOf), failure: failure.map(actionOf) };
 }
 
 function conditionOf(compare: Compare): { readonly key: string; readonly modRevision: number } {
-  if (compare.target !== 'mod') throw new Error(`The model has no comparison of ${compare.target}`);
+  if (compare.target !== 'mod') {
+    throw new Error(`The model has no comparison of ${compare.target}`);
+  }
   return { key: String(compare.key), modRevision: compare.modRevision };
 }
 
 function actionOf(operation: RequestOp): Action {
-  if (operation.kind === 'txn') throw new Error('The model has no transactions within others');
+  if (operation.kind === 'txn') {
+    throw new Error('The model has no transactions within others');
+  }
   const { key, rangeEnd }: KeySelection = operation.request;
-  if (operation.kind === 'put') return { kind: 'put', key: String(key), value: String(operation.request.value) };
-  if (operation.kind === 'deleteRange') return { kind: 'delete', key: String(key) };
+  if (operation.kind === 'put') {
+    return { kind: 'put', key: String(key), value: String(operation.request.value) };
+  }
+  if (operation.kind === 'deleteRange') {
+    return { kind: 'delete', key: String(key) };
+  }
   return { kind: 'get', key: String(key), ...(rangeEnd === undefined ? {} : { rangeEnd: String(rangeEnd) }) };
 }
 
 function outputOf({ answer, asked, revision }: Operation): StoreOutput | undefined {
-  if (answer === undefined || asked === undefined) return undefined;
+  if (answer === undefined || asked === undefined) {
+    return undefined;
+  }
   if ('responses' in answer && 'succeeded' in answer) {
     const responses = answer.responses as readonly ResponseOp[];
     return {
@@ -57,8 +73,12 @@ function outputOf({ answer, asked, revision }: Operation): StoreOutput | undefin
 }
 
 function resultOf(response: object): Result {
-  if ('deleted' in response) return Number(response.deleted);
-  if (!('kvs' in response)) return undefined;
+  if ('deleted' in response) {
+    return Number(response.deleted);
+  }
+  if (!('kvs' in response)) {
+    return undefined;
+  }
   const kvs = response.kvs as readonly KeyValue[];
   return kvs.map(({ key, value, modRevision }) => ({ key: `${key}`, value: `${value}`, modRevision }));
 }

@@ -28,13 +28,19 @@ export class History {
     let due = next;
     for (let at = 0; at < events.length;) {
       const { modRevision } = (events[at] as WatchEvent).kv;
-      if (modRevision !== due) throw new Error(`Watch of ${who} told of revision ${modRevision} where ${due} was due`);
+      if (modRevision !== due) {
+        throw new Error(`Watch of ${who} told of revision ${modRevision} where ${due} was due`);
+      }
       const changes: Change[] = [];
-      for (; events[at]?.kv.modRevision === modRevision; at++) changes.push(changeOf(events[at] as WatchEvent));
+      for (; events[at]?.kv.modRevision === modRevision; at++) {
+        changes.push(changeOf(events[at] as WatchEvent));
+      }
       this.#take(who, modRevision, changes);
       due++;
     }
-    if (due !== revision + 1) throw new Error(`Watch of ${who} reached ${revision} without telling of ${due}`);
+    if (due !== revision + 1) {
+      throw new Error(`Watch of ${who} reached ${revision} without telling of ${due}`);
+    }
     return due;
   }
 
@@ -48,8 +54,11 @@ export class History {
     let low = 0;
     for (let high = changes.length; low < high;) {
       const middle = (low + high) >> 1;
-      if ((changes[middle] as Change).revision <= revision) low = middle + 1;
-      else high = middle;
+      if ((changes[middle] as Change).revision <= revision) {
+        low = middle + 1;
+      } else {
+        high = middle;
+      }
     }
     const last = changes[low - 1];
     return last?.value === undefined ? undefined : last;
@@ -61,22 +70,31 @@ export class History {
   }
 
   *all(): Iterable<Change> {
-    for (const changes of this.#revisions) yield* changes ?? [];
+    for (const changes of this.#revisions) {
+      yield* changes ?? [];
+    }
   }
 
   #take(who: string, revision: number, changes: readonly Change[]): void {
     const known = this.#revisions[revision];
     if (known === undefined) {
-      if (revision !== this.revision + 1) throw new Error(`Nobody has told of revision ${this.revision + 1}`);
+      if (revision !== this.revision + 1) {
+        throw new Error(`Nobody has told of revision ${this.revision + 1}`);
+      }
       this.#revisions[revision] = changes;
       for (const change of changes) {
         const ofKey = this.#byKey.get(change.key);
-        if (ofKey === undefined) this.#byKey.set(change.key, [change]);
-        else ofKey.push(change);
+        if (ofKey === undefined) {
+          this.#byKey.set(change.key, [change]);
+        } else {
+          ofKey.push(change);
+        }
       }
       return;
     }
-    if (known.length === changes.length && known.every((change, i) => isSame(change, changes[i]))) return;
+    if (known.length === changes.length && known.every((change, i) => isSame(change, changes[i]))) {
+      return;
+    }
     throw new Error(`Revision ${revision} is ${textOf(changes)} for ${who}, and was ${textOf(known)}`);
   }
 }

@@ -34,7 +34,9 @@ export class LeaseChecker {
   }
 
   leads(id: NodeId, term: number): void {
-    if ((this.#leadsSince.get(id)?.term ?? 0) < term) this.#leadsSince.set(id, { term, ms: this.#now() });
+    if ((this.#leadsSince.get(id)?.term ?? 0) < term) {
+      this.#leadsSince.set(id, { term, ms: this.#now() });
+    }
   }
 
   granted(id: number, ttlSeconds: number, startedMs: number): void {
@@ -43,27 +45,37 @@ export class LeaseChecker {
 
   renewed(id: number, startedMs: number): void {
     const lease = this.#leases.get(id);
-    if (lease === undefined) return;
+    if (lease === undefined) {
+      return;
+    }
     lease.promisedMs = Math.max(lease.promisedMs, startedMs);
   }
 
   givenUp(id: number): void {
     const lease = this.#leases.get(id);
-    if (lease !== undefined) lease.given = true;
+    if (lease !== undefined) {
+      lease.given = true;
+    }
   }
 
   /** Records that a client got "lease not found". */
   missed(id: number): void {
     const lease = this.#leases.get(id);
-    if (lease === undefined || lease.given || lease.ended) return;
+    if (lease === undefined || lease.given || lease.ended) {
+      return;
+    }
     const leftMs = lease.promisedMs + lease.ttlMs / CLOCK_RATE_MAX - this.#now();
-    if (leftMs > 0) throw new Error(`Lease ${id} was not found ${leftMs} ms before its time`);
+    if (leftMs > 0) {
+      throw new Error(`Lease ${id} was not found ${leftMs} ms before its time`);
+    }
   }
 
   /** Records that a leader has appended an entry that revokes a lease. */
   decided(entry: Entry, leader: NodeId, life: Life): void {
     const key = `${entry.term}/${entry.index}`;
-    if (this.#decisions.has(key)) return;
+    if (this.#decisions.has(key)) {
+      return;
+    }
     this.#decisions.set(key, { leader, leadsSinceMs: this.#leadsSince.get(leader)?.ms ?? 0, life, ms: this.#now() });
   }
 
@@ -71,12 +83,18 @@ export class LeaseChecker {
   ended(id: number, entry: Entry): void {
     const decided = this.#decisions.get(`${entry.term}/${entry.index}`);
     const lease = this.#leases.get(id);
-    if (lease === undefined || lease.ended) return;
+    if (lease === undefined || lease.ended) {
+      return;
+    }
     lease.ended = true;
-    if (lease.given || decided === undefined) return;
+    if (lease.given || decided === undefined) {
+      return;
+    }
     const { leader, leadsSinceMs, life, ms } = decided;
     const passedMs = life.passedBetween(Math.max(lease.promisedMs, leadsSinceMs), ms);
-    if (passedMs >= lease.ttlMs - NOTICE_MS) return;
+    if (passedMs >= lease.ttlMs - NOTICE_MS) {
+      return;
+    }
     throw new Error(`Member ${leader} ended lease ${id} after ${passedMs} of its ${lease.ttlMs} ms`);
   }
 }

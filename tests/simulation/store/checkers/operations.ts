@@ -35,19 +35,28 @@ export function checkOperations(operations: readonly Operation[], history: Histo
   checkOrder(answered);
   for (const { check, what, revision } of answered) {
     const problem = check?.(history);
-    if (problem !== undefined) throw new Error(`${what} answered at revision ${revision}: ${problem}`);
+    if (problem !== undefined) {
+      throw new Error(`${what} answered at revision ${revision}: ${problem}`);
+    }
   }
   const written = new Map(operations.flatMap((one) => (one.value === undefined ? [] : [[one.value, one] as const])));
   const done = new Map<string, number>();
   for (const { key, value, revision } of history.all()) {
-    if (value === undefined) continue;
+    if (value === undefined) {
+      continue;
+    }
     const before = done.get(value) ?? revision;
-    if (before !== revision)
+    if (before !== revision) {
       throw new Error(`${key}=${value} was written twice, at revisions ${before} and ${revision}`);
+    }
     done.set(value, revision);
     const operation = written.get(value);
-    if (operation === undefined) throw new Error(`${key}=${value} at revision ${revision} was never written`);
-    if (operation.refused === undefined) continue;
+    if (operation === undefined) {
+      throw new Error(`${key}=${value} at revision ${revision} was never written`);
+    }
+    if (operation.refused === undefined) {
+      continue;
+    }
     throw new Error(`${operation.what} was refused (${operation.refused}), yet happened at revision ${revision}`);
   }
 }
@@ -61,7 +70,9 @@ function checkOrder(answered: readonly Operation[]): void {
     for (; (byEnd[ended]?.endedMs ?? Number.POSITIVE_INFINITY) < startedMs; ended++) {
       highest = Math.max(highest, byEnd[ended]?.revision ?? 0);
     }
-    if (wrote ? revision > highest : revision >= highest) continue;
+    if (wrote ? revision > highest : revision >= highest) {
+      continue;
+    }
     throw new Error(`${what} begun at ${startedMs} answered revision ${revision}, ${highest} was known before`);
   }
 }

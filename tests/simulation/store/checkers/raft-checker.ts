@@ -30,12 +30,21 @@ export class RaftChecker {
   }
 
   sent(message: Message): void {
-    if (message.kind !== 'appendEntries' && message.kind !== 'heartbeat') return;
+    if (message.kind !== 'appendEntries' && message.kind !== 'heartbeat') {
+      return;
+    }
     const { from, term } = message;
     const known = this.#leaders.get(term);
-    if (known === undefined) this.#leaders.set(term, from);
-    else if (known !== from) throw new Error(`Members ${known} and ${from} both lead term ${term}`);
-    if (message.kind === 'appendEntries') for (const entry of message.entries) this.#match(from, entry);
+    if (known === undefined) {
+      this.#leaders.set(term, from);
+    } else if (known !== from) {
+      throw new Error(`Members ${known} and ${from} both lead term ${term}`);
+    }
+    if (message.kind === 'appendEntries') {
+      for (const entry of message.entries) {
+        this.#match(from, entry);
+      }
+    }
   }
 
   /** Checks that the log which a starting member read from its disk is valid. */
@@ -47,7 +56,9 @@ export class RaftChecker {
       if (entry.term < term && entry.index > log.snapshot.index) {
         throw new Error(`Member ${id} read a log in which term ${entry.term} follows term ${term} at ${entry.index}`);
       }
-      if (entry.index > log.snapshot.index) term = entry.term;
+      if (entry.index > log.snapshot.index) {
+        term = entry.term;
+      }
       this.#match(id, entry);
     }
   }
@@ -60,13 +71,17 @@ export class RaftChecker {
   check(): void {
     for (const [id, life] of this.#lives) {
       const { raft, applied } = life.replica;
-      if (applied === life.checked) continue;
+      if (applied === life.checked) {
+        continue;
+      }
       const { log } = raft.inspect;
       if (log.applied > Math.min(log.committed, log.persisted)) {
         throw new Error(`Member ${id} applied ${log.applied}, which is not committed and durable here`);
       }
       const from = Math.max(life.checked + 1, log.firstIndex) as typeof applied;
-      for (const entry of log.slice(from, applied, Number.POSITIVE_INFINITY)) this.#apply(id, entry);
+      for (const entry of log.slice(from, applied, Number.POSITIVE_INFINITY)) {
+        this.#apply(id, entry);
+      }
       life.checked = applied;
     }
   }
@@ -84,8 +99,9 @@ export class RaftChecker {
   #match(id: NodeId, { term, index, data }: Entry): void {
     const key = term * INDEXES + index;
     const known = this.#entries.get(key);
-    if (known === undefined) this.#entries.set(key, data);
-    else if (known !== data && !known.equals(data)) {
+    if (known === undefined) {
+      this.#entries.set(key, data);
+    } else if (known !== data && !known.equals(data)) {
       throw new Error(`Member ${id} has another entry ${index} of term ${term} than the others`);
     }
   }

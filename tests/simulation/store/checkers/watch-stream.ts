@@ -35,7 +35,9 @@ export class WatchStream {
       // A snapshot may have replaced the state, and moved the watcher to the new state's hub.
       for (;;) {
         const taken = replica.mvcc.watches.take(watcher);
-        if (taken === undefined) return;
+        if (taken === undefined) {
+          return;
+        }
         if (!isRefusal(taken)) {
           this.next = this.#history.record(this.#who, this.next, taken);
           continue;
@@ -49,7 +51,9 @@ export class WatchStream {
       }
     };
     const ready = () => {
-      if (isDue) return;
+      if (isDue) {
+        return;
+      }
       isDue = true;
       queueMicrotask(pump);
     };

@@ -91,7 +91,9 @@ export class Member {
   }
 
   start(): void {
-    if (this.life !== undefined || this.isGone) return;
+    if (this.life !== undefined || this.isGone) {
+      return;
+    }
     const { world, network, clockRate } = this.#parts;
     world.network.setReachable(this.name, true);
     this.process.start(clockRate());
@@ -103,16 +105,26 @@ export class Member {
    * @param power simulates a power loss too, which may drop unsynced data and closes no connection
    */
   kill(power = false): void {
-    if (this.life === undefined) return;
-    if (power) this.#parts.world.network.setReachable(this.name, false);
+    if (this.life === undefined) {
+      return;
+    }
+    if (power) {
+      this.#parts.world.network.setReachable(this.name, false);
+    }
     this.process.kill();
-    if (power) this.disk.crash();
+    if (power) {
+      this.disk.crash();
+    }
   }
 
   /** Its connections to the other time out. */
   disconnect(other: Member): void {
     this.life?.happen(() => {
-      for (const [stream, address] of this.#streams) if (address === other.address) stream.destroy();
+      for (const [stream, address] of this.#streams) {
+        if (address === other.address) {
+          stream.destroy();
+        }
+      }
     });
   }
 
@@ -134,9 +146,13 @@ export class Member {
       snap: names.findLast((name) => name.endsWith('.snap')),
     };
     const name = random.next() < 0.5 ? (last.snap ?? last.wal) : last.wal;
-    if (name === undefined) return false;
+    if (name === undefined) {
+      return false;
+    }
     const sizeBytes = name === last.snap ? (await this.disk.read(name)).length : this.disk.settledBytes(name);
-    if (sizeBytes === 0) return false;
+    if (sizeBytes === 0) {
+      return false;
+    }
     const offset = random.integer(sizeBytes);
     trace.note([6, offset], () => `${this.name}  loses a bit of ${name} at ${offset}`);
     this.disk.corrupt(name, offset);
@@ -149,10 +165,14 @@ export class Member {
     const { random, trace } = this.#parts.world;
     const name = (await this.disk.list()).filter(isSegmentName).sort().at(-1);
     // After a power loss the recorded end is behind, until the member has started.
-    if (name === undefined || this.running === undefined) return false;
+    if (name === undefined || this.running === undefined) {
+      return false;
+    }
     const settledBytes = this.disk.settledBytes(name);
     const borders = recordBorders(await this.disk.read(name)).filter((offset) => offset < settledBytes);
-    if (borders.length <= SEGMENT_HEAD_RECORDS_MAX) return false;
+    if (borders.length <= SEGMENT_HEAD_RECORDS_MAX) {
+      return false;
+    }
     const offset = borders[random.integer(borders.length)] as number;
     const damage = (['cut', 'zero', 'lose'] as const)[random.integer(3)] ?? 'cut';
     trace.note([8, offset, damage.length], () => `${this.name}  has damage: ${damage} ${name} at ${offset}`);
@@ -163,7 +183,9 @@ export class Member {
 
   #operation(): void {
     const trap = this.#trap;
-    if (trap === undefined || --trap.left > 0) return;
+    if (trap === undefined || --trap.left > 0) {
+      return;
+    }
     this.#trap = undefined;
     trap.fire();
   }

@@ -81,7 +81,9 @@ export class Members {
   /** Disarms the space alarms, as an operator would. */
   liftAlarms(): void {
     const { leader } = this;
-    if (leader?.replica.cluster.hasAlarm('NOSPACE') !== true) return;
+    if (leader?.replica.cluster.hasAlarm('NOSPACE') !== true) {
+      return;
+    }
     void leader.cluster.alarm({ action: 'deactivate', memberId: 0, alarm: 'NOSPACE' });
   }
 
@@ -89,13 +91,19 @@ export class Members {
   #join(name: string, peerUrl: string, untilMs: number): void {
     for (const { replica } of this.running) {
       const known = replica.cluster.members.find(({ peerUrls }) => peerUrls.includes(peerUrl));
-      if (known === undefined) continue;
+      if (known === undefined) {
+        continue;
+      }
       const names = [...this.members.map((member) => member.name), name];
       const flags = [initialClusterFlag(names), '--initial-cluster-state=existing'];
-      if (this.member(known.id) === undefined) this.#enlist(known.id, name, flags).start();
+      if (this.member(known.id) === undefined) {
+        this.#enlist(known.id, name, flags).start();
+      }
       return;
     }
-    if (this.#world.timeline.nowMs > untilMs) return;
+    if (this.#world.timeline.nowMs > untilMs) {
+      return;
+    }
     this.#world.timeline.after(JOIN_RETRY_MS, () => this.#join(name, peerUrl, untilMs));
   }
 
@@ -108,16 +116,22 @@ export class Members {
 
   /** Handles the errors that may legitimately stop a member; any other is a bug. */
   #fatal(member: Member, error: unknown): void {
-    if (error instanceof CorruptFile && member.isUnderRepair) return;
+    if (error instanceof CorruptFile && member.isUnderRepair) {
+      return;
+    }
     if (error instanceof CorruptFile && member.isCorrupted) {
       this.#lost.add(member);
       member.isGone = true;
       this.#replace(member);
-    } else if (error instanceof Error && /permanently removed/.test(error.message)) member.isGone = true;
+    } else if (error instanceof Error && /permanently removed/.test(error.message)) {
+      member.isGone = true;
+    }
     // The peer that it asked has not applied its addition yet, or has applied its removal.
-    else if (error instanceof Error && /^Cannot join/.test(error.message))
+    else if (error instanceof Error && /^Cannot join/.test(error.message)) {
       member.isGone ||= this.leader?.replica.cluster.isRemoved(member.id) === true;
-    else if (!isDiskFault(error)) throw error;
+    } else if (!isDiskFault(error)) {
+      throw error;
+    }
   }
 
   /** Replaces a member, as the error message instructs the operator. Retries until it succeeds. */
@@ -128,7 +142,9 @@ export class Members {
       void this.add(leader, false);
       return;
     }
-    if (leader !== undefined) void this.remove(leader, member.id);
+    if (leader !== undefined) {
+      void this.remove(leader, member.id);
+    }
     this.#world.timeline.after(REPLACE_RETRY_MS, () => this.#replace(member));
   }
 
@@ -145,7 +161,9 @@ export class Members {
    */
   get canSpare(): boolean {
     const { leader } = this;
-    if (leader === undefined || this.isDamaged) return false;
+    if (leader === undefined || this.isDamaged) {
+      return false;
+    }
     const { configuration, log, pendingConfiguration } = leader.replica.raft.inspect;
     const isSettled = configuration.outgoing.length === 0 && log.applied >= pendingConfiguration;
     return isSettled && configuration.voters.length >= 3;

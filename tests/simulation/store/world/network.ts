@@ -37,12 +37,18 @@ export class Conditions {
   cut(from: NodeId, to: NodeId): void {
     const sender = this.members.get(from);
     const receiver = this.members.get(to);
-    if (sender === undefined || receiver === undefined) return;
-    if (!this.#isCut(from, to)) this.#cuts.push([from, to]);
+    if (sender === undefined || receiver === undefined) {
+      return;
+    }
+    if (!this.#isCut(from, to)) {
+      this.#cuts.push([from, to]);
+    }
     this.apply(sender);
     this.apply(receiver);
     this.#world.timeline.after(50 + this.#world.random.next() * 4000, () => {
-      if (!this.#isCut(from, to)) return;
+      if (!this.#isCut(from, to)) {
+        return;
+      }
       sender.disconnect(receiver);
       receiver.disconnect(sender);
     });
@@ -50,7 +56,9 @@ export class Conditions {
 
   isolate(id: NodeId, others: Iterable<NodeId>): void {
     for (const other of others) {
-      if (other === id) continue;
+      if (other === id) {
+        continue;
+      }
       this.cut(id, other);
       this.cut(other, id);
     }
@@ -59,13 +67,17 @@ export class Conditions {
   heal(): void {
     this.#cuts = [];
     this.faults = noFaults;
-    for (const member of this.members.values()) this.apply(member);
+    for (const member of this.members.values()) {
+      this.apply(member);
+    }
   }
 
   /** Makes the cuts link faults of the member's process. */
   apply({ id, process }: Member): void {
     const registry = process.host?.linkFaults;
-    if (registry === undefined) return;
+    if (registry === undefined) {
+      return;
+    }
     const former = registry.list();
     const addressOf = (peer: NodeId) => (this.members.get(peer) as Member).address;
     const cutOff = {
@@ -79,7 +91,9 @@ export class Conditions {
         registry.add({ kind: 'link', peers, directions: [direction], effect: 'cut' }, 'test', FAULT_MS_MAX);
       }
     }
-    for (const fault of former) registry.clear(fault.id);
+    for (const fault of former) {
+      registry.clear(fault.id);
+    }
   }
 
   #isCut(from: NodeId, to: NodeId): boolean {

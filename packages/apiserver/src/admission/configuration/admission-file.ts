@@ -102,7 +102,9 @@ export async function readAdmissionFile(path: string, options: AdmissionFileOpti
     } else if (disable.includes(name) || (OFF_BY_DEFAULT.includes(name) && !enable.includes(name))) {
       ignore('the plugin is not enabled');
     } else if (inline !== undefined) {
-      if (partPath) warn(`${field}.path has no effect beside configuration`);
+      if (partPath) {
+        warn(`${field}.path has no effect beside configuration`);
+      }
       const part = { plugin: name, source: JSON.stringify(inline), file: path, field: `${field}.configuration` };
       configuration = await withPart(configuration, part, options);
     } else if (partPath) {
@@ -120,7 +122,9 @@ export async function readAdmissionFile(path: string, options: AdmissionFileOpti
     ['EventRateLimit', configuration.eventLimits],
     ['ImagePolicyWebhook', configuration.imagePolicy],
   ] as const) {
-    if (part !== undefined || !enable.includes(plugin) || disable.includes(plugin)) continue;
+    if (part !== undefined || !enable.includes(plugin) || disable.includes(plugin)) {
+      continue;
+    }
     throw new Error(`${path}: plugins: no config specified for the enabled plugin "${plugin}"`);
   }
   return configuration;
@@ -130,10 +134,14 @@ function entriesOf(source: Source, path: string): readonly Entry[] {
   try {
     return decodeStrictFile(source, forms, shape).plugins ?? [];
   } catch (error) {
-    if (!(error instanceof WrongKindError)) throw error;
+    if (!(error instanceof WrongKindError)) {
+      throw error;
+    }
     const { value } = parseTypedFile(source);
     const plugins = Object.entries(legacyKeys).filter(([, key]) => isObject(value) && Object.hasOwn(value, key));
-    if (plugins.length === 0) throw error;
+    if (plugins.length === 0) {
+      throw error;
+    }
     return plugins.map(([name]) => ({ name, path }));
   }
 }

@@ -41,15 +41,23 @@ const DISABLED = -1;
  */
 export function readImagePolicy(source: Source, place: string, warn: Warn): ImagePolicy {
   const { fields, problems } = decodeFields(readYaml(source), shape, true);
-  for (const problem of problems) warn(problem);
+  for (const problem of problems) {
+    warn(problem);
+  }
   const { imagePolicy = {} } = fields;
   const durationMs = (field: keyof typeof durations): number => {
     const { unitMs, defaultMs, maxMs } = durations[field];
     const value = imagePolicy[field] ?? 0;
-    if (value === DISABLED) return 0;
-    if (value === 0) return defaultMs;
+    if (value === DISABLED) {
+      return 0;
+    }
+    if (value === 0) {
+      return defaultMs;
+    }
     const ms = value * unitMs;
-    if (ms > 0 && ms <= maxMs) return ms;
+    if (ms > 0 && ms <= maxMs) {
+      return ms;
+    }
     const range = `${formatDuration(unitMs)} and ${formatDuration(maxMs)}`;
     throw new Error(`imagePolicy.${field}: valid value is between ${range}, got ${formatDuration(ms)}`);
   };

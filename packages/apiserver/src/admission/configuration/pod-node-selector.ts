@@ -27,11 +27,17 @@ export function readNodeSelectors(source: Source, warn: Warn): Readonly<Record<s
 
 function selectorsOf(text: string, warn: Warn): Readonly<Record<string, string>> {
   const { fields, problems } = decodeFields(readYaml(text), shape, true);
-  for (const problem of problems) warn(problem);
+  for (const problem of problems) {
+    warn(problem);
+  }
   const { podNodeSelectorPluginConfig: selectors } = fields;
-  if (selectors === undefined) warn('it has no effect: podNodeSelectorPluginConfig is missing');
+  if (selectors === undefined) {
+    warn('it has no effect: podNodeSelectorPluginConfig is missing');
+  }
   for (const key of Object.keys(selectors ?? {})) {
-    if (key === 'clusterDefaultNodeSelector' || dns1123LabelProblems(key).length === 0) continue;
+    if (key === 'clusterDefaultNodeSelector' || dns1123LabelProblems(key).length === 0) {
+      continue;
+    }
     warn(`"${key}" has no effect: it is neither clusterDefaultNodeSelector nor the name of a namespace`);
   }
   // A value that is no selector refuses the pods that it applies to.

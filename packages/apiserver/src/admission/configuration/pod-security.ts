@@ -39,7 +39,9 @@ const nameRules = {
 /** @throws Error that names each wrong field */
 export function readPodSecurity(source: Source, warn: Warn): PodSecurityOptions {
   const isEmpty = source.length === 0;
-  if (isEmpty) warn('the file is empty, so nothing is enforced by default');
+  if (isEmpty) {
+    warn('the file is empty, so nothing is enforced by default');
+  }
   const { defaults = {}, exemptions = {} } = isEmpty ? {} : decodeStrictFile(source, forms, shape);
   const errors: FieldError[] = [];
   const levelVersion = (mode: keyof Policy): LevelVersion => {
@@ -59,8 +61,11 @@ export function readPodSecurity(source: Source, warn: Warn): PodSecurityOptions 
     for (const [index, name] of (exemptions[field] ?? []).entries()) {
       const path = `exemptions.${field}[${index}]`;
       const problems = nameRules[field](name);
-      if (problems.length > 0) errors.push(invalidValue(path, name, problems.join(', ')));
-      else if (names.has(name)) errors.push(duplicate(path, name));
+      if (problems.length > 0) {
+        errors.push(invalidValue(path, name, problems.join(', ')));
+      } else if (names.has(name)) {
+        errors.push(duplicate(path, name));
+      }
       names.add(name);
     }
     return names;
@@ -73,6 +78,8 @@ export function readPodSecurity(source: Source, warn: Warn): PodSecurityOptions 
       runtimeClasses: exempt('runtimeClasses'),
     },
   };
-  if (errors.length > 0) throw new Error(aggregateText(errors));
+  if (errors.length > 0) {
+    throw new Error(aggregateText(errors));
+  }
   return options;
 }

@@ -24,7 +24,9 @@ export function readClusterTolerations(source: Source, warn: Warn): ClusterToler
   const errors: Parameters<typeof validateTolerations>[0] = [];
   validateTolerations(errors, configured.default, 'default');
   validateTolerations(errors, configured.whitelist, 'whitelist');
-  if (errors.length > 0) throw new Error(`invalid config: ${aggregateText(errors)}`);
+  if (errors.length > 0) {
+    throw new Error(`invalid config: ${aggregateText(errors)}`);
+  }
   return configured;
 }
 
@@ -33,6 +35,8 @@ export function readClusterTolerations(source: Source, warn: Warn): ClusterToler
  * @throws Error unless it is empty or a list of tolerations in JSON
  */
 export function parseTolerations(text: string): readonly Toleration[] {
-  if (text === '') return [];
+  if (text === '') {
+    return [];
+  }
   return decodeFields({ value: parseJson(text), repeatedKeys: undefined }, tolerations, true).fields as Toleration[];
 }

@@ -22,12 +22,16 @@ const shape = {
 export function readLimitedResources(source: Source, warn: Warn): readonly LimitedResource[] {
   const { limitedResources = [] } = decodeStrictFile(source, forms, shape);
   return limitedResources.map(({ apiGroup = '', resource = '', matchContains = [], matchScopes = [] }, index) => {
-    if (resource === '') throw new Error(`limitedResources[${index}].resource: Required value`);
+    if (resource === '') {
+      throw new Error(`limitedResources[${index}].resource: Required value`);
+    }
     for (const [at, { scopeName, operator = '', values = [] }] of matchScopes.entries()) {
       const isValid = ['In', 'NotIn'].includes(operator)
         ? values.length > 0
         : ['Exists', 'DoesNotExist'].includes(operator);
-      if (isValid || scopeName !== 'PriorityClass') continue;
+      if (isValid || scopeName !== 'PriorityClass') {
+        continue;
+      }
       const problem =
         'needs an operator, and values for In and NotIn. With this entry upstream enforces no quota on pods';
       warn(`limitedResources[${index}].matchScopes[${at}] ${problem}`);

@@ -13,6 +13,8 @@ const format = {
 /** @throws Error that names the field */
 export function readKubeconfigPath(source: Source, warn: Warn): string {
   const { kubeConfigFile = '' } = decodeTypedFile(parseTypedFile(source), format, warn);
-  if (kubeConfigFile.startsWith('/')) return kubeConfigFile;
+  if (kubeConfigFile.startsWith('/')) {
+    return kubeConfigFile;
+  }
   throw new Error(`kubeConfigFile: Invalid value: ${quote(kubeConfigFile)}: must be an absolute file path`);
 }

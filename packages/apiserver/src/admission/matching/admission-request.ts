@@ -38,8 +38,12 @@ const REVIEW_GROUPS: ReadonlySet<string> = new Set(['authentication.k8s.io', 'au
  */
 export function admissionRequestOf(attributes: RequestAttributes, exempt = /^/): AdmissionRequest | undefined {
   const { context } = attributes;
-  if (context === undefined || REVIEW_GROUPS.has(context.info.group)) return undefined;
-  if (context.info.group === ADMISSION_GROUP && exempt.test(context.info.resource)) return undefined;
+  if (context === undefined || REVIEW_GROUPS.has(context.info.group)) {
+    return undefined;
+  }
+  if (context.info.group === ADMISSION_GROUP && exempt.test(context.info.resource)) {
+    return undefined;
+  }
   const { kind: served, info, view } = context;
   const subresource = view?.subresource ?? info.subresource;
   const isNamespace = info.group === '' && info.resource === 'namespaces';
@@ -91,9 +95,13 @@ export async function toTargetVersion(
   { original, view }: AdmissionRequest,
   object: ApiObject,
 ): Promise<ApiObject> {
-  if (view !== undefined) return view.of(object);
+  if (view !== undefined) {
+    return view.of(object);
+  }
   const { served } = target;
-  if (!isResourceKind(target)) return object;
+  if (!isResourceKind(target)) {
+    return object;
+  }
   return served.custom === undefined
     ? (served.conversion?.fromStored(object) ?? object)
     : convertCustom(original.served, served, object);
@@ -106,9 +114,13 @@ export async function fromTargetVersion(
   mutated: ApiObject,
   object: ApiObject,
 ): Promise<ApiObject> {
-  if (view !== undefined) return view.writeBack(mutated, object);
+  if (view !== undefined) {
+    return view.writeBack(mutated, object);
+  }
   const { served } = target;
-  if (!isResourceKind(target)) return mutated;
+  if (!isResourceKind(target)) {
+    return mutated;
+  }
   return served.custom === undefined
     ? (served.conversion?.toStored(mutated) ?? mutated)
     : convertCustom(served, original.served, mutated);
@@ -116,7 +128,9 @@ export async function fromTargetVersion(
 
 /** Converts a custom object through the storage version. */
 async function convertCustom(source: ServedKind, destination: ServedKind, object: ApiObject): Promise<ApiObject> {
-  if (source === destination) return object;
+  if (source === destination) {
+    return object;
+  }
   const storable = (await source.custom?.converter?.toStored(object)) ?? object;
   return (await destination.custom?.converter?.fromStored(storable)) ?? storable;
 }

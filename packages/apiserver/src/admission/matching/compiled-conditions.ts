@@ -6,7 +6,9 @@ export function compileConditions(
   conditions: readonly MatchCondition[] = [],
   environment?: Environment,
 ): readonly Condition[] {
-  if (conditions.length === 0) return [];
+  if (conditions.length === 0) {
+    return [];
+  }
   const resolved = environment ?? admissionEnvironment({ authorizer: true });
   return conditions.map(({ name, expression }) => ({
     name,

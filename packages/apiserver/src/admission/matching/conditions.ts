@@ -45,13 +45,18 @@ export class MatchConditions {
   }
 
   evaluate(owner: ConditionOwner, conditions: readonly Condition[], variables: Variables): Match {
-    if (conditions.length === 0) return alwaysMatches;
+    if (conditions.length === 0) {
+      return alwaysMatches;
+    }
     const startedMs = this.#clock.monotonicMs();
     const match = matchAll(conditions, variables);
     const labels = [owner.name, owner.kind, owner.type, owner.operation];
     this.#durations.labels(...labels).observe((this.#clock.monotonicMs() - startedMs) / 1000);
-    if ('failure' in match) this.#errors.labels(...labels).inc();
-    else if (!match.matches) this.#exclusions.labels(...labels).inc();
+    if ('failure' in match) {
+      this.#errors.labels(...labels).inc();
+    } else if (!match.matches) {
+      this.#exclusions.labels(...labels).inc();
+    }
     return match;
   }
 }

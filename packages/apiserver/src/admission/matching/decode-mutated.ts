@@ -18,7 +18,9 @@ export async function decodeMutated(
 ): Promise<ApiObject> {
   const expected = expectedKindOf(target);
   // Kinds without a schema, such as PodExecOptions, are taken as they are.
-  if (expected === undefined) return after as unknown as ApiObject;
+  if (expected === undefined) {
+    return after as unknown as ApiObject;
+  }
   const { group, version, kind } = expected;
   const decoded = decodeValue(after, expected, fieldValidation, (reason) => internalError(reason)).object;
   return fromTargetVersion(target, request, applyDefaults(group, version, kind, decoded), object);
@@ -26,7 +28,9 @@ export async function decodeMutated(
 
 /** The schema of the request's object in a target version; undefined if there is none. */
 export function expectedKindOf(target: TargetVersion): ExpectedKind | undefined {
-  if (isResourceKind(target)) return expectedOf(target.served);
+  if (isResourceKind(target)) {
+    return expectedOf(target.served);
+  }
   const { group, version, kind } = target.kind;
   const node = facts.ofKind(group, version, kind);
   return node === undefined ? undefined : { group, version, kind, node };

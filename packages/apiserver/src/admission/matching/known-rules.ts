@@ -17,7 +17,9 @@ export function checkRulesAreKnown(
   name?: string,
 ): void {
   const unknown = rules.unreadable.findNeverRead(namespace, name);
-  if (unknown === undefined) return;
+  if (unknown === undefined) {
+    return;
+  }
   const { message } = unreadableError(unknown, 'list');
   const resource = 'storedKind' in request ? request.storedKind : request.context?.info;
   throw forbidden(resource ?? { group: '', resource: '' }, request.name, `not yet ready to handle request: ${message}`);

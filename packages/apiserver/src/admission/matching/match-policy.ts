@@ -13,12 +13,18 @@ export function matchingVersion(
 ): TargetVersion | undefined {
   const matches = (target: TargetVersion, candidates = rules) =>
     candidates.some((rule) => ruleMatches(rule, ruleAttributes(request, target)));
-  if (matches(request.original)) return request.original;
-  if (matchPolicy === 'Exact') return undefined;
+  if (matches(request.original)) {
+    return request.original;
+  }
+  if (matchPolicy === 'Exact') {
+    return undefined;
+  }
   const others = equivalentVersions(request);
   for (const rule of others.length === 0 ? [] : rules) {
     const other = others.find((target) => matches(target, [rule]));
-    if (other !== undefined) return other;
+    if (other !== undefined) {
+      return other;
+    }
   }
   return undefined;
 }

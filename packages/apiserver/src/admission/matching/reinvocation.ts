@@ -22,12 +22,18 @@ export class Reinvocation {
    * @param changed whether that call changed the object
    */
   invoked(id: string, changed: boolean, isReinvocable: boolean): void {
-    if (changed) this.changed();
-    if (isReinvocable) this.#seen.add(id);
+    if (changed) {
+      this.changed();
+    }
+    if (isReinvocable) {
+      this.#seen.add(id);
+    }
   }
 
   changed(): void {
-    for (const id of this.#seen) this.#due.add(id);
+    for (const id of this.#seen) {
+      this.#due.add(id);
+    }
     this.#seen = new Set();
   }
 }
@@ -49,9 +55,13 @@ export class FirstRounds<T extends ApiObject | undefined> {
   ): Promise<T> {
     const before = round === 'first' ? undefined : this.#rounds.get(attributes);
     const reinvocation = before?.reinvocation ?? new Reinvocation();
-    if (before !== undefined && !jsonEqual(before.result, object)) reinvocation.changed();
+    if (before !== undefined && !jsonEqual(before.result, object)) {
+      reinvocation.changed();
+    }
     const result = await run(reinvocation);
-    if (round === 'first') this.#rounds.set(attributes, { reinvocation, result });
+    if (round === 'first') {
+      this.#rounds.set(attributes, { reinvocation, result });
+    }
     return result;
   }
 }

@@ -48,7 +48,9 @@ async function namespaceMatches(
 ): Promise<boolean> {
   const { namespace, subresource, attributes, context } = request;
   const isNamespace = context.info.resource === 'namespaces' && context.info.group === '';
-  if (namespace === '' && !isNamespace) return true;
+  if (namespace === '' && !isNamespace) {
+    return true;
+  }
   if (isNamespace && subresource === '' && attributes.operation !== 'DELETE') {
     return labelsMatch(filter, object?.metadata?.labels);
   }

@@ -18,7 +18,9 @@ export class VersionedObject {
 
   /** A subresource view, such as a Scale, has no labels. */
   get labels(): Readonly<Record<string, string>> | undefined {
-    if (this.#object?.metadata === undefined) return undefined;
+    if (this.#object?.metadata === undefined) {
+      return undefined;
+    }
     return this.#request.view === undefined ? (this.#object.metadata.labels ?? {}) : {};
   }
 

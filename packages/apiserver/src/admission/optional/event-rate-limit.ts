@@ -28,7 +28,9 @@ function sourceAndObject({ source, involvedObject = {} }: EventOrigin): string {
 
 /** @throws Error without limits */
 export function eventRateLimit(limits: readonly EventLimit[] | undefined, clock: Clock): PluginHooks {
-  if (limits === undefined) throw new Error('limits: Invalid value: null: must not be empty');
+  if (limits === undefined) {
+    throw new Error('limits: Invalid value: null: must not be empty');
+  }
   const checks = limits.map(({ type, qps, burst, cacheSize }) => {
     const keyOf = keyFunctions[type];
     const buckets = new Map<string, TokenBucket>();
@@ -43,9 +45,13 @@ export function eventRateLimit(limits: readonly EventLimit[] | undefined, clock:
     resources: ['/events'],
     validate(attributes) {
       // As upstream, it leaves the same objects alone when they come through events.k8s.io.
-      if (attributes.operation === 'DELETE' || attributes.dryRun || attributes.context?.info.group) return;
+      if (attributes.operation === 'DELETE' || attributes.dryRun || attributes.context?.info.group) {
+        return;
+      }
       const problem = aggregated(checks.map((check) => check(attributes)));
-      if (problem !== '') throw tooManyRequests(`Too many requests: ${problem}`, 0);
+      if (problem !== '') {
+        throw tooManyRequests(`Too many requests: ${problem}`, 0);
+      }
     },
   };
 }

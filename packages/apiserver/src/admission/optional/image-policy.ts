@@ -19,7 +19,9 @@ type Verdict = Decoded<typeof reviewShape.status>;
  */
 export function imagePolicyWebhook(policy: ImagePolicy | undefined, host: CredentialsHost): PluginHooks {
   const { clock } = host;
-  if (policy === undefined) throw new Error('no config specified');
+  if (policy === undefined) {
+    throw new Error('no config specified');
+  }
   const { place, kubeconfig, allowTtlMs, denyTtlMs, backoffMs, defaultAllow } = policy;
   const endpoint = Endpoint.ofKubeconfig(kubeconfig, host, `${place}: imagePolicy.kubeConfigFile`);
   const cache = new AnswerCache<Verdict>(clock);
@@ -32,20 +34,29 @@ export function imagePolicyWebhook(policy: ImagePolicy | undefined, host: Creden
     resources: ['/pods'],
     async validate(attributes) {
       const { operation, subresource, storedKind, context } = attributes;
-      if (operation === 'DELETE' || !['', 'ephemeralcontainers'].includes(subresource)) return;
+      if (operation === 'DELETE' || !['', 'ephemeralcontainers'].includes(subresource)) {
+        return;
+      }
       const refusal = (reason: string): Error => forbidden(storedKind, displayName(attributes), reason);
       const review = reviewOf(attributes);
       let verdict: Verdict;
       try {
         verdict = await cache.get(review, () => ask(review), ttlMsOf);
       } catch (error) {
-        if (!defaultAllow) throw refusal(messageOf(error));
+        if (!defaultAllow) {
+          throw refusal(messageOf(error));
+        }
         verdict = { allowed: true, auditAnnotations: { 'failed-open': 'true' } };
       }
-      for (const [key, value] of Object.entries(verdict.auditAnnotations ?? {}))
+      for (const [key, value] of Object.entries(verdict.auditAnnotations ?? {})) {
         context?.audit?.annotate(AUDIT_PREFIX + key, value);
-      if (verdict.allowed) return;
-      if (verdict.reason) throw refusal(`image policy webhook backend denied one or more images: ${verdict.reason}`);
+      }
+      if (verdict.allowed) {
+        return;
+      }
+      if (verdict.reason) {
+        throw refusal(`image policy webhook backend denied one or more images: ${verdict.reason}`);
+      }
       throw refusal('one or more images rejected by webhook backend');
     },
   };

@@ -7,7 +7,9 @@ export function namespaceAutoProvision(ensureNamespace: (name: string) => Promis
   return {
     async admit(attributes, object) {
       const { operation, dryRun, storedKind, namespace } = attributes;
-      if (operation !== 'CREATE' || dryRun || !storedKind.namespaced) return object;
+      if (operation !== 'CREATE' || dryRun || !storedKind.namespaced) {
+        return object;
+      }
       try {
         await ensureNamespace(namespace);
       } catch (error) {

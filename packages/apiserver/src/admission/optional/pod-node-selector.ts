@@ -18,7 +18,9 @@ export function podNodeSelector(selectors: Readonly<Record<string, string>>, rea
       namespace.metadata.annotations?.[ANNOTATION] ?? configured.get('clusterDefaultNodeSelector'),
     );
     for (const [key, value] of Object.entries(pod.spec?.nodeSelector ?? {})) {
-      if ((selector.get(key) ?? value) !== value) throw refusal('conflicts with its namespace node label selector');
+      if ((selector.get(key) ?? value) !== value) {
+        throw refusal('conflicts with its namespace node label selector');
+      }
       selector.set(key, value);
     }
     const allowed = labelsOf(configured.get(attributes.namespace));
@@ -31,12 +33,16 @@ export function podNodeSelector(selectors: Readonly<Record<string, string>>, rea
   return {
     resources: ['/pods'],
     async admit(attributes, pod: Pod) {
-      if (!isCreate(attributes) || pod.spec === undefined) return pod;
+      if (!isCreate(attributes) || pod.spec === undefined) {
+        return pod;
+      }
       const selector = await mergedSelector(attributes, pod);
       return selector.size === 0 ? pod : { ...pod, spec: { ...pod.spec, nodeSelector: Object.fromEntries(selector) } };
     },
     async validate(attributes) {
-      if (isCreate(attributes)) await mergedSelector(attributes, attributes.object ?? {});
+      if (isCreate(attributes)) {
+        await mergedSelector(attributes, attributes.object ?? {});
+      }
     },
   };
 }
@@ -46,9 +52,13 @@ function labelsOf(text = ''): Map<string, string> {
   const labels = new Map<string, string>();
   for (const pair of text === '' ? [] : text.split(',')) {
     const [key = '', value, ...more] = pair.split('=');
-    if (value === undefined || more.length > 0) throw internalError(`invalid selector: [${pair}]`);
+    if (value === undefined || more.length > 0) {
+      throw internalError(`invalid selector: [${pair}]`);
+    }
     const [problem] = [...qualifiedNameProblems(key.trim()), ...labelValueProblems(value.trim())];
-    if (problem !== undefined) throw internalError(`invalid selector: [${pair}]: ${problem}`);
+    if (problem !== undefined) {
+      throw internalError(`invalid selector: [${pair}]: ${problem}`);
+    }
     labels.set(key.trim(), value.trim());
   }
   return labels;

@@ -26,11 +26,15 @@ export function podTolerationRestriction(cluster: ClusterTolerations, reader: Ob
   }
 
   async function verify(namespace: string, tolerations: readonly Toleration[] = []): Promise<void> {
-    if (tolerations.length === 0) return;
+    if (tolerations.length === 0) {
+      return;
+    }
     const own = await annotated(namespace, WHITELIST);
     const whitelist = own ?? cluster.whitelist ?? [];
     const isAllowed = (toleration: Toleration): boolean => whitelist.some((allowed) => covers(allowed, toleration));
-    if (whitelist.length === 0 || tolerations.every(isAllowed)) return;
+    if (whitelist.length === 0 || tolerations.every(isAllowed)) {
+      return;
+    }
     throw genericError(
       `pod tolerations (possibly merged with namespace default tolerations) conflict with its ${own ? 'namespace' : 'cluster'} whitelist`,
     );
@@ -39,17 +43,25 @@ export function podTolerationRestriction(cluster: ClusterTolerations, reader: Ob
   return {
     resources: ['/pods'],
     async admit({ operation, namespace, subresource }, pod: Pod) {
-      if (subresource !== '' || pod.spec === undefined) return pod;
+      if (subresource !== '' || pod.spec === undefined) {
+        return pod;
+      }
       const added: Toleration[] = [];
-      if (operation === 'CREATE') added.push(...((await annotated(namespace, DEFAULTS)) ?? cluster.default ?? []));
-      if (podQosClass(pod) !== 'BestEffort') added.push(memoryPressure);
+      if (operation === 'CREATE') {
+        added.push(...((await annotated(namespace, DEFAULTS)) ?? cluster.default ?? []));
+      }
+      if (podQosClass(pod) !== 'BestEffort') {
+        added.push(memoryPressure);
+      }
       const own = pod.spec.tolerations ?? [];
       const tolerations = added.length === 0 ? own : withoutRedundant([...own, ...structuredClone(added)]);
       await verify(namespace, tolerations);
       return added.length === 0 ? pod : { ...pod, spec: { ...pod.spec, tolerations } };
     },
     async validate({ namespace, subresource, object }) {
-      if (subresource === '') await verify(namespace, (object as Pod | undefined)?.spec?.tolerations);
+      if (subresource === '') {
+        await verify(namespace, (object as Pod | undefined)?.spec?.tolerations);
+      }
     },
   };
 }
@@ -58,19 +70,31 @@ function withoutRedundant(all: readonly Toleration[]): readonly Toleration[] {
   const kept: Toleration[] = [];
   for (const [index, toleration] of all.entries()) {
     const later = all.slice(index + 1).filter((other) => !jsonEqual(other, toleration));
-    if (![...kept, ...later].some((other) => covers(other, toleration))) kept.push(toleration);
+    if (![...kept, ...later].some((other) => covers(other, toleration))) {
+      kept.push(toleration);
+    }
   }
   return kept;
 }
 
 /** Whether `wide` tolerates every taint that `narrow` does. */
 function covers(wide: Toleration, narrow: Toleration): boolean {
-  if (jsonEqual(wide, narrow)) return true;
+  if (jsonEqual(wide, narrow)) {
+    return true;
+  }
   const { key = '', operator = '', value = '', effect = '', tolerationSeconds } = wide;
-  if (key !== (narrow.key ?? '') && (key !== '' || operator !== 'Exists')) return false;
-  if (effect !== '' && effect !== narrow.effect) return false;
+  if (key !== (narrow.key ?? '') && (key !== '' || operator !== 'Exists')) {
+    return false;
+  }
+  if (effect !== '' && effect !== narrow.effect) {
+    return false;
+  }
   const isLonger = (narrow.tolerationSeconds ?? Infinity) > (tolerationSeconds ?? Infinity);
-  if (effect === 'NoExecute' && isLonger) return false;
-  if (operator === 'Exists') return true;
+  if (effect === 'NoExecute' && isLonger) {
+    return false;
+  }
+  if (operator === 'Exists') {
+    return true;
+  }
   return ['', 'Equal'].includes(operator) && narrow.operator === 'Equal' && value === (narrow.value ?? '');
 }

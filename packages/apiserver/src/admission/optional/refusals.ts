@@ -21,7 +21,9 @@ export const denyServiceExternalIps: PluginHooks = {
   validate(attributes) {
     const addressesOf = (service: Service | undefined): readonly string[] => service?.spec?.externalIPs ?? [];
     const known = new Set(addressesOf(attributes.old));
-    if (addressesOf(attributes.object).every((address) => known.has(address))) return;
+    if (addressesOf(attributes.object).every((address) => known.has(address))) {
+      return;
+    }
     throw refusal(attributes, 'Use of external IPs is denied by admission control');
   },
 };
@@ -29,11 +31,15 @@ export const denyServiceExternalIps: PluginHooks = {
 export const limitAntiAffinityTopology: PluginHooks = {
   resources: ['/pods'],
   validate(attributes) {
-    if (attributes.subresource !== '') return;
+    if (attributes.subresource !== '') {
+      return;
+    }
     const pod: Pod | undefined = attributes.object;
     const terms = pod?.spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
     const wider = terms?.find(({ topologyKey }) => topologyKey !== HOSTNAME);
-    if (wider === undefined) return;
+    if (wider === undefined) {
+      return;
+    }
     throw refusal(
       attributes,
       `affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey ${wider.topologyKey} but only key ${HOSTNAME} is allowed`,
@@ -44,7 +50,9 @@ export const limitAntiAffinityTopology: PluginHooks = {
 export function namespaceExists(reader: ObjectReader): PluginHooks {
   return {
     async validate({ storedKind, namespace }) {
-      if (storedKind.namespaced) await reader.readExisting(resources.namespaces, '', namespace);
+      if (storedKind.namespaced) {
+        await reader.readExisting(resources.namespaces, '', namespace);
+      }
     },
   };
 }

@@ -22,10 +22,14 @@ export function claimStatusAccess(authorizer: Authorizer): AdmissionPlugin {
     name: 'ClaimStatusAccess',
     resources: ['resource.k8s.io/resourceclaims'],
     validate(attributes) {
-      if (attributes.subresource !== 'status') return;
+      if (attributes.subresource !== 'status') {
+        return;
+      }
       return retryUntilWebhooksAnswer(authorizer, () => {
         const errors = accessErrors(attributes, authorizer);
-        if (errors.length > 0) throw invalid(attributes.storedKind, attributes.name, errors);
+        if (errors.length > 0) {
+          throw invalid(attributes.storedKind, attributes.name, errors);
+        }
       });
     },
   };
@@ -40,14 +44,20 @@ function accessErrors(attributes: AdmissionAttributes, authorizer: Authorizer): 
   if (!statusSchema.equal({ ...next, devices: [] }, { ...old, devices: [] })) {
     const refusal = refusalOf(authorizer, forResource(user, verb, { ...claims, subresource: 'binding' }));
     const rule = `changing status.allocation or status.reservedFor requires resource="resourceclaims/binding", verb="${verb}"`;
-    if (refusal !== undefined) errors.push(forbiddenField('status.allocation', `${rule} permission: ${refusal}`));
+    if (refusal !== undefined) {
+      errors.push(forbiddenField('status.allocation', `${rule} permission: ${refusal}`));
+    }
   }
-  if (next.allocation === undefined) return errors;
+  if (next.allocation === undefined) {
+    return errors;
+  }
   const verbs = [...(runsOnAllocatedNode(user, next) ? [`associated-node:${verb}`] : []), `arbitrary-node:${verb}`];
   for (const name of changedDrivers(next, old)) {
     const target = { ...claims, subresource: 'driver', namespace, name };
     const refusals = verbs.map((each) => refusalOf(authorizer, forResource(user, each, target)));
-    if (refusals.includes(undefined)) continue;
+    if (refusals.includes(undefined)) {
+      continue;
+    }
     const rule = `changing status.devices requires resource="resourceclaims/driver", verb="[${verbs.join(' ')}]"`;
     errors.push(forbiddenField('status.devices', `${rule} permission: ${refusals[0]}`));
   }
@@ -71,7 +81,9 @@ function changedDrivers({ devices: next = [] }: Status, { devices: old = [] }: S
 /** The user is a service account whose token is bound to the one node that the allocation names. */
 function runsOnAllocatedNode(user: UserInfo, { allocation }: Status): boolean {
   const [node, ...otherNodes] = user.extra['authentication.kubernetes.io/node-name'] ?? [];
-  if (node === undefined || otherNodes.length > 0 || parseServiceAccountUser(user.name) === undefined) return false;
+  if (node === undefined || otherNodes.length > 0 || parseServiceAccountUser(user.name) === undefined) {
+    return false;
+  }
   const onlyThatNode = {
     nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }],
   };

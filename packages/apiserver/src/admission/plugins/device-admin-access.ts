@@ -16,10 +16,14 @@ export function deviceAdminAccess(reader: ObjectReader): AdmissionPlugin {
     resources: ['resource.k8s.io/resourceclaims', 'resource.k8s.io/resourceclaimtemplates'],
     async validate(attributes) {
       const path = adminAccessPath(attributes);
-      if (path === undefined) return;
+      if (path === undefined) {
+        return;
+      }
       const { namespace, storedKind, name, object } = attributes;
       const found = await reader.readFresh(resources.namespaces, '', namespace);
-      if (found?.metadata.labels?.[LABEL] === 'true') return;
+      if (found?.metadata.labels?.[LABEL] === 'true') {
+        return;
+      }
       const text = `admin access to devices requires the \`${LABEL}: true\` label on the containing namespace`;
       throw invalid(storedKind, object?.metadata?.name ?? name, [forbidden(path, text)]);
     },
@@ -37,7 +41,9 @@ function adminAccessPath({ operation, subresource, storedKind, object, old }: Ad
     const index = results(old as ResourceClaim) === -1 ? results(object as ResourceClaim) : -1;
     return index === -1 ? undefined : `status.allocation.devices.results[${index}].adminAccess`;
   }
-  if (operation !== 'CREATE') return undefined;
+  if (operation !== 'CREATE') {
+    return undefined;
+  }
   const isTemplate = storedKind.resource === 'resourceclaimtemplates';
   const spec = isTemplate ? (object as ResourceClaimTemplate).spec.spec : (object as ResourceClaim).spec;
   const index = adminIndex(spec.devices?.requests?.map(({ exactly }) => exactly ?? {}));

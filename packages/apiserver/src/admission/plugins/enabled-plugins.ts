@@ -126,12 +126,16 @@ export function admissionPlugins(dependencies: AdmissionDependencies): readonly 
   );
   for (const [flag, names] of Object.entries({ enable, disable })) {
     const unknown = names.find((name) => !known.includes(name));
-    if (unknown !== undefined) throw new Error(`${flag}-admission-plugins plugin ${quote(unknown)} is unknown`);
+    if (unknown !== undefined) {
+      throw new Error(`${flag}-admission-plugins plugin ${quote(unknown)} is unknown`);
+    }
   }
   return all
     .filter(({ name }) => !disable.includes(name))
     .flatMap((entry) => {
-      if (!('create' in entry)) return [entry];
+      if (!('create' in entry)) {
+        return [entry];
+      }
       return enable.includes(entry.name) ? [initialized(entry)] : [];
     });
 }

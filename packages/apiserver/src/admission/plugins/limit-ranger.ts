@@ -136,7 +136,9 @@ function podProblems(pod: Pod, item: LimitRangeItem): readonly string[] {
 
 /** The containers' total, or the pod's own cpu and memory. The overhead of a RuntimeClass does not count. */
 function podAmounts({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
-  if (spec === undefined) return {};
+  if (spec === undefined) {
+    return {};
+  }
   const own = Object.entries(spec.resources?.[field] ?? {}).filter(([name]) => name === 'cpu' || name === 'memory');
   return { ...containerTotals(spec, field), ...Object.fromEntries(own) };
 }

@@ -13,7 +13,9 @@ interface SecretUse {
 
 /** The reason why the pod may not use a Secret, if its ServiceAccount restricts pods to the Secrets that it lists. */
 export function mountProblem(spec: PodSpec, account: ServiceAccount): string | undefined {
-  if (!isEnforcing(account)) return undefined;
+  if (!isEnforcing(account)) {
+    return undefined;
+  }
   const uses = [
     ...usesOfVolumes(spec),
     ...usesOfContainers(spec.initContainers, 'init container'),
@@ -24,7 +26,9 @@ export function mountProblem(spec: PodSpec, account: ServiceAccount): string | u
 
 /** Like `mountProblem`, for the containers that are added to a running pod. */
 export function ephemeralMountProblem(spec: PodSpec, account: ServiceAccount): string | undefined {
-  if (!isEnforcing(account)) return undefined;
+  if (!isEnforcing(account)) {
+    return undefined;
+  }
   return unlistedUse(usesOfContainers(spec.ephemeralContainers, 'ephemeral container'), account);
 }
 
@@ -46,12 +50,16 @@ function usesOfContainers(
   for (const { name, env = [], envFrom = [] } of containers ?? []) {
     for (const variable of env) {
       const reference = variable.valueFrom?.secretKeyRef;
-      if (reference === undefined) continue;
+      if (reference === undefined) {
+        continue;
+      }
       const place = `${containerKind} ${name} with envVar ${variable.name} referencing`;
       uses.push({ place, secret: reference.name ?? '' });
     }
     for (const { secretRef } of envFrom) {
-      if (secretRef === undefined) continue;
+      if (secretRef === undefined) {
+        continue;
+      }
       uses.push({ place: `${containerKind} ${name} with envFrom referencing`, secret: secretRef.name ?? '' });
     }
   }
@@ -61,14 +69,18 @@ function usesOfContainers(
 function unlistedUse(uses: readonly SecretUse[], account: ServiceAccount): string | undefined {
   const listed = new Set((account.secrets ?? []).map(({ name = '' }) => name));
   const use = uses.find(({ secret }) => !listed.has(secret));
-  if (use === undefined) return undefined;
+  if (use === undefined) {
+    return undefined;
+  }
   return `${use.place} secret.secretName="${use.secret}" ${notListed(account)} secret`;
 }
 
 function unlistedPullSecret({ imagePullSecrets = [] }: PodSpec, account: ServiceAccount): string | undefined {
   const listed = new Set((account.imagePullSecrets ?? []).map(({ name = '' }) => name));
   for (const [index, { name = '' }] of imagePullSecrets.entries()) {
-    if (!listed.has(name)) return `imagePullSecrets[${index}].name="${name}" ${notListed(account)} imagePullSecret`;
+    if (!listed.has(name)) {
+      return `imagePullSecrets[${index}].name="${name}" ${notListed(account)} imagePullSecret`;
+    }
   }
   return undefined;
 }

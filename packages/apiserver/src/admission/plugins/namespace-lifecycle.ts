@@ -15,7 +15,9 @@ export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
         return object;
       }
       const cached = reader.read(resources.namespaces, '', namespace);
-      if (cached !== undefined) return unlessTerminating(attributes, cached, object);
+      if (cached !== undefined) {
+        return unlessTerminating(attributes, cached, object);
+      }
       // The cache may not have seen a namespace that was just created.
       return reader
         .readExisting(resources.namespaces, '', namespace)
@@ -35,8 +37,12 @@ export function namespaceLifecycle(reader: ObjectReader): AdmissionPlugin {
 }
 
 function unlessTerminating(attributes: AdmissionAttributes, namespace: Namespace, object: ApiObject): ApiObject {
-  if (attributes.operation !== 'CREATE') return object;
-  if (namespace.status?.phase === 'Terminating' || isBeingDeleted(namespace)) throw terminating(attributes);
+  if (attributes.operation !== 'CREATE') {
+    return object;
+  }
+  if (namespace.status?.phase === 'Terminating' || isBeingDeleted(namespace)) {
+    throw terminating(attributes);
+  }
   return object;
 }
 

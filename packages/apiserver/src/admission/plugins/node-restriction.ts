@@ -55,7 +55,9 @@ export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): A
   const check = (attributes: AdmissionAttributes): void | Promise<void> => {
     const { user, storedKind } = attributes;
     const node = nodeOf(user);
-    if (node === undefined) return;
+    if (node === undefined) {
+      return;
+    }
     const problem =
       node === ''
         ? `could not determine node from user ${quote(user.name)}`
@@ -80,7 +82,9 @@ export function nodeRestriction(reader: ObjectReader, authorizer: Authorizer): A
 }
 
 function reject(attributes: AdmissionAttributes, problem: Problem): void {
-  if (problem !== undefined) throw forbidden(attributes.storedKind, nameOf(attributes), problem);
+  if (problem !== undefined) {
+    throw forbidden(attributes.storedKind, nameOf(attributes), problem);
+  }
 }
 
 function nameOf({ object, name, subresource }: AdmissionAttributes): string {
@@ -96,7 +100,9 @@ function checkPod(attributes: AdmissionAttributes, node: string, reader: ObjectR
   const isOwn = (old as Pod | undefined)?.spec?.nodeName === node;
   switch (subresource) {
     case '':
-      if (operation === 'CREATE') return checkMirrorPod(object as Pod, node, reader.read(resources.nodes, '', node));
+      if (operation === 'CREATE') {
+        return checkMirrorPod(object as Pod, node, reader.read(resources.nodes, '', node));
+      }
       if (operation === 'UPDATE') {
         return `unexpected operation "UPDATE", node ${quote(node)} can only create and delete mirror pods`;
       }
@@ -146,7 +152,9 @@ function checkNode(attributes: AdmissionAttributes, node: string): Problem {
   }
   const next = attributes.object as Node | undefined;
   const old = attributes.old as Node | undefined;
-  if (next === undefined) return undefined;
+  if (next === undefined) {
+    return undefined;
+  }
   const labels = changedLabels(next.metadata?.labels, old?.metadata?.labels).filter(isForbiddenNodeLabel);
   if (attributes.operation === 'CREATE') {
     if (next.spec?.configSource !== undefined) {
@@ -211,13 +219,17 @@ function checkOwnName(attributes: AdmissionAttributes, node: string, kind: strin
 
 function checkSlice({ operation, object, old }: AdmissionAttributes, node: string): Problem {
   const slice = (operation === 'CREATE' ? object : old) as ResourceSlice | undefined;
-  if (operation === 'UPDATE' || slice?.spec.nodeName === node) return undefined;
+  if (operation === 'UPDATE' || slice?.spec.nodeName === node) {
+    return undefined;
+  }
   return `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }
 
 function checkCsr(attributes: AdmissionAttributes): Problem {
   const { spec } = (attributes.object ?? {}) as CertificateSigningRequest;
-  if (!isCreate(attributes) || !KUBELET_SIGNERS.has(spec.signerName)) return undefined;
+  if (!isCreate(attributes) || !KUBELET_SIGNERS.has(spec.signerName)) {
+    return undefined;
+  }
   const { name } = attributes.user;
   try {
     const { commonName } = parseRequest(atob(spec.request)).subject;

@@ -57,11 +57,14 @@ function audienceProblem(
   const missing = new Set<string>();
   const read: Read = (resource, inNamespace, named) => {
     const found = reader.read(resource, inNamespace, named);
-    if (found === undefined)
+    if (found === undefined) {
       missing.add(notFound({ group: resource.group, resource: resource.kind.toLowerCase() }, named).message);
+    }
     return found;
   };
-  if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, read))) return undefined;
+  if ((pod.spec?.volumes ?? []).some((volume) => wantsToken(volume, pod, audience, read))) {
+    return undefined;
+  }
   if (missing.size > 0) {
     const reasons = [...missing].join(', ');
     return `error validating audience ${quote(audience)}: ${missing.size > 1 ? `[${reasons}]` : reasons}`;
@@ -87,7 +90,9 @@ function driverWantsToken(driver: string | undefined, audience: string, read: Re
 
 function claimedDriver(volume: Volume, pod: Pod, read: Read): string | undefined {
   const claimName = claimNameOf(pod, volume);
-  if (claimName === undefined) return undefined;
+  if (claimName === undefined) {
+    return undefined;
+  }
   const claim = read(resources.persistentvolumeclaims, pod.metadata?.namespace ?? '', claimName);
   return claim && read(resources.persistentvolumes, '', claim.spec?.volumeName ?? '')?.spec?.csi?.driver;
 }

@@ -15,14 +15,22 @@ export function ownerReferencesPermissionEnforcement(kinds: KindTable, authorize
     async validate(attributes) {
       const { operation, storedKind, subresource } = attributes;
       const isPodStatus = storedKind.group === '' && storedKind.resource === 'pods' && subresource === 'status';
-      if (operation === 'DELETE' || isPodStatus) return;
+      if (operation === 'DELETE' || isPodStatus) {
+        return;
+      }
       const owners = attributes.object?.metadata?.ownerReferences ?? [];
       const oldOwners = operation === 'UPDATE' ? (attributes.old?.metadata?.ownerReferences ?? []) : [];
-      if (metadataSchema.field('ownerReferences').equal(owners, oldOwners)) return;
+      if (metadataSchema.field('ownerReferences').equal(owners, oldOwners)) {
+        return;
+      }
       const blocked = owners.filter((owner) => blocks(owners, owner.uid) && !blocks(oldOwners, owner.uid));
       await retryUntilWebhooksAnswer(authorizer, () => {
-        if (operation === 'UPDATE') checkDelete(attributes, authorizer);
-        if (blocked.length > 0) checkFinalize(attributes, blocked, kinds, authorizer);
+        if (operation === 'UPDATE') {
+          checkDelete(attributes, authorizer);
+        }
+        if (blocked.length > 0) {
+          checkFinalize(attributes, blocked, kinds, authorizer);
+        }
       });
     },
   };
@@ -52,7 +60,9 @@ function checkFinalize(
   const subresource = 'finalizers';
   // A user who may finalize everything can also name a kind that is not served yet.
   const anything = forResource(user, 'update', { group: '*', resource: '*', subresource, name: '*' });
-  if (authorizer.authorize(anything).kind === 'allow') return;
+  if (authorizer.authorize(anything).kind === 'allow') {
+    return;
+  }
   for (const { apiVersion, kind, name } of owners) {
     const served = kinds.ofKind(apiVersion, kind);
     if (served === undefined) {

@@ -50,12 +50,16 @@ export function parameterAccess(dependencies: ParameterAccessDependencies): Admi
     ],
     async validate(attributes) {
       const { operation, user, storedKind } = attributes;
-      if (operation === 'DELETE' || user.groups.includes(groups.masters)) return;
+      if (operation === 'DELETE' || user.groups.includes(groups.masters)) {
+        return;
+      }
       const isBinding = storedKind.resource.endsWith('bindings');
       const problem = isBinding
         ? await bindingProblem(attributes, dependencies)
         : await policyProblem(attributes, dependencies);
-      if (problem === undefined) return;
+      if (problem === undefined) {
+        return;
+      }
       const path = isBinding ? 'spec.paramRef' : 'spec.paramKind';
       throw invalid(storedKind, objectName(attributes), [forbidden(path, problem)]);
     },
@@ -68,10 +72,14 @@ async function policyProblem(
 ): Promise<string | undefined> {
   const paramKind = (object as ValidatingAdmissionPolicy).spec?.paramKind;
   const oldParamKind = (old as ValidatingAdmissionPolicy | undefined)?.spec?.paramKind;
-  if (paramKind === undefined || paramKindSchema.equal(paramKind, oldParamKind)) return undefined;
+  if (paramKind === undefined || paramKindSchema.equal(paramKind, oldParamKind)) {
+    return undefined;
+  }
   const check = forResource(user, 'get', { ...targetOf(paramKind, kinds), namespace: '*', name: '*' });
   const decision = await decide(check, authorizer);
-  if (decision.kind === 'allow') return undefined;
+  if (decision.kind === 'allow') {
+    return undefined;
+  }
   const kind = `kind=${paramKind.kind}, apiVersion=${paramKind.apiVersion}`;
   return (
     decision.error ??
@@ -85,7 +93,9 @@ async function bindingProblem(
   { reader, kinds, authorizer }: ParameterAccessDependencies,
 ): Promise<string | undefined> {
   const { paramRef, policyName = '' } = (object as ValidatingAdmissionPolicyBinding).spec ?? {};
-  if (paramRef === undefined) return undefined;
+  if (paramRef === undefined) {
+    return undefined;
+  }
   const isValidating = storedKind.resource === 'validatingadmissionpolicybindings';
   const policy = isValidating
     ? await reader.readFresh(resources.validatingadmissionpolicies, '', policyName)
@@ -94,11 +104,17 @@ async function bindingProblem(
   const target = paramKind === undefined ? anyResource : targetOf(paramKind, kinds);
   const check = readOf(paramRef, target, user);
   const decision = await decide(check, authorizer);
-  if (decision.kind === 'allow') return undefined;
-  if (decision.error !== undefined) return `failed to authorize request: ${decision.error}`;
+  if (decision.kind === 'allow') {
+    return undefined;
+  }
+  if (decision.error !== undefined) {
+    return `failed to authorize request: ${decision.error}`;
+  }
   const lacks = `user ${userText(user)} does not have "${check.verb}" permission`;
   const lacksAll = `to determine minimum required permissions and ${lacks} for all groups, versions and resources`;
-  if (policy === undefined) return `unable to get policy ${policyName} ${lacksAll}`;
+  if (policy === undefined) {
+    return `unable to get policy ${policyName} ${lacksAll}`;
+  }
   if (paramKind !== undefined && target.resource === '*') {
     return `unable to resolve paramKind &{${paramKind.apiVersion} ${paramKind.kind}} ${lacksAll}`;
   }

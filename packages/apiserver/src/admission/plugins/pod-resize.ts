@@ -11,12 +11,18 @@ export function podResizeValidator(reader: ObjectReader): AdmissionPlugin {
     async validate(attributes) {
       const { operation, subresource, old } = attributes;
       const pod = attributes.object as Pod;
-      if (operation !== 'UPDATE' || subresource !== 'resize') return;
+      if (operation !== 'UPDATE' || subresource !== 'resize') {
+        return;
+      }
       const nodeName = pod.spec?.nodeName;
-      if (!nodeName || old?.metadata?.generation === pod.metadata?.generation) return;
+      if (!nodeName || old?.metadata?.generation === pod.metadata?.generation) {
+        return;
+      }
       const deny = (text: string) => forbidden(resources.pods, displayName(attributes), text);
       const node = await reader.readFresh(resources.nodes, '', nodeName);
-      if (node === undefined) throw deny(`node "${nodeName}" not found`);
+      if (node === undefined) {
+        throw deny(`node "${nodeName}" not found`);
+      }
       const problem = problemOf(pod, node);
       if (problem !== undefined) {
         const { status } = deny(problem.text);

@@ -8,7 +8,9 @@ const topologyLabels = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/r
 /** The object with the topology labels among `labels`. */
 function withTopologyLabels<T extends ApiObject>(object: T, labels: Labels = {}): T {
   const present = topologyLabels.filter((label) => labels[label] !== undefined);
-  if (present.length === 0) return object;
+  if (present.length === 0) {
+    return object;
+  }
   const added = Object.fromEntries(present.map((label) => [label, labels[label]]));
   return { ...object, metadata: { ...object.metadata, labels: { ...object.metadata?.labels, ...added } } };
 }
@@ -20,15 +22,21 @@ export function podTopologyLabels(reader: ObjectReader): AdmissionPlugin {
     resources: ['/pods'],
     admit({ operation, subresource }, object) {
       const nodeName = operation === 'CREATE' ? chosenNode(subresource, object) : undefined;
-      if (!nodeName) return object;
+      if (!nodeName) {
+        return object;
+      }
       return withTopologyLabels(object, reader.cacheOf(resources.nodes).get('', nodeName)?.attributes.labels);
     },
   };
 }
 
 function chosenNode(subresource: string, object: ApiObject): string | undefined {
-  if (subresource === '') return (object as Pod).spec?.nodeName;
-  if (subresource !== 'binding') return undefined;
+  if (subresource === '') {
+    return (object as Pod).spec?.nodeName;
+  }
+  if (subresource !== 'binding') {
+    return undefined;
+  }
   const { kind, name } = (object as Binding).target;
   return kind === 'Node' ? name : undefined;
 }

@@ -34,7 +34,9 @@ export function runtimeClass(reader: ObjectReader): AdmissionPlugin {
     validate(attributes) {
       const { spec } = (attributes.object ?? {}) as Pod;
       const hasNeither = !wasSent(spec, 'overhead') && spec?.runtimeClassName === undefined;
-      if (!isCreate(attributes) || hasNeither) return undefined;
+      if (!isCreate(attributes) || hasNeither) {
+        return undefined;
+      }
       return checkOverhead(attributes, spec, reader);
     },
   };
@@ -56,7 +58,9 @@ async function withRuntimeClass(
 
 async function readClass(attributes: AdmissionAttributes, name: string, reader: ObjectReader): Promise<RuntimeClass> {
   const found = await reader.readFresh(resources.runtimeclasses, '', name);
-  if (found === undefined) throw deny(attributes, `pod rejected: RuntimeClass ${quote(name)} not found`);
+  if (found === undefined) {
+    throw deny(attributes, `pod rejected: RuntimeClass ${quote(name)} not found`);
+  }
   return found;
 }
 
@@ -67,7 +71,9 @@ async function checkOverhead(attributes: AdmissionAttributes, spec: Pod['spec'],
   if (overhead === undefined && wasSent(spec, 'overhead')) {
     throw deny(attributes, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
   }
-  if (!sameAmounts(spec?.overhead ?? {}, overhead?.podFixed ?? {})) throw deny(attributes, OVERHEAD_MISMATCH);
+  if (!sameAmounts(spec?.overhead ?? {}, overhead?.podFixed ?? {})) {
+    throw deny(attributes, OVERHEAD_MISMATCH);
+  }
 }
 
 /** @throws StatusError Forbidden when the pod states another overhead */

@@ -75,7 +75,9 @@ export function serviceAccount(reader: ObjectReader, random: Random, clock: Cloc
     // A webhook may have changed the pod since `admit` saw it.
     async validate(attributes) {
       const addsContainers = attributes.subresource === 'ephemeralcontainers';
-      if (!addsContainers && !isCreate(attributes)) return;
+      if (!addsContainers && !isCreate(attributes)) {
+        return;
+      }
       const pod = attributes.object as Pod;
       if (!addsContainers && isMirrorPod(pod)) {
         reject(attributes, mirrorPodProblem(pod));
@@ -89,7 +91,9 @@ export function serviceAccount(reader: ObjectReader, random: Random, clock: Cloc
       }
       const problem = ephemeralMountProblem(spec, account);
       // Upstream answers this one refusal with 500.
-      if (problem !== undefined) throw genericError(problem);
+      if (problem !== undefined) {
+        throw genericError(problem);
+      }
     },
   };
 }
@@ -99,11 +103,15 @@ function deny(attributes: AdmissionAttributes, text: string): StatusError {
 }
 
 function reject(attributes: AdmissionAttributes, problem: string | undefined): void {
-  if (problem !== undefined) throw deny(attributes, problem);
+  if (problem !== undefined) {
+    throw deny(attributes, problem);
+  }
 }
 
 function specOf({ spec }: Pod): PodSpec {
-  if (spec === undefined) throw internalError('pod without spec passed the schema');
+  if (spec === undefined) {
+    throw internalError('pod without spec passed the schema');
+  }
   return spec;
 }
 

@@ -21,7 +21,9 @@ export function defaultTolerationSeconds(seconds: TolerationSeconds): AdmissionP
     name: 'DefaultTolerationSeconds',
     resources: ['/pods'],
     admit({ subresource }, pod: Pod) {
-      if (subresource !== '') return pod;
+      if (subresource !== '') {
+        return pod;
+      }
       const tolerations = pod.spec?.tolerations ?? [];
       return withTolerations(
         pod,
@@ -59,7 +61,9 @@ export const extendedResourceToleration: AdmissionPlugin = {
   name: 'ExtendedResourceToleration',
   resources: ['/pods'],
   admit({ subresource }, pod: Pod) {
-    if (subresource !== '') return pod;
+    if (subresource !== '') {
+      return pod;
+    }
     const tolerations = pod.spec?.tolerations ?? [];
     const missing = extendedResources(pod.spec).filter((name) => !tolerations.some((each) => isToleration(each, name)));
     return withTolerations(
@@ -80,7 +84,9 @@ function isToleration({ key, operator, effect }: Toleration, name: string): bool
 
 function withTolerations(pod: Pod, added: readonly Toleration[]): Pod {
   const { spec } = pod;
-  if (spec === undefined || added.length === 0) return pod;
+  if (spec === undefined || added.length === 0) {
+    return pod;
+  }
   return {
     ...pod,
     spec: { ...spec, tolerations: [...(spec.tolerations ?? []), ...added.map((each) => ({ ...each }))] },

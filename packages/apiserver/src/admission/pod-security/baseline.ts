@@ -37,7 +37,9 @@ export const appArmor: PodCheck = (spec, metadata) => {
     annotations.length > 0 ? plural('annotation', annotations.length) : '',
   ];
   const named = setters.filter((text) => text !== '');
-  if (named.length === 0) return undefined;
+  if (named.length === 0) {
+    return undefined;
+  }
   const bad = [...types, ...annotations];
   return {
     reason: plural('forbidden AppArmor profile', bad.length),
@@ -75,19 +77,25 @@ export function addedCapabilities(spec: PodSpec, allowed: ReadonlySet<string>): 
   const { containers, values } = offenders(spec, ({ securityContext }) =>
     (securityContext?.capabilities?.add ?? []).filter((name) => !allowed.has(name)),
   );
-  if (containers.length === 0) return undefined;
+  if (containers.length === 0) {
+    return undefined;
+  }
   return `${containersText(containers)} must not include ${quoted(values)} in securityContext.capabilities.add`;
 }
 
 export const hostNamespaces: PodCheck = (spec) => {
   const used = (['hostNetwork', 'hostPID', 'hostIPC'] as const).filter((name) => spec[name] === true);
-  if (used.length === 0) return undefined;
+  if (used.length === 0) {
+    return undefined;
+  }
   return { reason: 'host namespaces', detail: used.map((name) => `${name}=true`).join(', ') };
 };
 
 export const hostPathVolumes: PodCheck = (spec) => {
   const names = (spec.volumes ?? []).filter(({ hostPath }) => hostPath !== undefined).map(({ name }) => name);
-  if (names.length === 0) return undefined;
+  if (names.length === 0) {
+    return undefined;
+  }
   return { reason: 'hostPath volumes', detail: `${plural('volume', names.length)} ${quoted(names)}` };
 };
 
@@ -95,14 +103,18 @@ export const hostPorts: PodCheck = (spec) => {
   const { containers, values } = offenders(spec, ({ ports = [] }) =>
     ports.flatMap(({ hostPort }) => (hostPort ? [String(hostPort)] : [])),
   );
-  if (containers.length === 0) return undefined;
+  if (containers.length === 0) {
+    return undefined;
+  }
   const detail = `${usersText('container', containers)} ${plural('hostPort', values.length)} ${values.join(', ')}`;
   return { reason: 'hostPort', detail };
 };
 
 export const hostProbes: PodCheck = (spec) => {
   const { containers, values } = offenders(spec, hostsOf);
-  if (containers.length === 0) return undefined;
+  if (containers.length === 0) {
+    return undefined;
+  }
   const reason = 'probe or lifecycle host';
   const users = usersText('container', sortedUnique(containers));
   return { reason, detail: `${users} ${plural(reason, values.length)} ${quoted(values)}` };
@@ -117,7 +129,9 @@ function hostsOf({ livenessProbe, readinessProbe, startupProbe, lifecycle }: Con
 
 export const privileged: PodCheck = (spec) => {
   const containers = containerNamesWhere(spec, ({ securityContext }) => securityContext?.privileged === true);
-  if (containers.length === 0) return undefined;
+  if (containers.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'privileged',
     detail: `${containersText(containers)} must not set securityContext.privileged=true`,
@@ -128,7 +142,9 @@ export const procMount: PodCheck = (spec) => {
   const { containers, values } = offenders(spec, ({ securityContext }) =>
     [securityContext?.procMount ?? 'Default'].filter((type) => type !== 'Default'),
   );
-  if (containers.length === 0) return undefined;
+  if (containers.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'procMount',
     detail: `${containersText(containers)} must not set securityContext.procMount to ${quoted(values)}`,
@@ -147,14 +163,18 @@ function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
   const isBad = ({ securityContext }: Container | PodSpec): boolean => {
     const { type = '', user = '', role = '' } = securityContext?.seLinuxOptions ?? {};
     const isBadType = !allowed.includes(type);
-    if (isBadType) types.add(type);
+    if (isBadType) {
+      types.add(type);
+    }
     setsUser ||= user !== '';
     setsRole ||= role !== '';
     return isBadType || user !== '' || role !== '';
   };
   const isBadPod = isBad(spec);
   const containers = containerNamesWhere(spec, isBad);
-  if (!isBadPod && containers.length === 0) return undefined;
+  if (!isBadPod && containers.length === 0) {
+    return undefined;
+  }
   const data = [
     types.size > 0 ? `${plural('type', types.size)} ${quoted(sortedUnique(types))}` : '',
     setsUser ? 'user may not be set' : '',
@@ -176,7 +196,9 @@ export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {
     const value = annotations[key];
     return value === undefined || isSeccompAnnotation(value) ? [] : [`${key}=${quote(value)}`];
   });
-  if (bad.length === 0) return undefined;
+  if (bad.length === 0) {
+    return undefined;
+  }
   const listed = sortedUnique(bad);
   return { reason: 'seccompProfile', detail: `forbidden ${plural('annotation', listed.length)} ${listed.join(', ')}` };
 };
@@ -187,7 +209,9 @@ function isSeccompAnnotation(value: string): boolean {
 
 export const seccomp: PodCheck = (spec) => {
   const { isBadPod, containers, types } = forbiddenProfiles(spec, 'seccompProfile');
-  if (!isBadPod && containers.length === 0) return undefined;
+  if (!isBadPod && containers.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'seccompProfile',
     detail: `${settersText(isBadPod, containers)} must not set securityContext.seccompProfile.type to ${quoted(types)}`,
@@ -232,7 +256,9 @@ export const windowsHostProcess: PodCheck = (spec) => {
     spec,
     ({ securityContext }) => securityContext?.windowsOptions?.hostProcess === true,
   );
-  if (!isBadPod && containers.length === 0) return undefined;
+  if (!isBadPod && containers.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'hostProcess',
     detail: `${settersText(isBadPod, containers)} must not set securityContext.windowsOptions.hostProcess=true`,

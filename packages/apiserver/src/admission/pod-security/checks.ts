@@ -49,7 +49,9 @@ export function podViolations(policy: LevelVersion, spec: PodSpec, metadata: Obj
   const version = policy.version === 'latest' ? NEWEST : Math.min(policy.version, NEWEST);
   const isRestricted = policy.level === 'restricted';
   return (isRestricted ? restrictedChecks : baselineChecks).flatMap(({ since, supersededFrom }) => {
-    if (isRestricted && supersededFrom !== undefined && version >= supersededFrom) return [];
+    if (isRestricted && supersededFrom !== undefined && version >= supersededFrom) {
+      return [];
+    }
     const check = Object.entries(since).findLast(([minor]) => Number(minor) <= version)?.[1];
     return check?.(spec, metadata) ?? [];
   });

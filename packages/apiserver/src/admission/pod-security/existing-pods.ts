@@ -31,7 +31,9 @@ export function existingPodWarnings(
       continue;
     }
     const reason = reasonText(podViolations(enforce, spec, metadata));
-    if (reason !== '') getOrInsert(namesByReason, reason, () => []).push(metadata.name ?? '');
+    if (reason !== '') {
+      getOrInsert(namesByReason, reason, () => []).push(metadata.name ?? '');
+    }
   }
   const lines = [...namesByReason].map(([reason, names]) => `${namesText(names)}: ${reason}`).sort();
   return [

@@ -74,7 +74,9 @@ export function podSecurity(
     const labels = namespaces.get('', namespace)?.attributes.labels ?? noLabels;
     const { policy, errors } = policyOf(labels, options.defaults);
     const isPod = storedKind.resource === 'pods';
-    if (isPod) checkRulesAreKnown(attributes, namespaces, '', namespace);
+    if (isPod) {
+      checkRulesAreKnown(attributes, namespaces, '', namespace);
+    }
     if (errors.length === 0 && isFullyPrivileged(policy, isPod)) {
       return;
     }

@@ -53,7 +53,9 @@ export function policyOf(labels: Labels, defaults: Policy): { policy: Policy; er
  */
 function warningLevel(warn: LevelVersion, enforce: LevelVersion, labels: Labels): LevelVersion {
   const namesOnlyEnforce = isLevel(labels[`${PREFIX}enforce`] ?? '') && labels[`${PREFIX}warn`] === undefined;
-  if (!namesOnlyEnforce || !isStricter(enforce.level, warn.level)) return warn;
+  if (!namesOnlyEnforce || !isStricter(enforce.level, warn.level)) {
+    return warn;
+  }
   const version = labels[`${PREFIX}warn-version`] === undefined ? enforce.version : warn.version;
   return { level: enforce.level, version };
 }

@@ -18,7 +18,9 @@ export const privilegeEscalation: PodCheck = (spec) => {
     spec,
     ({ securityContext }) => securityContext?.allowPrivilegeEscalation !== false,
   );
-  if (containers.length === 0) return undefined;
+  if (containers.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'allowPrivilegeEscalation != false',
     detail: `${containersText(containers)} must set securityContext.allowPrivilegeEscalation=false`,
@@ -55,7 +57,9 @@ const allowedVolumes = [
 
 export const volumes: PodCheck = (spec) => {
   const bad = (spec.volumes ?? []).filter((volume) => allowedVolumes.every((type) => volume[type] === undefined));
-  if (bad.length === 0) return undefined;
+  if (bad.length === 0) {
+    return undefined;
+  }
   const types = sortedUnique(bad.map(typeOf));
   const names = bad.map(({ name }) => name);
   return {
@@ -79,7 +83,9 @@ export const runAsNonRoot: PodCheck = (spec) => {
     podValue === true
       ? []
       : containerNamesWhere(spec, ({ securityContext }) => securityContext?.runAsNonRoot === undefined);
-  if (unset.length === 0) return undefined;
+  if (unset.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'runAsNonRoot != true',
     detail: `pod or ${containersText(unset)} must set securityContext.runAsNonRoot=true`,
@@ -89,15 +95,21 @@ export const runAsNonRoot: PodCheck = (spec) => {
 export const runAsUser: PodCheck = (spec) => {
   const isBadPod = spec.securityContext?.runAsUser === 0;
   const containers = containerNamesWhere(spec, ({ securityContext }) => securityContext?.runAsUser === 0);
-  if (!isBadPod && containers.length === 0) return undefined;
+  if (!isBadPod && containers.length === 0) {
+    return undefined;
+  }
   return { reason: 'runAsUser=0', detail: `${settersText(isBadPod, containers)} must not set runAsUser=0` };
 };
 
 export const seccomp: PodCheck = (spec, metadata) => {
   const violation = baselineSeccomp(spec, metadata);
-  if (violation !== undefined || spec.securityContext?.seccompProfile?.type !== undefined) return violation;
+  if (violation !== undefined || spec.securityContext?.seccompProfile?.type !== undefined) {
+    return violation;
+  }
   const unset = containerNamesWhere(spec, ({ securityContext }) => securityContext?.seccompProfile === undefined);
-  if (unset.length === 0) return undefined;
+  if (unset.length === 0) {
+    return undefined;
+  }
   return {
     reason: 'seccompProfile',
     detail: `pod or ${containersText(unset)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"`,

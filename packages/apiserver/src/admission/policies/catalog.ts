@@ -61,7 +61,9 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
     this.#reader = reader;
     this.#kind = kind;
     const changed = (): void => {
-      if (this.#bound !== undefined) logDifference(logger, REFRESH);
+      if (this.#bound !== undefined) {
+        logDifference(logger, REFRESH);
+      }
       this.#bound = undefined;
     };
     reader.onChange(kind.policies, changed);
@@ -82,7 +84,9 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
     const bound = [...this.#reader.all(this.#kind.policies)].flatMap((policy) => {
       const name = policy.metadata.name;
       const policyBindings = bindings.get(name);
-      if (policyBindings === undefined) return [];
+      if (policyBindings === undefined) {
+        return [];
+      }
       const compiled = this.#compiled(name, policy);
       cached.set(name, compiled);
       return [{ policy: compiled.compiled, bindings: policyBindings.map(bindingOf) }];
@@ -94,7 +98,9 @@ export class PolicyCatalog<P extends PolicyObject, C extends CompiledPolicy> {
   #compiled(name: string, policy: P): CachedPolicy<C> {
     const { uid, generation } = policy.metadata ?? {};
     const cached = this.#cache.get(name);
-    if (cached !== undefined && cached.uid === uid && cached.generation === generation) return cached;
+    if (cached !== undefined && cached.uid === uid && cached.generation === generation) {
+      return cached;
+    }
     return { uid, generation, compiled: this.#kind.compile(policy) };
   }
 }

@@ -30,7 +30,9 @@ export class Parameters {
     reference: ParamRef | undefined,
     namespace: string,
   ): Promise<readonly (ApiObject | undefined)[]> {
-    if (served === undefined || reference === undefined) return [undefined];
+    if (served === undefined || reference === undefined) {
+      return [undefined];
+    }
     const entries = await this.#entries(served, reference, scopeOf(served, reference, namespace));
     await awaitConversion(served, entries);
     if (entries.length === 0 && reference.parameterNotFoundAction === 'Deny') {
@@ -44,10 +46,14 @@ export class Parameters {
    * @throws ConfigurationError
    */
   kindOf(paramKind: ParamKind | undefined): ServedKind | undefined {
-    if (paramKind === undefined) return undefined;
+    if (paramKind === undefined) {
+      return undefined;
+    }
     const { apiVersion = '', kind = '' } = paramKind;
     const served = this.#kinds.ofKind(apiVersion, kind);
-    if (served?.storedKind !== undefined) return served;
+    if (served?.storedKind !== undefined) {
+      return served;
+    }
     throw new ConfigurationError(`failed to find resource referenced by paramKind: '${apiVersion}, Kind=${kind}'`);
   }
 
@@ -74,11 +80,17 @@ export class Parameters {
 /** The namespace of the parameters: the one in the paramRef, or else the request's. */
 function scopeOf({ resource }: ServedKind, { namespace = '' }: ParamRef, requested: string): string {
   if (!resource.namespaced) {
-    if (namespace === '') return '';
+    if (namespace === '') {
+      return '';
+    }
     throw new ConfigurationError('paramRef.namespace must not be provided for a cluster-scoped `paramKind`');
   }
-  if (namespace !== '') return namespace;
-  if (requested !== '') return requested;
+  if (namespace !== '') {
+    return namespace;
+  }
+  if (requested !== '') {
+    return requested;
+  }
   throw new ConfigurationError(
     'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources',
   );

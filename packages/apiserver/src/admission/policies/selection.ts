@@ -54,7 +54,9 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
   /** Undefined when no policy's rules match. */
   match(attributes: RequestAttributes): MatchedPolicies<C> | undefined {
     const request = admissionRequestOf(attributes, POLICIES);
-    if (request === undefined) return undefined;
+    if (request === undefined) {
+      return undefined;
+    }
     const matched = this.#catalog.all(attributes).flatMap((bound) => {
       const target = matchResources(bound.policy.constraints, request);
       return target === undefined ? [] : [{ ...bound, target }];
@@ -71,15 +73,19 @@ export class PolicySelection<P extends PolicyObject, C extends CompiledPolicy> {
     const isSelected = (selectors: Selectors) => selectorsMatch(selectors, subject, this.#reader);
     const found: (Invocation<C> | Misconfiguration<C>)[] = [];
     for (const { policy, bindings, target } of matched) {
-      if (!(await isSelected(policy))) continue;
+      if (!(await isSelected(policy))) {
+        continue;
+      }
       await catchMisconfiguration(found, { policy, binding: undefined }, async () => {
         const kind = this.#parameters.kindOf(policy.paramKind);
         for (const binding of bindings) {
-          if (matchResources(binding.spec.matchResources, request) === undefined || !(await isSelected(binding)))
+          if (matchResources(binding.spec.matchResources, request) === undefined || !(await isSelected(binding))) {
             continue;
+          }
           await catchMisconfiguration(found, { policy, binding }, async () => {
-            for (const parameter of await this.#parameters.of(kind, binding.spec.paramRef, request.namespace))
+            for (const parameter of await this.#parameters.of(kind, binding.spec.paramRef, request.namespace)) {
               found.push({ policy, binding, target, parameter });
+            }
           });
         }
       });
@@ -102,7 +108,9 @@ async function catchMisconfiguration<C extends CompiledPolicy>(
   try {
     await resolve();
   } catch (error) {
-    if (!(error instanceof ConfigurationError)) throw error;
+    if (!(error instanceof ConfigurationError)) {
+      throw error;
+    }
     const subject = source.binding === undefined ? 'policy' : 'binding';
     found.push({ ...source, problem: `failed to configure ${subject}: ${error.message}` });
   }
@@ -113,7 +121,8 @@ function matchResources(
   { resourceRules = [], excludeResourceRules = [], matchPolicy }: MatchResources = {},
   request: AdmissionRequest,
 ): TargetVersion | undefined {
-  if (excludeResourceRules.length > 0 && matchingVersion(excludeResourceRules, matchPolicy, request) !== undefined)
+  if (excludeResourceRules.length > 0 && matchingVersion(excludeResourceRules, matchPolicy, request) !== undefined) {
     return undefined;
+  }
   return resourceRules.length === 0 ? request.original : matchingVersion(resourceRules, matchPolicy, request);
 }

@@ -200,8 +200,12 @@ describe('scopes', () => {
     ['CrossNamespacePodAffinity', { scopes: ['CrossNamespacePodAffinity'] }, [far], [best]],
   ])('%s', (_, scope, inside, outside) => {
     const scoped = quota({ pods: '1' }, { pods: '0' }, scope);
-    for (const each of inside) expect(usedAfter([scoped], request(each))).toEqual([{ pods: '1' }]);
-    for (const each of outside) expect(usedAfter([scoped], request(each))).toEqual([]);
+    for (const each of inside) {
+      expect(usedAfter([scoped], request(each))).toEqual([{ pods: '1' }]);
+    }
+    for (const each of outside) {
+      expect(usedAfter([scoped], request(each))).toEqual([]);
+    }
   });
 });
 

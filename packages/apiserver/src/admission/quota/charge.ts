@@ -53,10 +53,14 @@ export function chargeQuotas(
   const matching: { readonly index: number; readonly names: readonly string[] }[] = [];
   for (const [index, quota] of quotas.entries()) {
     const hard = Object.keys(quota.status?.hard ?? {});
-    if (!quotaMatches(quota, hard, evaluator, object)) continue;
+    if (!quotaMatches(quota, hard, evaluator, object)) {
+      continue;
+    }
     const names = hard.filter((name) => evaluator.concerns(name));
     const missing = evaluator.missing(object, names);
-    if (missing !== '') return refused(`failed quota: ${nameOf(quota)}: ${missing}`);
+    if (missing !== '') {
+      return refused(`failed quota: ${nameOf(quota)}: ${missing}`);
+    }
     if (names.some((name) => quota.status?.used?.[name] === undefined)) {
       return refused(`status unknown for quota: ${nameOf(quota)}, resources: ${[...names].sort().join(',')}`);
     }
@@ -109,13 +113,17 @@ function missingCoverage(
   usage: QuotaAmounts,
   limitedResources: readonly LimitedResource[],
 ): Charge | undefined {
-  if (limitedResources.length === 0) return undefined;
+  if (limitedResources.length === 0) {
+    return undefined;
+  }
   const limited = limitedResources.filter((limit) => limit.resource === resource);
   const contained = limited.flatMap(({ matchContains }) => matchContains);
   const names = [...withoutZeros(usage).keys()].filter(
     (name) => contained.some((part) => name.includes(part)) && !coveredNames.includes(name),
   );
-  if (names.length > 0) return refused(`insufficient quota to consume: ${names.sort().join(',')}`);
+  if (names.length > 0) {
+    return refused(`insufficient quota to consume: ${names.sort().join(',')}`);
+  }
   const covering = new Set(
     quotas
       .flatMap(scopeRequirements)
@@ -126,7 +134,9 @@ function missingCoverage(
   const uncoveredScopes = limitedResources
     .flatMap(({ matchScopes }) => matchScopes)
     .filter((scope) => evaluator.inScope(object, scope) && !covering.has(scope.scopeName));
-  if (uncoveredScopes.length === 0) return undefined;
+  if (uncoveredScopes.length === 0) {
+    return undefined;
+  }
   const reason = `insufficient quota to match these scopes: [${uncoveredScopes.map(scopeText).join(' ')}]`;
   return { kind: 'refused', reason, isGeneric: true };
 }
@@ -144,7 +154,9 @@ function addUsage(
   const changed: number[] = [];
   for (const [index, delta] of deltas) {
     const quota = quotas[index];
-    if (quota === undefined || delta.size === 0) continue;
+    if (quota === undefined || delta.size === 0) {
+      continue;
+    }
     const hard = parseAmounts(quota.status?.hard);
     const used = parseAmounts(quota.status?.used);
     const requested = maskAmounts(delta, hard.keys());
@@ -156,7 +168,9 @@ function addUsage(
         `exceeded quota: ${nameOf(quota)}, requested: ${part(requested)}, used: ${part(used)}, limited: ${part(hard)}`,
       );
     }
-    if (requested.size === 0) continue;
+    if (requested.size === 0) {
+      continue;
+    }
     next[index] = { ...quota, status: { ...quota.status, used: formatAmounts(total) } };
     changed.push(index);
   }

@@ -21,12 +21,18 @@ export function resourceQuota(reservations: QuotaReservations, quotas: ResourceC
         return undefined;
       }
       const resource = `${storedKind.group}/${storedKind.resource}`;
-      if (ignored.has(resource)) return undefined;
+      if (ignored.has(resource)) {
+        return undefined;
+      }
       checkRulesAreKnown(attributes, quotas, namespace);
-      if (!reservations.isNeeded(namespace)) return undefined;
+      if (!reservations.isNeeded(namespace)) {
+        return undefined;
+      }
       const request = { evaluator: quotaEvaluatorOf(storedKind), resource, operation, subresource, object, old };
       return reservations.reserve(namespace, request, dryRun).then((reason) => {
-        if (reason !== '') throw forbidden(storedKind, name, reason);
+        if (reason !== '') {
+          throw forbidden(storedKind, name, reason);
+        }
       });
     },
   };
@@ -36,7 +42,9 @@ export function resourceQuota(reservations: QuotaReservations, quotas: ResourceC
 function affectsUsage({ storedKind, operation, subresource, object, old }: AdmissionAttributes): boolean {
   switch (storedKind.group === '' ? storedKind.resource : '') {
     case 'pods':
-      if (subresource !== '') return subresource === 'resize' && operation === 'UPDATE';
+      if (subresource !== '') {
+        return subresource === 'resize' && operation === 'UPDATE';
+      }
       // Setting activeDeadlineSeconds moves a pod into the Terminating scope.
       return operation === 'CREATE' || hasDeadline(object) !== hasDeadline(old);
     case 'services':

@@ -18,7 +18,9 @@ it('several servers together reserve no more than the hard limit', async () => {
   await using api = await startTestServer();
   const { reader, objects } = api.server.registry;
   const { storedKind: quotas } = api.server.kinds.storedVersion('', 'resourcequotas');
-  if (quotas === undefined) throw new Error('resourcequotas are not stored');
+  if (quotas === undefined) {
+    throw new Error('resourcequotas are not stored');
+  }
   const base = '/api/v1/namespaces/default/resourcequotas';
   const quota: ResourceQuota = { metadata: { name: 'q' }, spec: { hard: { configmaps: '20' } } };
   await api.request('POST', base, { body: quota });
@@ -32,7 +34,9 @@ it('several servers together reserve no more than the hard limit', async () => {
     servers.flatMap((ledger) =>
       Array.from({ length: 15 }, () =>
         ledger.reserve('default', request, false).catch((error: unknown) => {
-          if (!isConflict(error)) throw error;
+          if (!isConflict(error)) {
+            throw error;
+          }
           return 'conflict';
         }),
       ),

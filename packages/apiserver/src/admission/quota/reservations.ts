@@ -101,8 +101,11 @@ export class QuotaReservations {
     for (const waiter of batch) {
       const charge = chargeQuotas(quotas, waiter.request, limitedResources, clock.now());
       if (charge.kind === 'refused') {
-        if (charge.isGeneric) waiter.fail(genericError(charge.reason));
-        else waiter.settle(charge.reason);
+        if (charge.isGeneric) {
+          waiter.fail(genericError(charge.reason));
+        } else {
+          waiter.settle(charge.reason);
+        }
       } else if (waiter.dryRun || charge.changed.length === 0) {
         waiter.settle('');
       } else {

@@ -63,9 +63,13 @@ export class WebhookConfigurations {
   /** The webhooks whose rules match, in call order; undefined when there are none. */
   match(attributes: RequestAttributes): MatchedWebhooks | undefined {
     const request = admissionRequestOf(attributes);
-    if (request === undefined) return undefined;
+    if (request === undefined) {
+      return undefined;
+    }
     checkRulesAreKnown(attributes, this.#reader.cacheOf(this.#resource));
-    if (this.#all().length === 0) return undefined;
+    if (this.#all().length === 0) {
+      return undefined;
+    }
     const byOperation = getOrInsert(this.#matched, request.original.served, () => new Map());
     const matched = getOrInsert(byOperation, `${attributes.operation}/${request.subresource}`, () =>
       this.#all().flatMap((hook) => {

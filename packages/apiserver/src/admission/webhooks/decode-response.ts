@@ -33,8 +33,12 @@ const responseTypes: Readonly<Record<string, string>> = {
 export function decodeReview(value: unknown, version: ReviewVersion): AdmissionReview {
   const review = reviewOf(value, { group: 'admission.k8s.io', version, kind: 'AdmissionReview' });
   const { response } = review;
-  if (response === undefined || response === null) return {};
-  if (!isObject(response)) throw new Error(mismatch(response, 'AdmissionResponse', 'AdmissionReview.response'));
+  if (response === undefined || response === null) {
+    return {};
+  }
+  if (!isObject(response)) {
+    throw new Error(mismatch(response, 'AdmissionResponse', 'AdmissionReview.response'));
+  }
   checkFields(response);
   // Go treats null as an absent field.
   const present = Object.entries(response).filter(([, field]) => field !== null);
@@ -44,7 +48,9 @@ export function decodeReview(value: unknown, version: ReviewVersion): AdmissionR
 function checkFields(response: JsonObject): void {
   for (const [name, type] of Object.entries(responseTypes)) {
     const value = response[name];
-    if (value === undefined || value === null || fits(value, type)) continue;
+    if (value === undefined || value === null || fits(value, type)) {
+      continue;
+    }
     throw new Error(mismatch(value, type, `AdmissionResponse.response.${name}`));
   }
 }

@@ -30,11 +30,17 @@ export async function mutatingRound(
   let subject = subjectOf(request, object);
   for (const match of matched) {
     const { id, webhook } = match.hook;
-    if (round === 'second' && !reinvocation.isDue(id)) continue;
-    if (!(await selection.shouldCall('admit', match, subject))) continue;
+    if (round === 'second' && !reinvocation.isDue(id)) {
+      continue;
+    }
+    if (!(await selection.shouldCall('admit', match, subject))) {
+      continue;
+    }
     const next = await mutate(options, match, subject);
     reinvocation.invoked(id, next !== subject.object, webhook.reinvocationPolicy === 'IfNeeded');
-    if (next !== subject.object) subject = subjectOf(request, next, subject.old);
+    if (next !== subject.object) {
+      subject = subjectOf(request, next, subject.old);
+    }
   }
   return subject.object;
 }
@@ -55,7 +61,9 @@ async function mutate(
   try {
     const next = await caller.call({ type: 'admit', matched, request, texts, auditKey }, async (outcome) => {
       const patch = patchOf(outcome, hook.webhook.name, object);
-      if (patch === undefined || object === undefined) return object;
+      if (patch === undefined || object === undefined) {
+        return object;
+      }
       const before = parseJson(texts.object) as Json;
       const after = applyPatch(before, patch);
       const result = jsonEqual(before, after) ? object : await decodeMutated(after, target, request, object, 'Ignore');
@@ -87,9 +95,13 @@ function patchOf(
   webhook: string,
   object: ApiObject | undefined,
 ): Json | undefined {
-  if (patch === '') return undefined;
+  if (patch === '') {
+    return undefined;
+  }
   const operations = parsePatch(patch, webhook);
-  if (operations.length === 0) return undefined;
+  if (operations.length === 0) {
+    return undefined;
+  }
   const quotedName = quote(webhook);
   if (object === undefined) {
     throw internalError(
@@ -111,6 +123,8 @@ function parsePatch(patch: string, webhook: string): readonly Json[] {
   } catch (cause) {
     throw undecodable(jsonSyntaxProblem(patch) ?? String(cause), cause);
   }
-  if (isList(value)) return value;
+  if (isList(value)) {
+    return value;
+  }
   throw undecodable(`json: cannot unmarshal ${jsonKind(value)} into Go value of type jsonpatch.Patch`);
 }

@@ -19,7 +19,9 @@ export function mutatingAdmissionWebhook(
   /** @returns undefined when no webhook matches */
   function dispatch(attributes: RequestAttributes, object: ApiObject | undefined, round: Round) {
     const matches = configurations.match(attributes);
-    if (matches === undefined) return undefined;
+    if (matches === undefined) {
+      return undefined;
+    }
     return firstRounds.during(attributes, object, round, (reinvocation) =>
       mutatingRound({ round, reinvocation, selection, caller }, matches, object),
     );

@@ -25,7 +25,9 @@ export class WebhookSelection {
 
   /** @throws StatusError Forbidden when a match condition fails to evaluate and failurePolicy is Fail */
   async shouldCall(type: WebhookType, matched: MatchedWebhook, subject: Subject): Promise<boolean> {
-    if (!(await selectorsMatch(matched.hook, subject, this.#reader))) return false;
+    if (!(await selectorsMatch(matched.hook, subject, this.#reader))) {
+      return false;
+    }
     return matched.hook.conditions.length === 0 || (await this.#meetsConditions(type, matched, subject));
   }
 
@@ -42,8 +44,12 @@ export class WebhookSelection {
     const match = await retryUntilWebhooksAnswer(this.#authorizer, () =>
       this.#conditions.evaluate(owner, hook.conditions, variables),
     );
-    if ('matches' in match) return match.matches;
-    if (failurePolicy === 'Ignore') return false;
+    if ('matches' in match) {
+      return match.matches;
+    }
+    if (failurePolicy === 'Ignore') {
+      return false;
+    }
     this.#logger.warn({ err: match.failure }, `Failed evaluating match conditions, failing closed ${name}`);
     throw forbidden(request.original.served.resource, object?.metadata?.name ?? request.name, match.failure);
   }

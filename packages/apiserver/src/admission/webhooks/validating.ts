@@ -36,7 +36,9 @@ async function validate(
   const subject = subjectOf(request, request.attributes.object);
   const selected: MatchedWebhook[] = [];
   for (const match of matched) {
-    if (await selection.shouldCall('validating', match, subject)) selected.push(match);
+    if (await selection.shouldCall('validating', match, subject)) {
+      selected.push(match);
+    }
   }
   const errors: unknown[] = [];
   const callOne = async (match: MatchedWebhook, index: number): Promise<void> => {
@@ -47,5 +49,7 @@ async function validate(
   await Promise.all(
     selected.map((match, index) => callOne(match, index).catch((error: unknown) => errors.push(error))),
   );
-  if (errors.length > 0) throw errors[0];
+  if (errors.length > 0) {
+    throw errors[0];
+  }
 }

@@ -24,7 +24,9 @@ export function verifyResponse(
   mayPatch: boolean,
 ): WebhookResult {
   const { apiVersion = '', kind = '', response } = review;
-  if (response === undefined) throw new Error('webhook response was absent');
+  if (response === undefined) {
+    throw new Error('webhook response was absent');
+  }
   if (version === 'v1') {
     if ((response.uid ?? '') !== uid) {
       throw new Error(`expected response.uid=${quote(uid)}, got ${quote(response.uid ?? '')}`);
@@ -47,8 +49,12 @@ export function verifyResponse(
 
 function checkPatch({ patch = '', patchType }: Response, mayPatch: boolean): void {
   if (!mayPatch) {
-    if (patch !== '') throw new Error('validating webhook may not return response.patch');
-    if (patchType !== undefined) throw new Error('validating webhook may not return response.patchType');
+    if (patch !== '') {
+      throw new Error('validating webhook may not return response.patch');
+    }
+    if (patchType !== undefined) {
+      throw new Error('validating webhook may not return response.patchType');
+    }
     return;
   }
   if (patch !== '' && patchType === undefined) {
@@ -57,7 +63,9 @@ function checkPatch({ patch = '', patchType }: Response, mayPatch: boolean): voi
   if (patch === '' && patchType !== undefined) {
     throw new Error('webhook returned response.patchType but not response.patch');
   }
-  if (patchType === '') throw new Error('webhook returned invalid response.patchType of ""');
+  if (patchType === '') {
+    throw new Error('webhook returned invalid response.patchType of ""');
+  }
 }
 
 /** A webhook denied the request. */

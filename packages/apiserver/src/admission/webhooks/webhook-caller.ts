@@ -75,8 +75,11 @@ export class WebhookCaller {
     const startedMs = clock.monotonicMs();
     const observe = (code: number, rejection?: 'calling_webhook_error' | 'apiserver_internal_error' | 'no_error') => {
       const elapsedMs = clock.monotonicMs() - startedMs;
-      if (type === 'admit') request.context.latency.add(elapsedMs);
-      else request.context.latency.addParallel(elapsedMs);
+      if (type === 'admit') {
+        request.context.latency.add(elapsedMs);
+      } else {
+        request.context.latency.addParallel(elapsedMs);
+      }
       const seconds = elapsedMs / 1000;
       metrics.observe(type, { name, operation: request.attributes.operation, seconds, code, rejection });
     };
@@ -86,8 +89,11 @@ export class WebhookCaller {
       return result;
     } catch (error) {
       if (!(error instanceof CallFailure)) {
-        if (error instanceof Denial) observe(error.code, 'no_error');
-        else observe(0, 'apiserver_internal_error');
+        if (error instanceof Denial) {
+          observe(error.code, 'no_error');
+        } else {
+          observe(0, 'apiserver_internal_error');
+        }
         throw error;
       }
       if (failurePolicy !== 'Ignore') {
@@ -130,8 +136,12 @@ export class WebhookCaller {
     for (const [key, value] of Object.entries(outcome.auditAnnotations)) {
       request.context.audit?.annotate(`${name}/${key}`, value);
     }
-    for (const warning of outcome.warnings) request.attributes.warnings.push(warning);
-    if (!outcome.allowed) throw denial(name, outcome.status);
+    for (const warning of outcome.warnings) {
+      request.attributes.warnings.push(warning);
+    }
+    if (!outcome.allowed) {
+      throw denial(name, outcome.status);
+    }
     return outcome;
   }
 
@@ -139,7 +149,9 @@ export class WebhookCaller {
     try {
       return await this.#options.client.post(...args);
     } catch (error) {
-      if (!(error instanceof WebhookCallError)) throw error;
+      if (!(error instanceof WebhookCallError)) {
+        throw error;
+      }
       const stage = error instanceof UnusableConfigError ? 'could not get REST client' : 'failed to call webhook';
       throw new CallFailure(name, `${stage}: ${error.message}`, error.code, { cause: error });
     }
@@ -151,7 +163,9 @@ export class WebhookCaller {
   #remainingMs({ context }: AdmissionRequest): number {
     const ms = context.endsAtMs - this.#options.clock.monotonicMs();
     // Timers can fire slightly early.
-    if (ms < 1 || context.signal.aborted) throw timeout('request did not complete within the allotted timeout');
+    if (ms < 1 || context.signal.aborted) {
+      throw timeout('request did not complete within the allotted timeout');
+    }
     return ms;
   }
 }

@@ -52,7 +52,9 @@ export class WebhookMetrics {
   observe(type: WebhookType, { name, operation, seconds, code, rejection }: WebhookOutcome): void {
     const rejected = String(rejection !== undefined);
     const codeText = String(Math.min(code, CODE_MAX));
-    if (rejection !== undefined) this.#rejections.labels(name, type, operation, rejection, codeText).inc();
+    if (rejection !== undefined) {
+      this.#rejections.labels(name, type, operation, rejection, codeText).inc();
+    }
     this.#requests.labels(name, type, operation, codeText, rejected).inc();
     this.#durations.labels(name, type, operation, rejected).observe(seconds);
   }

@@ -34,8 +34,9 @@ afterAll(async () => {
 });
 
 afterEach(async () => {
-  for (const kind of ['mutating', 'validating'])
+  for (const kind of ['mutating', 'validating']) {
     await api.request('DELETE', `${registration}/${kind}webhookconfigurations`);
+  }
   await api.request('DELETE', `${core}/configmaps`);
   hooks.answers.clear();
   hooks.seen.length = 0;
@@ -179,7 +180,9 @@ describe('validating webhooks', () => {
     const bothAsked = Promise.withResolvers();
     for (const path of ['one', 'other']) {
       say(path, () => {
-        if (hooks.seen.length === 2) bothAsked.resolve({ allowed: true });
+        if (hooks.seen.length === 2) {
+          bothAsked.resolve({ allowed: true });
+        }
         return bothAsked.promise;
       });
     }

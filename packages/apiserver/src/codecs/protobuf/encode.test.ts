@@ -8,7 +8,9 @@ import { type Message, messageOf } from './messages.ts';
 
 const message = (apiVersion: string, kind: string): Message => {
   const found = messageOf(apiVersion, kind);
-  if (found === undefined) throw new Error(`No message ${kind}`);
+  if (found === undefined) {
+    throw new Error(`No message ${kind}`);
+  }
   return found;
 };
 const hex = (apiVersion: string, kind: string, value: object): string =>

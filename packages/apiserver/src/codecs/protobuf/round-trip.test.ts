@@ -21,7 +21,9 @@ const kinds = new Map(
 describe('JSON → protobuf → JSON', () => {
   it.each([...kinds])('keeps every object of %s', async (_name, { group, version, kind }) => {
     const message = messageOfKind(group, version, kind);
-    if (message === undefined) throw new Error('has no message');
+    if (message === undefined) {
+      throw new Error('has no message');
+    }
     const head = { apiVersion: groupVersion({ group, version }), kind };
     await fc.assert(
       fc.property(arbitraryOf(message), (fields) => {
@@ -37,7 +39,9 @@ describe('JSON → protobuf → JSON', () => {
     async (_name, { group, version, kind }) => {
       const message = messageOfKind(group, version, kind);
       const node = facts.ofKind(group, version, kind);
-      if (message === undefined || node === undefined) throw new Error('is unknown');
+      if (message === undefined || node === undefined) {
+        throw new Error('is unknown');
+      }
       await fc.assert(
         fc.property(arbitraryOf(message), (fields) => {
           const { strictProblems, error } = decodeObject(node, structuredClone(fields), { fieldValidation: 'Strict' });
@@ -63,7 +67,9 @@ describe('decodeProtobuf', () => {
     await fc.assert(
       fc.property(fc.array(damage, { minLength: 1, maxLength: 4 }), fc.nat(body.length), (changes, length) => {
         const bytes = Buffer.from(body);
-        for (const [at, value] of changes) bytes[at] = value;
+        for (const [at, value] of changes) {
+          bytes[at] = value;
+        }
         decodesOrRefuses(bytes);
         decodesOrRefuses(bytes.subarray(0, length));
       }),

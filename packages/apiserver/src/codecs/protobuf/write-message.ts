@@ -45,7 +45,9 @@ function writeAbsent(writer: ReverseWriter, field: Field, owner: Fields): void {
 
 function writeField(writer: ReverseWriter, field: Field, fieldValue: unknown): void {
   if (fieldValue === null) {
-    if (field.always) writeEmpty(writer, field);
+    if (field.always) {
+      writeEmpty(writer, field);
+    }
   } else if (field.shape === 'one') {
     writeValue(writer, field, fieldValue);
     writer.unsigned(field.tag);
@@ -135,7 +137,9 @@ function writeMap(writer: ReverseWriter, field: Field, fieldValue: unknown): voi
     const before = writer.size;
     const value = fieldValue[key];
     if (value === undefined || value === null) {
-      if (entry.code !== 'y') writeEmpty(writer, entry);
+      if (entry.code !== 'y') {
+        writeEmpty(writer, entry);
+      }
     } else {
       writeValue(writer, entry, value);
       writer.unsigned(entry.tag);
@@ -151,26 +155,36 @@ function writeValue(writer: ReverseWriter, field: Field, value: unknown): void {
   const { code } = field;
   switch (code) {
     case 's':
-      if (typeof value !== 'string') throw typeMismatch(field, 'a string', value);
+      if (typeof value !== 'string') {
+        throw typeMismatch(field, 'a string', value);
+      }
       writer.string(value);
       return;
     case 'message':
       writeStructured(writer, field, value);
       return;
     case 'b':
-      if (typeof value !== 'boolean') throw typeMismatch(field, 'a boolean', value);
+      if (typeof value !== 'boolean') {
+        throw typeMismatch(field, 'a boolean', value);
+      }
       writer.byte(value ? 1 : 0);
       return;
     case 'i':
-      if (!isInt64(value)) throw typeMismatch(field, 'an integer', value);
+      if (!isInt64(value)) {
+        throw typeMismatch(field, 'an integer', value);
+      }
       writer.integer(value);
       return;
     case 'd':
-      if (!isJsonNumber(value)) throw typeMismatch(field, 'a number', value);
+      if (!isJsonNumber(value)) {
+        throw typeMismatch(field, 'a number', value);
+      }
       writer.double(Number(value));
       return;
     case 'y': {
-      if (typeof value !== 'string') throw typeMismatch(field, 'base64', value);
+      if (typeof value !== 'string') {
+        throw typeMismatch(field, 'base64', value);
+      }
       const bytes = Buffer.from(value, 'base64');
       writer.raw(bytes);
       writer.unsigned(bytes.length);
@@ -196,11 +210,15 @@ function writeStructured(writer: ReverseWriter, field: Field, value: unknown): v
   const plan = planOf(field.line);
   const before = writer.size;
   if (!plan.isList) {
-    if (!isFields(value)) throw typeMismatch(field, 'an object', value);
+    if (!isFields(value)) {
+      throw typeMismatch(field, 'an object', value);
+    }
     writeMessage(writer, plan, value);
   } else {
     const [items] = plan.fields;
-    if (items !== undefined) writeList(writer, items, value);
+    if (items !== undefined) {
+      writeList(writer, items, value);
+    }
   }
   writer.unsigned(writer.size - before);
 }

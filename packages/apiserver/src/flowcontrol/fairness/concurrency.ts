@@ -57,8 +57,11 @@ export function lendSeats(levels: ReadonlyMap<string, Demand>): Map<string, numb
   // The total is monotonic in the fraction, so bisection finds it; 40 steps are far more precise than one seat.
   for (let step = 0; step < 40; step++) {
     const middle = (low + high) / 2;
-    if (total(middle) > available) high = middle;
-    else low = middle;
+    if (total(middle) > available) {
+      high = middle;
+    } else {
+      low = middle;
+    }
   }
   return new Map([...levels].map(([name, level]) => [name, Math.round(allocation(level, low))]));
 }

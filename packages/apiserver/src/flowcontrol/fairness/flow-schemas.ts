@@ -31,15 +31,21 @@ export function distinguisherOf({ spec }: FlowSchema, user: UserInfo, { namespac
 }
 
 function ruleMatches(rule: Rule, user: UserInfo, request: RequestInfo): boolean {
-  if (!rule.subjects.some((subject) => subjectMatches(subject, user))) return false;
+  if (!rule.subjects.some((subject) => subjectMatches(subject, user))) {
+    return false;
+  }
   return request.isResourceRequest
     ? (rule.resourceRules ?? []).some((each) => resourceMatches(each, request))
     : (rule.nonResourceRules ?? []).some((each) => pathMatches(each, request));
 }
 
 function subjectMatches({ kind, user, group, serviceAccount }: Subject, { name, groups }: UserInfo): boolean {
-  if (kind === 'User') return user?.name === '*' || user?.name === name;
-  if (kind === 'Group') return group?.name === '*' || groups.includes(group?.name ?? '');
+  if (kind === 'User') {
+    return user?.name === '*' || user?.name === name;
+  }
+  if (kind === 'Group') {
+    return group?.name === '*' || groups.includes(group?.name ?? '');
+  }
   const account = parseServiceAccountUser(name);
   return (
     account !== undefined &&

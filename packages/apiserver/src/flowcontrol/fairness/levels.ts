@@ -49,9 +49,13 @@ export function configureLevels(
     const levelSeats = seats.get(name) as LevelSeats;
     const queuing = queuingOf(configuration);
     let queues = existing?.queues;
-    if (configuration.spec?.type === 'Exempt') queues = undefined;
-    else if (queues === undefined) queues = new QueueSet(levelSeats.nominal, queuing);
-    else queues.configure(levelSeats.nominal, queuing, nowSeconds);
+    if (configuration.spec?.type === 'Exempt') {
+      queues = undefined;
+    } else if (queues === undefined) {
+      queues = new QueueSet(levelSeats.nominal, queuing);
+    } else {
+      queues.configure(levelSeats.nominal, queuing, nowSeconds);
+    }
     const demand = existing?.demand ?? new SeatDemand(nowSeconds);
     byName.set(name, { configuration, seats: levelSeats, queues, demand, totals: existing?.totals ?? { ...noTotals } });
   }
@@ -81,7 +85,9 @@ function sharesOf({ spec }: PriorityLevelConfiguration): LevelShares {
 
 function queuingOf({ spec }: PriorityLevelConfiguration): Queuing | undefined {
   const { type, queuing } = spec?.limited?.limitResponse ?? {};
-  if (type !== 'Queue') return undefined;
+  if (type !== 'Queue') {
+    return undefined;
+  }
   const { queues = 64, handSize = 8, queueLengthLimit = 50 } = queuing ?? {};
   return { queues, handSize, queueLengthLimit };
 }

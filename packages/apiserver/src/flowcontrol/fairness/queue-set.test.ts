@@ -53,7 +53,9 @@ describe('QueueSet', () => {
 
   it('serves a light flow promptly while another floods the level', () => {
     const play = new Play(2);
-    for (let i = 0; i < 40; i++) play.arrive(`flood-${i}`, 'flood');
+    for (let i = 0; i < 40; i++) {
+      play.arrive(`flood-${i}`, 'flood');
+    }
     play.arrive('modest', 'modest');
     const running = ['flood-0', 'flood-1'];
     for (let served = 0; !play.started.includes('modest'); served++) {
@@ -66,16 +68,23 @@ describe('QueueSet', () => {
   it('gives flows equal shares of the seats, whatever their requests cost', () => {
     const play = new Play(4, { queues: 64, handSize: 1, queueLengthLimit: 500 });
     const flows = ['narrow', 'wide'];
-    for (let i = 0; i < 400; i++) for (const flow of flows) play.arrive(`${flow}-${i}`, flow, flow === 'wide' ? 4 : 1);
+    for (let i = 0; i < 400; i++) {
+      for (const flow of flows) {
+        play.arrive(`${flow}-${i}`, flow, flow === 'wide' ? 4 : 1);
+      }
+    }
     const seatSeconds = { narrow: 0, wide: 0 };
     let running = ['narrow-0'];
     for (let step = 0; step < 150; step++) {
       play.nowSeconds += 0.003;
       const over = running;
       const before = play.started.length;
-      for (const name of over) play.finish(name);
-      for (const name of over)
+      for (const name of over) {
+        play.finish(name);
+      }
+      for (const name of over) {
         seatSeconds[name.startsWith('wide') ? 'wide' : 'narrow'] += name.startsWith('wide') ? 4 : 1;
+      }
       running = play.started.slice(before);
     }
     expect(seatSeconds.wide / seatSeconds.narrow).toBeGreaterThan(0.7);
@@ -107,7 +116,9 @@ describe('QueueSet', () => {
 
   it('dispatches when it gets more seats, also from removed queues', () => {
     const play = new Play(1);
-    for (const name of ['a', 'b', 'c', 'd']) play.arrive(name, name);
+    for (const name of ['a', 'b', 'c', 'd']) {
+      play.arrive(name, name);
+    }
     play.set.configure(3, { ...queuing, queues: 1, handSize: 1 }, 0);
     expect(play.started).toHaveLength(2);
     play.finish('a');

@@ -105,13 +105,19 @@ export class QueueSet {
     };
     // A request never overtakes queued ones, even if it would fit.
     if (this.waiting === 0 && this.#fits(request.seats)) {
-      if (isIdle(queue)) this.#markBusy(queue);
+      if (isIdle(queue)) {
+        this.#markBusy(queue);
+      }
       this.#run(ticket, nowSeconds);
       return { outcome: 'runs', ticket };
     }
     const lengthLimit = this.#queuing?.queueLengthLimit ?? 0;
-    if (queue.waiting.length >= lengthLimit) return { outcome: 'refused', ticket };
-    if (isIdle(queue)) this.#markBusy(queue);
+    if (queue.waiting.length >= lengthLimit) {
+      return { outcome: 'refused', ticket };
+    }
+    if (isIdle(queue)) {
+      this.#markBusy(queue);
+    }
     queue.waiting.push(ticket);
     this.#withWaiting.add(queue);
     this.waiting++;
@@ -136,7 +142,9 @@ export class QueueSet {
     this.#advance(nowSeconds);
     const { queue, request } = ticket;
     const index = queue.waiting.indexOf(ticket);
-    if (index < 0) return;
+    if (index < 0) {
+      return;
+    }
     queue.waiting.splice(index, 1);
     this.#dequeued(queue, request.seats);
     this.#markIfIdle(queue);
@@ -190,7 +198,9 @@ export class QueueSet {
     while (this.waiting > 0) {
       const queue = this.#nextQueue();
       const ticket = queue?.waiting[0];
-      if (queue === undefined || ticket === undefined || !this.#fits(ticket.request.seats)) return;
+      if (queue === undefined || ticket === undefined || !this.#fits(ticket.request.seats)) {
+        return;
+      }
       queue.waiting.shift();
       this.#dequeued(queue, ticket.request.seats);
       this.#run(ticket, nowSeconds);
@@ -204,11 +214,15 @@ export class QueueSet {
     let earliest = Number.POSITIVE_INFINITY;
     for (const queue of this.#withWaiting) {
       const [oldest] = queue.waiting;
-      if (oldest === undefined) continue;
+      if (oldest === undefined) {
+        continue;
+      }
       // An idle queue must not accumulate credit.
       queue.nextStart = Math.max(queue.nextStart, oldest.arrivedAt);
       const end = queue.nextStart + oldest.request.seats * EXPECTED_SECONDS;
-      if (end >= earliest) continue;
+      if (end >= earliest) {
+        continue;
+      }
       next = queue;
       earliest = end;
     }
@@ -220,7 +234,9 @@ export class QueueSet {
     this.waiting--;
     this.seatsWaiting -= seats;
     this.#withWaiting.delete(queue);
-    if (queue.waiting.length > 0) this.#withWaiting.add(queue);
+    if (queue.waiting.length > 0) {
+      this.#withWaiting.add(queue);
+    }
   }
 
   #markBusy(queue: Queue): void {
@@ -229,12 +245,16 @@ export class QueueSet {
   }
 
   #markIfIdle(queue: Queue): void {
-    if (isIdle(queue)) this.#busyQueues--;
+    if (isIdle(queue)) {
+      this.#busyQueues--;
+    }
   }
 
   #advance(nowSeconds: number): void {
     const seats = Math.min(this.seatsInUse + this.seatsWaiting, this.#limit);
-    if (this.#busyQueues > 0) this.#virtualTime += ((nowSeconds - this.#atSeconds) * seats) / this.#busyQueues;
+    if (this.#busyQueues > 0) {
+      this.#virtualTime += ((nowSeconds - this.#atSeconds) * seats) / this.#busyQueues;
+    }
     this.#atSeconds = nowSeconds;
   }
 }

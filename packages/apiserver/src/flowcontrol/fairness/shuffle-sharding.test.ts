@@ -30,8 +30,11 @@ describe('dealHand', () => {
 
   it('uses all queues about equally', () => {
     const uses = new Array<number>(64).fill(0);
-    for (let i = 0; i < 6_400; i++)
-      for (const queue of dealHand(`user-${i}`, 64, 6)) uses[queue] = (uses[queue] ?? 0) + 1;
+    for (let i = 0; i < 6_400; i++) {
+      for (const queue of dealHand(`user-${i}`, 64, 6)) {
+        uses[queue] = (uses[queue] ?? 0) + 1;
+      }
+    }
     expect(Math.min(...uses)).toBeGreaterThan(450);
     expect(Math.max(...uses)).toBeLessThan(750);
   });

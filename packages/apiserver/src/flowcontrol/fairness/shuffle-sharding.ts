@@ -13,7 +13,9 @@ export function dealHand(flow: string, deckSize: number, handSize: number): numb
   for (let dealt = 0; dealt < handSize; dealt++) {
     state = mixed(state);
     let card = state % deckSize;
-    while (hand.includes(card)) card = (card + 1) % deckSize;
+    while (hand.includes(card)) {
+      card = (card + 1) % deckSize;
+    }
     hand.push(card);
   }
   return hand;

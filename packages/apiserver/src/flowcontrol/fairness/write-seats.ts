@@ -25,15 +25,21 @@ export type EstimateWrite = (info: RequestInfo, watchers: () => Iterable<Watchin
 
 /** Upstream's way: a write pays for the watchers that it may notify. */
 export const seatsForWatchers: EstimateWrite = (info, watchers, level) => {
-  if (info.resource === 'serviceaccounts' && info.subresource === 'token') return oneSeat;
+  if (info.resource === 'serviceaccounts' && info.subresource === 'token') {
+    return oneSeat;
+  }
   let count = 0;
   for (const { scope } of watchers()) {
     // The request does not tell a pod's node. Only one kubelet gets the event, so none is counted.
     const isOfOneNode = info.resource === 'pods' && Boolean(scope.nodeName);
     const isInScope = (scope.namespace ?? info.namespace) === info.namespace && (scope.name ?? info.name) === info.name;
-    if (isInScope && !isOfOneNode) count += 1;
+    if (isInScope && !isOfOneNode) {
+      count += 1;
+    }
   }
-  if (count < WATCHERS_PER_SEAT) return oneSeat;
+  if (count < WATCHERS_PER_SEAT) {
+    return oneSeat;
+  }
   const wanted = Math.ceil(count / WATCHERS_PER_SEAT);
   const seats = Math.min(wanted, SEATS_MAX, seatsMaxOf(level));
   return { seats, lingerMs: (wanted * EVENT_MS) / seats };
@@ -45,6 +51,8 @@ export const freeWatchers: EstimateWrite = () => oneSeat;
 /** In a level with queues, one flow must not take all seats with the first request of each of its queues. */
 function seatsMaxOf({ configuration, seats: { nominal } }: Level): number {
   const handSize = configuration.spec?.limited?.limitResponse?.queuing?.handSize;
-  if (handSize === undefined) return SEATS_MAX;
+  if (handSize === undefined) {
+    return SEATS_MAX;
+  }
   return Math.max(1, Math.min(Math.ceil(nominal * LEVEL_FRACTION_MAX), Math.floor(nominal / handSize)));
 }

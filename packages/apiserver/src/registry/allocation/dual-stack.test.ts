@@ -10,7 +10,9 @@ const create = async (api: TestServer, name: string, spec: ServiceSpec) => {
   const { json, status } = await api.request('POST', services, {
     body: { metadata: { name }, spec: { ports: [{ port: 80 }], ...spec } },
   });
-  if (status !== 201) throw new Error(json.message);
+  if (status !== 201) {
+    throw new Error(json.message);
+  }
   return (json as Service).spec;
 };
 const change = async (api: TestServer, name: string, spec: object) => {
@@ -18,7 +20,9 @@ const change = async (api: TestServer, name: string, spec: object) => {
     body: { spec },
     contentType: 'application/merge-patch+json',
   });
-  if (status !== 200) throw new Error(json.message);
+  if (status !== 200) {
+    throw new Error(json.message);
+  }
   return (json as Service).spec;
 };
 /** The cluster IPs of one Service, by IP family. */

@@ -17,7 +17,9 @@ export function freeOffset(
     const start = part.count > 0 ? randomInteger(part.count) : 0;
     for (let step = 0; step < part.count; step += 1) {
       const offset = part.from + ((start + step) % part.count);
-      if (!isTaken(offset)) return offset;
+      if (!isTaken(offset)) {
+        return offset;
+      }
     }
   }
   return undefined;

@@ -3,7 +3,9 @@ import { addressAt, freeAddress, type IpRange, ipRange, isUsable, parseServiceRa
 
 function rangeOf(cidr: string): IpRange {
   const range = ipRange(cidr);
-  if (range === undefined) throw new Error(cidr);
+  if (range === undefined) {
+    throw new Error(cidr);
+  }
   return range;
 }
 
@@ -29,7 +31,9 @@ describe('ip range', () => {
         (address) => taken.has(address),
         (max) => max - 1,
       );
-    for (let address = next(); address !== undefined; address = next()) taken.add(address);
+    for (let address = next(); address !== undefined; address = next()) {
+      taken.add(address);
+    }
     const given = [...taken].map((address) => Number(address.split('.')[3]));
     expect(given).toHaveLength(254);
     expect(Math.min(...given.slice(0, 254 - 16))).toBe(17);

@@ -40,16 +40,24 @@ function parseIpRange(text: string, index: number): IpRange {
   const refusal = (problem: string): Error =>
     new Error(`Cannot use ${JSON.stringify(text)} as service range: ${problem}`);
   const range = ipRange(text.trim());
-  if (range === undefined) throw refusal(`service-cluster-ip-range[${index}] is not a valid cidr`);
-  if (range.size < SIZE_MIN) throw refusal(`the service cluster IP range must be at least ${SIZE_MIN} IP addresses`);
-  if (range.size > SIZE_MAX[range.family]) throw refusal('it is larger than an IPv4 /8 or an IPv6 /64');
+  if (range === undefined) {
+    throw refusal(`service-cluster-ip-range[${index}] is not a valid cidr`);
+  }
+  if (range.size < SIZE_MIN) {
+    throw refusal(`the service cluster IP range must be at least ${SIZE_MIN} IP addresses`);
+  }
+  if (range.size > SIZE_MAX[range.family]) {
+    throw refusal('it is larger than an IPv4 /8 or an IPv6 /64');
+  }
   return range;
 }
 
 /** Undefined for an invalid CIDR. */
 export function ipRange(cidr: string): IpRange | undefined {
   const block = parseCidr(cidr);
-  if (block === undefined) return undefined;
+  if (block === undefined) {
+    return undefined;
+  }
   const size = 1n << BigInt(block.address.length * 8 - block.prefixLength);
   const number = toNumber(block.address);
   return { cidr, family: familyOfIp(block.address), base: number - (number % size), size };
@@ -66,7 +74,9 @@ export function addressAt({ base, family }: IpRange, offset: number): string {
 /** Whether an address can be given to a Service. */
 export function isUsable(range: IpRange, address: string): boolean {
   const bytes = parseIp(address);
-  if (bytes === undefined || familyOfIp(bytes) !== range.family) return false;
+  if (bytes === undefined || familyOfIp(bytes) !== range.family) {
+    return false;
+  }
   const offset = toNumber(unmapIp(bytes)) - range.base;
   return offset >= 1n && offset <= lastOffset(range);
 }

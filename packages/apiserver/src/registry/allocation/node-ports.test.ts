@@ -16,7 +16,9 @@ it.each([
   const range = parsePortRange(text);
   const ports = new NodePorts(storage, seededRandom(1), range);
   const given = [];
-  for (let port = await ports.takeAny(); port !== undefined; port = await ports.takeAny()) given.push(port);
+  for (let port = await ports.takeAny(); port !== undefined; port = await ports.takeAny()) {
+    given.push(port);
+  }
   await storage.close();
 
   const all = Array.from({ length: range.to - range.from + 1 }, (_, offset) => range.from + offset);
@@ -59,7 +61,9 @@ describe('the record', () => {
   async function start(values, ownRange = range) {
     const storage = new ClientStorage(createMemoryStore({ clock: systemClock }), systemClock);
     onTestFinished(() => storage.close());
-    for (const [key, value] of Object.entries(values)) await storage.create(key, Buffer.from(value));
+    for (const [key, value] of Object.entries(values)) {
+      await storage.create(key, Buffer.from(value));
+    }
     const ports = new NodePorts(storage, seededRandom(1), parsePortRange(ownRange));
     return { ports, stored: async () => String((await storage.get(KEY)).value) };
   }

@@ -59,7 +59,9 @@ export class NodePorts {
     return this.#change((bits) => {
       const isTaken = (offset: number): boolean => bits.has(this.range.from + offset);
       const offset = freeOffset(offsets, isTaken, (max) => this.#random.integer(max));
-      if (offset === undefined) return { write: false, result: undefined };
+      if (offset === undefined) {
+        return { write: false, result: undefined };
+      }
       bits.set(this.range.from + offset, true);
       return { write: true, result: this.range.from + offset };
     });
@@ -86,8 +88,12 @@ export class NodePorts {
       const suspects = new Set<number>();
       const missing = new Set<number>();
       for (let port = this.range.from; port <= this.range.to; port++) {
-        if (bits.has(port) && !wanted.has(port) && !this.#suspects.has(port)) suspects.add(port);
-        if (!bits.has(port) && wanted.has(port)) missing.add(port);
+        if (bits.has(port) && !wanted.has(port) && !this.#suspects.has(port)) {
+          suspects.add(port);
+        }
+        if (!bits.has(port) && wanted.has(port)) {
+          missing.add(port);
+        }
         bits.set(port, wanted.has(port) || suspects.has(port));
       }
       return { write: Buffer.compare(before, bits.bytes) !== 0, result: { suspects, missing } };

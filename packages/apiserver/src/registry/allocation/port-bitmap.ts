@@ -7,8 +7,12 @@ export interface PortRange {
 /** @throws Error unless the text is `from-to` */
 export function parsePortRange(text: string): PortRange {
   const [from, to] = text.split('-').map(Number);
-  if (Number(to) > 65_535) throw new Error(`the port range cannot be greater than 65535: ${text}`);
-  if (Number(to) < Number(from)) throw new Error(`end port cannot be less than start port: ${text}`);
+  if (Number(to) > 65_535) {
+    throw new Error(`the port range cannot be greater than 65535: ${text}`);
+  }
+  if (Number(to) < Number(from)) {
+    throw new Error(`end port cannot be less than start port: ${text}`);
+  }
   if (from === undefined || to === undefined || !(from >= 1 && to <= 65_535 && from <= to)) {
     throw new Error(`Cannot use ${JSON.stringify(text)} as node port range: it must look like 30000-32767`);
   }
@@ -36,16 +40,22 @@ export class PortBitmap {
   set(port: number, isAllocated: boolean): void {
     const offset = port - this.range.from;
     const byte = this.bytes[offset >> 3];
-    if (byte === undefined) return;
+    if (byte === undefined) {
+      return;
+    }
     const bit = 1 << (offset & 7);
     this.bytes[offset >> 3] = isAllocated ? byte | bit : byte & ~bit;
   }
 
   /** Those of the ports that are in another range. */
   within(range: PortRange): PortBitmap {
-    if (range.from === this.range.from) return new PortBitmap(range, this.bytes);
+    if (range.from === this.range.from) {
+      return new PortBitmap(range, this.bytes);
+    }
     const shifted = new PortBitmap(range);
-    for (let port = range.from; port <= range.to; port++) shifted.set(port, this.has(port));
+    for (let port = range.from; port <= range.to; port++) {
+      shifted.set(port, this.has(port));
+    }
     return shifted;
   }
 }

@@ -157,7 +157,9 @@ export class ServiceAllocation {
       return 'the provided network does not match the current range';
     }
     const isClaimed = await this.#claim(claims, canonicalIp(address));
-    if (!claims.dryRun) this.#countIp({ cidr: range.cidr, scope: 'static' }, isClaimed);
+    if (!claims.dryRun) {
+      this.#countIp({ cidr: range.cidr, scope: 'static' }, isClaimed);
+    }
     return isClaimed ? undefined : 'provided IP is already allocated';
   }
 
@@ -250,7 +252,9 @@ export class ServiceAllocation {
     }
     const { from, to } = nodePorts.range;
     if (!nodePorts.inRange(need.port)) {
-      if (!dryRun) this.#countPort({ scope: 'static' }, false);
+      if (!dryRun) {
+        this.#countPort({ scope: 'static' }, false);
+      }
       const detail = `provided port is not in the valid range. The range of valid ports is ${from}-${to}`;
       throw invalidService(service, invalidValue(path, need.port, detail));
     }
@@ -345,9 +349,13 @@ export class ServiceAllocation {
     for (const object of services) {
       // The TCP and the UDP port of one Service may share a number.
       for (const port of new Set(portsOf(object))) {
-        if (!nodePorts.inRange(port)) problems.push({ reason: 'PortOutOfRange', object, port, range });
-        else if (held.has(port)) problems.push({ reason: 'PortAlreadyAllocated', object, port });
-        else if (restored.has(port)) problems.push({ reason: 'PortNotAllocated', object, port });
+        if (!nodePorts.inRange(port)) {
+          problems.push({ reason: 'PortOutOfRange', object, port, range });
+        } else if (held.has(port)) {
+          problems.push({ reason: 'PortAlreadyAllocated', object, port });
+        } else if (restored.has(port)) {
+          problems.push({ reason: 'PortNotAllocated', object, port });
+        }
         held.add(port);
       }
     }

@@ -38,7 +38,9 @@ export function conversionOf(
   options: ConversionOptions,
 ): Convert | undefined {
   const webhook = conversion?.strategy === 'Webhook' ? conversion.webhook : undefined;
-  if (webhook === undefined) return undefined;
+  if (webhook === undefined) {
+    return undefined;
+  }
   const versionOf = (apiVersion = ''): string => apiVersion.slice(apiVersion.indexOf('/') + 1);
   return (objects, apiVersion) => {
     const labels = {
@@ -96,14 +98,20 @@ function convertedObjectsOf(
     const got = `${apiVersion === '' ? '/' : apiVersion}, Kind=${kind}`;
     throw new Error(`expected webhook response of ${GROUP}/v1, Kind=ConversionReview, got ${got}`);
   }
-  if (!isObject(response)) throw new Error('no response provided');
+  if (!isObject(response)) {
+    throw new Error('no response provided');
+  }
   const { uid: returned = '', result = {}, convertedObjects = [] } = response;
   if (isV1 && returned !== uid) {
     throw new Error(`expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(returned)}`);
   }
   const { status = '', message = '' } = isObject(result) ? result : {};
-  if (status !== 'Success') throw new Error(String(message || `response.result.status was '${status}', not 'Success'`));
-  if (Array.isArray(convertedObjects)) return convertedObjects as readonly Json[];
+  if (status !== 'Success') {
+    throw new Error(String(message || `response.result.status was '${status}', not 'Success'`));
+  }
+  if (Array.isArray(convertedObjects)) {
+    return convertedObjects as readonly Json[];
+  }
   const goField = 'Go struct field ConversionResponse.response.convertedObjects of type []runtime.RawExtension';
   throw new Error(`json: cannot unmarshal ${jsonKind(convertedObjects)} into ${goField}`);
 }
@@ -127,7 +135,9 @@ function restoreMetadata(errorPrefix: string, object: ApiObject, converted: Json
   }
   for (const [field, name] of Object.entries({ name: 'name', namespace: 'namespace', uid: 'UID' } as const)) {
     const [before = '', after = ''] = [metadata, received].map((item) => item[field as 'name' | 'namespace' | 'uid']);
-    if (before !== after) throw genericError(`${invalid}: must have the same ${name}: ${before} != ${after}`);
+    if (before !== after) {
+      throw genericError(`${invalid}: must have the same ${name}: ${before} != ${after}`);
+    }
   }
   const { labels: _labels, annotations: _annotations, ...identity } = metadata;
   return { ...returned, metadata: { ...identity, ...labelsAndAnnotations(errorPrefix, received) } };
@@ -138,16 +148,24 @@ function labelsAndAnnotations(errorPrefix: string, received: ObjectMeta): Pick<O
   const result: { labels?: Record<string, string>; annotations?: Record<string, string> } = {};
   for (const field of ['labels', 'annotations'] as const) {
     const texts: unknown = received[field];
-    if (texts === undefined || texts === null) continue;
-    if (typeof texts !== 'object') throw genericError(`${invalid}: invalid metadata.${field} in converted object`);
+    if (texts === undefined || texts === null) {
+      continue;
+    }
+    if (typeof texts !== 'object') {
+      throw genericError(`${invalid}: invalid metadata.${field} in converted object`);
+    }
     for (const [key, value] of Object.entries(texts)) {
-      if (typeof value === 'string') continue;
+      if (typeof value === 'string') {
+        continue;
+      }
       const type = isJsonNumber(value) ? 'int64' : typeof value === 'boolean' ? 'bool' : typeof value;
       throw genericError(`${invalid}: metadata.${field}[${key}] must be a string, but is ${type} in converted object`);
     }
     result[field] = texts as Record<string, string>;
   }
   const problems = [...labelErrors(result), ...annotationErrors(result)];
-  if (problems.length > 0) throw genericError(`${invalid}: ${aggregateText(problems)}`);
+  if (problems.length > 0) {
+    throw genericError(`${invalid}: ${aggregateText(problems)}`);
+  }
   return result;
 }

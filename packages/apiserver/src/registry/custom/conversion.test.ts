@@ -254,7 +254,9 @@ it('an object is unreadable while the definition lacks its stored version', asyn
     await api.request('DELETE', old),
   ];
   const message = expect.stringContaining('request to convert CR from an invalid group/version: net.example/v0');
-  for (const { json } of answers) expect(json).toMatchObject({ code: 500, message });
+  for (const { json } of answers) {
+    expect(json).toMatchObject({ code: 500, message });
+  }
 
   // A write migrates it, once the version is back.
   const conversion = { strategy: 'None', webhook: null };

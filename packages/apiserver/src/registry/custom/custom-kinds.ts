@@ -43,7 +43,9 @@ export class CustomKinds {
     this.#options = options;
     options.reader.onChange(resources.customresourcedefinitions, ({ entry }) => {
       this.#changed.add(entry.name);
-      if (this.#scope !== undefined) this.#scheduleInstall(this.#scope);
+      if (this.#scope !== undefined) {
+        this.#scheduleInstall(this.#scope);
+      }
     });
   }
 
@@ -78,13 +80,16 @@ export class CustomKinds {
   async find(group: string, version: string, resource: string): Promise<ServedKind | undefined> {
     const { kinds, watchCache, reader } = this.#options;
     // A CRD's group must contain a dot.
-    if (!group.includes('.')) return undefined;
+    if (!group.includes('.')) {
+      return undefined;
+    }
     await watchCache.fresh(FRESH_MS_MAX);
     await this.settled();
     const found = kinds.find(group, version, resource);
     // A client would conclude from 404 that the objects are gone.
-    if (found === undefined)
+    if (found === undefined) {
       reader.cacheOf(resources.customresourcedefinitions).unreadable.check('', `${resource}.${group}`);
+    }
     return found;
   }
 
@@ -104,7 +109,9 @@ export class CustomKinds {
       this.#changed.delete(name);
       const current = () => reader.read(resources.customresourcedefinitions, '', name);
       while (!(await this.#tryInstall(name, current(), signal))) {
-        if (!(await pause(clock, STORE_RETRY_MS, signal))) return;
+        if (!(await pause(clock, STORE_RETRY_MS, signal))) {
+          return;
+        }
       }
     }
   }
@@ -121,7 +128,9 @@ export class CustomKinds {
     } catch (error) {
       const isOutage = error instanceof StorageError;
       const level = isOutage ? 'warn' : 'error';
-      if (!signal.aborted) this.#options.logger[level]({ err: error, name }, 'cannot serve a custom resource');
+      if (!signal.aborted) {
+        this.#options.logger[level]({ err: error, name }, 'cannot serve a custom resource');
+      }
       return !isOutage;
     }
   }
@@ -130,17 +139,23 @@ export class CustomKinds {
     const { kinds, watchCache, reader } = this.#options;
     const old = this.#installed.get(name);
     if (definition === undefined || !isCrdServed(definition) || kinds.isBuiltIn(groupResource(definition))) {
-      if (old !== undefined) this.#remove(name, old);
+      if (old !== undefined) {
+        this.#remove(name, old);
+      }
       return;
     }
     const fingerprint = fingerprintOf(definition);
     const isTerminating = isCrdConditionTrue(definition, 'Terminating');
-    if (old?.fingerprint === fingerprint && old.isTerminating === isTerminating) return;
+    if (old?.fingerprint === fingerprint && old.isTerminating === isTerminating) {
+      return;
+    }
     const served = servedDefinition(definition, conversionOf(definition, this.#options.conversion));
     const isCacheValid = old?.served.cacheFingerprint === served.cacheFingerprint;
     const cache = isCacheValid ? old.storedKind.cache : await watchCache.fill(served.cached, signal);
     // An open watch has the former versions, conversion and columns. As upstream, its client must open it again.
-    if (old?.fingerprint !== fingerprint) cache.terminateWatchers();
+    if (old?.fingerprint !== fingerprint) {
+      cache.terminateWatchers();
+    }
     const storedKind = served.storedKind(cache);
     reader.register(storedKind, cache);
     kinds.serve(storedKind, [...storedKind.versions.values()]);

@@ -17,7 +17,9 @@ export function noneConverter(
   structure: StructuralSchema,
   storage: VersionParts,
 ): CustomConverter | undefined {
-  if (name === storage.version.name) return undefined;
+  if (name === storage.version.name) {
+    return undefined;
+  }
   const isSameSchema = jsonEqual(schema, storage.version.schema);
   const fromStored = (object: ApiObject) => inVersion(name, isSameSchema ? undefined : structure, object);
   const converted = new WeakMap<Entry, ApiObject>();
@@ -40,7 +42,9 @@ function inVersion(
   mode: CoercionMode = 'prune',
 ): ApiObject {
   const apiVersion = `${parseGroupVersion(object.apiVersion ?? '')?.group ?? ''}/${version}`;
-  if (structure === undefined) return { ...object, apiVersion };
+  if (structure === undefined) {
+    return { ...object, apiVersion };
+  }
   const { metadata, ...rest } = object;
   const copy = privateCopy(rest as Json) as Record<string, Json>;
   const pruned = new SchemaCoercer(mode).root(structure, copy);

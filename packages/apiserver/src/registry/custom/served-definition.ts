@@ -75,7 +75,9 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
     attributesOf: attributeExtractor({ fieldSelectors }),
     decode(stored) {
       const object = decodeCustom(stored);
-      if (versionOf(object) !== undefined) return object;
+      if (versionOf(object) !== undefined) {
+        return object;
+      }
       throw new Error(`request to convert CR from an invalid group/version: ${object.apiVersion}`);
     },
     ...(convert === undefined
@@ -156,7 +158,9 @@ function normalized({ structure, encoding: { apiVersion } }: CodedVersion, objec
   const coerced = coercer.root(structure, object as unknown as JsonObject as Record<string, never>);
   const { generation } = object.metadata ?? {};
   const isSame = !coercer.changed && object.apiVersion === apiVersion && generation !== undefined;
-  if (isSame) return object;
+  if (isSame) {
+    return object;
+  }
   return { ...coerced, apiVersion, metadata: { ...object.metadata, generation: generation ?? 1 } } as ApiObject;
 }
 
@@ -195,8 +199,12 @@ function deprecationOf(
   { spec: { group, names, versions } }: CustomResourceDefinition,
   { name, deprecated, deprecationWarning }: CustomResourceDefinitionVersion,
 ): string | undefined {
-  if (deprecated !== true) return undefined;
-  if (deprecationWarning !== undefined) return deprecationWarning;
+  if (deprecated !== true) {
+    return undefined;
+  }
+  if (deprecationWarning !== undefined) {
+    return deprecationWarning;
+  }
   const [replacement] = versions
     .filter((other) => other.served && other.deprecated !== true && compareVersionPriority(other.name, name) < 0)
     .map((other) => other.name)

@@ -26,24 +26,35 @@ export function webhookConverter(served: CodedVersion, storage: CodedVersion, co
   const convertBatch = async (entries: readonly Entry[]): Promise<void> => {
     const stored = entries.map((entry) => entry.object());
     const objects = await inVersion(served, stored, convert);
-    for (const [index, entry] of entries.entries()) cache.set(entry, objects[index] as ApiObject);
+    for (const [index, entry] of entries.entries()) {
+      cache.set(entry, objects[index] as ApiObject);
+    }
   };
   return {
     prepare: (entries) => {
       const waiting = new Set<Promise<void>>();
       const unconverted: Entry[] = [];
       for (const entry of entries) {
-        if (isStoredInVersion(entry) || cache.has(entry)) continue;
+        if (isStoredInVersion(entry) || cache.has(entry)) {
+          continue;
+        }
         const pending = inFlight.get(entry);
-        if (pending === undefined) unconverted.push(entry);
-        else waiting.add(pending);
+        if (pending === undefined) {
+          unconverted.push(entry);
+        } else {
+          waiting.add(pending);
+        }
       }
       for (let start = 0; start < unconverted.length; start += OBJECTS_PER_REVIEW) {
         const batch = unconverted.slice(start, start + OBJECTS_PER_REVIEW);
         const conversion = convertBatch(batch).finally(() => {
-          for (const entry of batch) inFlight.delete(entry);
+          for (const entry of batch) {
+            inFlight.delete(entry);
+          }
         });
-        for (const entry of batch) inFlight.set(entry, conversion);
+        for (const entry of batch) {
+          inFlight.set(entry, conversion);
+        }
         waiting.add(conversion);
       }
       return waiting.size === 0 ? undefined : Promise.all(waiting).then(() => undefined);
@@ -51,7 +62,9 @@ export function webhookConverter(served: CodedVersion, storage: CodedVersion, co
     isStoredInVersion,
     read: (entry) => {
       const object = isStoredInVersion(entry) ? entry.object() : cache.get(entry);
-      if (object === undefined) throw new Error(`${entry.key} was read before its conversion finished`);
+      if (object === undefined) {
+        throw new Error(`${entry.key} was read before its conversion finished`);
+      }
       return object;
     },
     fromStored: (object) => convertOne(served, object, convert),
@@ -66,7 +79,9 @@ async function convertOne(
   convert: Convert,
   mode?: CoercionMode,
 ): Promise<ApiObject> {
-  if (object.apiVersion === version.encoding.apiVersion) return object;
+  if (object.apiVersion === version.encoding.apiVersion) {
+    return object;
+  }
   const [converted] = await inVersion(version, [object], convert, mode);
   return converted as ApiObject;
 }

@@ -47,7 +47,9 @@ export async function listResponse(
     return protobufList(context, entries, head);
   }
   const isCompact = representation.encoding === 'json' && !representation.pretty;
-  if (!isCompact && entries.length === 0) return valueResponse(200, { ...head, items: [] }, representation);
+  if (!isCompact && entries.length === 0) {
+    return valueResponse(200, { ...head, items: [] }, representation);
+  }
   const text = listText(context, head);
   const headers = { 'content-type': mediaTypes[representation.encoding] };
   if (sizeWithin(entries, UNCHUNKED_BYTES_MAX)) {
@@ -63,7 +65,9 @@ export async function listResponse(
 function listText({ representation, kind }: StoredContext, head: { readonly apiVersion: string }): ListText {
   const isPartial = representation.form === 'partial';
   const objectOf = (entry: Entry): object => {
-    if (isPartial) return partialOf(entry.object(), representation);
+    if (isPartial) {
+      return partialOf(entry.object(), representation);
+    }
     return kind.custom === undefined ? withoutTypeMeta(servedObject(kind, entry)) : servedObject(kind, entry);
   };
   if (representation.encoding === 'yaml') {
@@ -78,7 +82,9 @@ function listText({ representation, kind }: StoredContext, head: { readonly apiV
     return { start, item, separator: ',\n    ', end: '\n  ]\n}' };
   }
   const item = (entry: Entry): readonly Buffer[] => {
-    if (isPartial || kind.conversion !== undefined) return [Buffer.from(JSON.stringify(objectOf(entry)))];
+    if (isPartial || kind.conversion !== undefined) {
+      return [Buffer.from(JSON.stringify(objectOf(entry)))];
+    }
     return kind.custom === undefined ? partsWithoutTypeMeta(entry.bytes) : [servedBytes(kind, entry)];
   };
   const openHead = JSON.stringify(head).slice(0, -'}'.length);

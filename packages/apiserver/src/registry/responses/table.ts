@@ -72,7 +72,9 @@ function definitionOf({ name, type, format = '', description, priority = 0 }: Co
 /** @throws StatusError BadRequest */
 export function includeObject(query: URLSearchParams): 'None' | 'Metadata' | 'Object' {
   const value = query.get('includeObject') || 'Metadata';
-  if (value === 'None' || value === 'Metadata' || value === 'Object') return value;
+  if (value === 'None' || value === 'Metadata' || value === 'Object') {
+    return value;
+  }
   const problem = invalidValue('includeObject', value, "must be 'Metadata', 'Object', 'None', or empty");
   throw badRequest(`Unable to convert to Table as requested: ${fieldErrorText(problem)}`);
 }

@@ -38,7 +38,9 @@ export async function bind(context: RequestContext, pods: StoredKind): Promise<A
   if (context.info.subresource === 'binding' && binding.metadata?.name !== podName) {
     throw badRequest(`name in URL does not match name in Binding object`);
   }
-  if (context.info.subresource === '') checkPodName(podName);
+  if (context.info.subresource === '') {
+    checkPodName(podName);
+  }
   checkTarget(binding);
   const { registry, info } = context;
   const attributes = {
@@ -58,19 +60,27 @@ export async function bind(context: RequestContext, pods: StoredKind): Promise<A
 
 /** With the `bindings` resource, the pod's name comes from the body and has not been checked as a path segment. */
 function checkPodName(name: string): void {
-  if (name === '') throw badRequest('Name parameter required.');
+  if (name === '') {
+    throw badRequest('Name parameter required.');
+  }
   const problems = pathSegmentProblems(name);
-  if (problems.length > 0) throw badRequest(`Name parameter invalid: ${quote(name)}: ${problems.join(';')}`);
+  if (problems.length > 0) {
+    throw badRequest(`Name parameter invalid: ${quote(name)}: ${problems.join(';')}`);
+  }
 }
 
 /** @throws StatusError with the code 500, since upstream does not wrap these errors as `Invalid` */
 function checkTarget({ target: { kind = '', name = '' } }: Binding): void {
   const isNode = kind === '' || kind === 'Node';
   const errors = isNode ? [] : [notSupported('target.kind', kind, ['Node', '<empty>'])];
-  if (name === '') errors.push(required('target.name', ''));
-  else if (isNode)
+  if (name === '') {
+    errors.push(required('target.name', ''));
+  } else if (isNode) {
     errors.push(...dns1123SubdomainProblems(name).map((text) => invalidValue('target.name', name, text)));
-  if (errors.length > 0) throw genericError(aggregateText(errors));
+  }
+  if (errors.length > 0) {
+    throw genericError(aggregateText(errors));
+  }
 }
 
 /** @throws StatusError Conflict */

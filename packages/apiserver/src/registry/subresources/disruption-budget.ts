@@ -49,13 +49,17 @@ export function decremented(budget: PodDisruptionBudget, podName: string, now: s
       details: { ...refusal.details, causes: [{ reason: 'DisruptionBudget', message }] },
     });
   }
-  if (status.disruptionsAllowed <= 0) throw violation(`The disruption budget ${name} ${whyNoneIsLeft(status)}`);
+  if (status.disruptionsAllowed <= 0) {
+    throw violation(`The disruption budget ${name} ${whyNoneIsLeft(status)}`);
+  }
   const next = {
     ...status,
     disruptionsAllowed: status.disruptionsAllowed - 1,
     disruptedPods: { ...status.disruptedPods, [podName]: now },
   };
-  if (next.disruptionsAllowed > 0) return { ...budget, status: next };
+  if (next.disruptionsAllowed > 0) {
+    return { ...budget, status: next };
+  }
   const conditions = setCondition(status.conditions, {
     type: 'DisruptionAllowed',
     status: 'False',
@@ -71,7 +75,9 @@ function whyNoneIsLeft({ conditions, currentHealthy, desiredHealthy }: PodDisrup
   const { status, reason, message } = getCondition(conditions, 'DisruptionAllowed') ?? {};
   const isExplained = status === 'False' && Boolean(message);
   const refusal = 'does not allow evicting pods currently';
-  if (isExplained && reason === 'SyncFailed') return `${refusal} because it failed sync: ${message}`;
+  if (isExplained && reason === 'SyncFailed') {
+    return `${refusal} because it failed sync: ${message}`;
+  }
   if (currentHealthy <= desiredHealthy) {
     return `needs ${desiredHealthy} healthy pods and has ${currentHealthy} currently`;
   }

@@ -104,9 +104,12 @@ async function deleteWithinBudget(
       return await removeObject(context, info.namespace, info.name, conditional);
     } catch (error) {
       const hasChanged = checkedRevision !== undefined && deletion.resourceVersion === undefined && isConflict(error);
-      if (!hasChanged || attempt === ATTEMPTS_MAX) throw error;
-      if (permission === 'while unready')
+      if (!hasChanged || attempt === ATTEMPTS_MAX) {
+        throw error;
+      }
+      if (permission === 'while unready') {
         throw violation('The pod has changed since the disruption budget was asked.', 10);
+      }
     }
     entry = await registry.objects.current(storedKind, info.namespace, info.name);
   }
@@ -134,7 +137,9 @@ async function markDisrupted(
     const matchesUid = uid === undefined || uid === pod.metadata?.uid;
     const matchesRevision = resourceVersion === undefined || resourceVersion === String(current.revision);
     matchesPreconditions = matchesUid && matchesRevision;
-    if (!matchesPreconditions) return { kind: 'keep' };
+    if (!matchesPreconditions) {
+      return { kind: 'keep' };
+    }
     const conditions = setCondition(pod.status?.conditions, { ...DISRUPTED, lastTransitionTime: now });
     return { kind: 'write', object: { ...pod, status: { ...pod.status, conditions } } };
   });
@@ -148,8 +153,12 @@ async function checkBudget(
   pod: Pod,
   dryRun: boolean,
 ): Promise<Permission> {
-  if (isPodTerminal(pod) || isBeingDeleted(pod)) return 'allowed';
-  if (pod.status?.phase === 'Pending') return 'while pending';
+  if (isPodTerminal(pod) || isBeingDeleted(pod)) {
+    return 'allowed';
+  }
+  if (pod.status?.phase === 'Pending') {
+    return 'while pending';
+  }
   const { registry, info } = context;
   budgets.cache.unreadable.check(info.namespace);
   const all = [...registry.reader.all(resources.poddisruptionbudgets, info.namespace)];
@@ -180,16 +189,22 @@ async function takeDisruption(
   const { objects, clock, random, logger } = registry;
   for (let attempt = 1; ; attempt += 1) {
     const read = await objects.current(budgets, info.namespace, name, signal);
-    if (read === undefined) throw notFound(budgets, name);
+    if (read === undefined) {
+      throw notFound(budgets, name);
+    }
     const object = decremented(read.object() as PodDisruptionBudget, info.name, rfc3339(clock.now()));
     try {
       await objects.update(budgets, info.namespace, name, { dryRun, newest: read }, (current) => {
-        if (current.revision !== read.revision) throw conflict(budgets, name);
+        if (current.revision !== read.revision) {
+          throw conflict(budgets, name);
+        }
         return { kind: 'write', object };
       });
       return;
     } catch (error) {
-      if (!isConflict(error) || attempt === ATTEMPTS_MAX) throw error;
+      if (!isConflict(error) || attempt === ATTEMPTS_MAX) {
+        throw error;
+      }
     }
     const ms = jitter(random, registry.lengthOf(CONFLICT_RETRY), CONFLICT_RETRY_JITTER);
     logWaitFromNow(logger, { ...CONFLICT_RETRY, ms, key: `${info.namespace}/${info.name}` });

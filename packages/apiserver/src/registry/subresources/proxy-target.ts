@@ -25,7 +25,9 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
   const candidates = readyAddresses(slices, portNameOf(service, port));
   const first = candidates.length === 0 ? 0 : context.registry.random.integer(candidates.length);
   const isPodAddress = ({ host, pod }: Destination): boolean => {
-    if (pod?.namespace !== namespace) return false;
+    if (pod?.namespace !== namespace) {
+      return false;
+    }
     const { podIP, podIPs = [] } = reader.read(resources.pods, namespace, pod.name)?.status ?? {};
     return host === podIP || podIPs.some(({ ip }) => ip === host);
   };
@@ -44,7 +46,9 @@ export async function proxyTarget(context: RequestContext): Promise<ProxyTarget>
 export function splitName({ resource, name: text }: RequestInfo): { scheme: string; name: string; port: string } {
   // The part before the first colon is a scheme only if another colon follows.
   const [, scheme = '', name, port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/s.exec(text) ?? [];
-  if (name === undefined) throw badRequest(`invalid ${resource.slice(0, -1)} request ${quote(text)}`);
+  if (name === undefined) {
+    throw badRequest(`invalid ${resource.slice(0, -1)} request ${quote(text)}`);
+  }
   return { scheme, name, port };
 }
 
@@ -62,6 +66,8 @@ function podAddress(pod: Stored<Pod>, port: string): Destination {
 
 function portNameOf({ metadata, spec }: Stored<Service>, port: string): string {
   const found = spec?.ports?.find((item) => port === '' || item.name === port || String(item.port) === port);
-  if (found !== undefined) return found.name ?? '';
+  if (found !== undefined) {
+    return found.name ?? '';
+  }
   throw serviceUnavailable(`no service port ${quote(port)} found for service ${quote(metadata.name)}`);
 }

@@ -159,10 +159,15 @@ function check({ info, storedKind, kind }: StoredContext, current: Entry, next: 
     throw badRequest(`the name of the object (${name}) does not match the name on the URL (${info.name})`);
   }
   inNamespace(next, current.namespace);
-  if (info.verb === 'update') checkStoredUid(storedKind, current, uid, dryRun);
+  if (info.verb === 'update') {
+    checkStoredUid(storedKind, current, uid, dryRun);
+  }
   // For custom resources, the parent's validation checks the count.
-  if (kind.custom === undefined) checkBuiltIn(storedKind, current, next);
-  else if (next.spec?.replicas === REPLICAS_UNSET) throw badRequest(`${replicasField(kind)} cannot be empty`);
+  if (kind.custom === undefined) {
+    checkBuiltIn(storedKind, current, next);
+  } else if (next.spec?.replicas === REPLICAS_UNSET) {
+    throw badRequest(`${replicasField(kind)} cannot be empty`);
+  }
   if (resourceVersion !== '' && resourceVersion !== String(current.revision)) {
     throw conflict(storedKind, info.name);
   }
@@ -187,7 +192,9 @@ function checkBuiltIn({ group, resource: parent }: StoredKind, current: Entry, n
 function respond(context: StoredContext, entry: Entry): BytesResponse {
   const { representation } = context;
   const object = scaleOf(context.kind, entry);
-  if (object.spec?.replicas === REPLICAS_UNSET) throw internalError(`${replicasField(context.kind)} does not exist`);
+  if (object.spec?.replicas === REPLICAS_UNSET) {
+    throw internalError(`${replicasField(context.kind)} does not exist`);
+  }
   if (representation.form === 'object') {
     return valueResponse(200, object, representation);
   }

@@ -48,7 +48,9 @@ export async function requestToken(context: StoredContext, tokens: ServiceAccoun
   const admitted = (await registry.admission.admit({ ...attributes, object: request }, request)) as TokenRequest;
   checkMetadata(admitted, info.namespace, info.name);
   // A uid is a precondition, and another API server may just have replaced the account.
-  if (admitted.metadata?.uid) await registry.objects.fresh();
+  if (admitted.metadata?.uid) {
+    await registry.objects.fresh();
+  }
   const account = await registry.reader.readExisting(resources.serviceaccounts, info.namespace, info.name);
   checkUid(admitted, info.name, account.metadata.uid);
   const requestedSeconds = admitted.spec.expirationSeconds ?? EXPIRATION_SECONDS_DEFAULT;
@@ -116,7 +118,9 @@ function checkMetadata({ metadata }: TokenRequest, namespace: string, name: stri
 
 function checkUid({ metadata }: TokenRequest, name: string, accountUid: string): void {
   const uid = metadata?.uid ?? '';
-  if (uid === '' || uid === accountUid) return;
+  if (uid === '' || uid === accountUid) {
+    return;
+  }
   const detail = `the UID in the token request (${uid}) does not match the UID of the service account (${accountUid})`;
   throw conflict({ group: GROUP, resource: 'TokenRequest' }, name, detail);
 }
@@ -150,7 +154,9 @@ async function boundObject(context: StoredContext, { spec }: TokenRequest): Prom
   const { namespace, name: account } = context.info;
   const { kind = '', apiVersion = '', name = '', uid = '' } = spec.boundObjectRef;
   const referenceTo = ({ metadata }: Stored): BoundReference => {
-    if (uid === '' || uid === metadata.uid) return { name, uid: metadata.uid };
+    if (uid === '' || uid === metadata.uid) {
+      return { name, uid: metadata.uid };
+    }
     const detail = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
     throw conflict({ group: '', resource: kind }, name, detail);
   };
@@ -164,7 +170,9 @@ async function boundObject(context: StoredContext, { spec }: TokenRequest): Prom
       }
       const bound = referenceTo(pod);
       const nodeName = pod.spec.nodeName ?? '';
-      if (nodeName === '') return { pod: bound };
+      if (nodeName === '') {
+        return { pod: bound };
+      }
       const node = await reader.readFresh(resources.nodes, '', nodeName);
       return { pod: bound, node: withoutUndefined({ name: nodeName, uid: node?.metadata.uid }) };
     }

@@ -10,7 +10,9 @@ import { planDeletion } from './deletion-plan.ts';
 /** Deletes the Endpoints of a Service that has left the store, and frees its addresses and ports. */
 export async function afterRemoval(registry: Registry, storedKind: StoredKind, removed: Entry): Promise<void> {
   const allocator = allocatorOf(registry, storedKind);
-  if (allocator === undefined) return;
+  if (allocator === undefined) {
+    return;
+  }
   await deleteEndpoints(registry, removed);
   await allocator.release(removed.object());
 }
@@ -19,13 +21,17 @@ async function deleteEndpoints({ objects, endpoints, clock, logger }: Registry, 
   const { namespace, name } = service;
   const change = (current: Entry): Change => {
     const plan = planDeletion(current.object(), endpoints.strategy, {}, clock.now());
-    if (plan.kind === 'mark') return { kind: 'write', object: plan.object };
+    if (plan.kind === 'mark') {
+      return { kind: 'write', object: plan.object };
+    }
     return { kind: plan.kind === 'remove' ? 'remove' : 'keep' };
   };
   try {
     await objects.update(endpoints, namespace, name, { dryRun: false }, change);
   } catch (error) {
-    if (isNotFound(error)) return;
+    if (isNotFound(error)) {
+      return;
+    }
     // The Service is gone, so its DELETE has succeeded. The endpoints controller deletes what is left.
     logger.warn({ err: error, namespace, name }, 'cannot delete the Endpoints of a deleted Service');
   }

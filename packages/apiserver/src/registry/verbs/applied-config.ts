@@ -48,7 +48,9 @@ export async function readConfig(
 /** @throws StatusError BadRequest */
 function readPatchText(bytes: Buffer): { readonly value: Json; readonly duplicates: string | undefined } {
   const json = plainJson(bytes.toString());
-  if (json !== undefined) return { value: json, duplicates: undefined };
+  if (json !== undefined) {
+    return { value: json, duplicates: undefined };
+  }
   try {
     const { repeatedKeys, value: parsed } = readYaml(bytes);
     const value = parsed as Json;
@@ -70,7 +72,9 @@ const PLAIN_DEPTH_MAX = 100;
  */
 export function plainJson(text: string): Json | undefined {
   // YAML refuses some characters, escaped surrogates, and a line break between a key and its colon.
-  if (text[0] !== '{' || /[^\n -~]/.test(text) || /\\u[dD]/.test(text) || /\n *:/.test(text)) return undefined;
+  if (text[0] !== '{' || /[^\n -~]/.test(text) || /\\u[dD]/.test(text) || /\n *:/.test(text)) {
+    return undefined;
+  }
   try {
     const value: Json = JSON.parse(text);
     return isPlain(value, PLAIN_DEPTH_MAX) && strictJsonProblems(text).length === 0 ? value : undefined;
@@ -82,8 +86,12 @@ export function plainJson(text: string): Json | undefined {
 
 /** Whether all numbers are exact integers, and the nesting is within the limit. */
 function isPlain(value: unknown, depthMax: number): boolean {
-  if (typeof value === 'number') return Number.isSafeInteger(value) && !Object.is(value, -0);
-  if (typeof value !== 'object' || value === null) return true;
+  if (typeof value === 'number') {
+    return Number.isSafeInteger(value) && !Object.is(value, -0);
+  }
+  if (typeof value !== 'object' || value === null) {
+    return true;
+  }
   return depthMax > 0 && Object.values(value).every((child) => isPlain(child, depthMax - 1));
 }
 

@@ -98,7 +98,9 @@ export function decodedObject({ object }: Applied, expected: ExpectedKind): ApiO
   const { managedFields: _managed, ...meta } = metadata ?? {};
   const copy = privateCopy({ ...rest, metadata: meta } as unknown as Json);
   const toError = (reason: string, convertersReason = reason): StatusError => {
-    if (expected.decoder !== undefined) return invalidCustomObject(expected, metadata?.name ?? '', reason);
+    if (expected.decoder !== undefined) {
+      return invalidCustomObject(expected, metadata?.name ?? '', reason);
+    }
     const cause = `unable to convert unstructured object to ${typeText(expected)}: ${convertersReason}`;
     return genericError(`failed to convert new object (${objectText(object, expected)}) to proper version: ${cause}`);
   };

@@ -67,7 +67,9 @@ const NEW_DEFINITION = declareWait({
 export async function create(context: StoredContext): Promise<ApiResponse> {
   const { kind, storedKind, info, registry } = context;
   const settling = waitForOtherServers(context);
-  if (settling !== undefined) await settling;
+  if (settling !== undefined) {
+    await settling;
+  }
   const options = parseWriteOptions(context.query, 'CreateOptions');
   const body = await readObject(context.request, expectedOf(kind), options.fieldValidation);
   context.warnings.push(...body.warnings);
@@ -153,7 +155,9 @@ async function createNamed(registry: Registry, creation: Creation, admitted: Api
   const allocated = await allocatorOf(registry, storedKind)?.allocate(candidate, undefined, dryRun);
   const object = allocated?.object ?? candidate;
   creation.warnings.push(...registry.gatedApi.warningsOfCreate(creation.kind));
-  for (const warning of creation.kind.strategy.warnings?.(candidate, undefined) ?? []) creation.warnings.push(warning);
+  for (const warning of creation.kind.strategy.warnings?.(candidate, undefined) ?? []) {
+    creation.warnings.push(warning);
+  }
 
   try {
     await registry.admission.validate({ ...admissionAttributes(creation), name, object });
@@ -161,7 +165,9 @@ async function createNamed(registry: Registry, creation: Creation, admitted: Api
     const { converter } = creation.kind.custom ?? {};
     const storable = converter === undefined ? complete : await converter.toStored(complete);
     return await registry.objects.create(storedKind, storable, dryRun, signal).catch((error: unknown) => {
-      if (!isTooLarge(error) || 'entries' in creation.managed) throw error;
+      if (!isTooLarge(error) || 'entries' in creation.managed) {
+        throw error;
+      }
       return registry.objects.create(storedKind, withoutManagedFields(storable), dryRun, signal);
     });
   } catch (error) {
@@ -174,7 +180,9 @@ async function createNamed(registry: Registry, creation: Creation, admitted: Api
 
 /** As upstream, a resourceVersion is rejected after admission, only if it is a number, and not in a dry run. */
 function withoutResourceVersion(object: ApiObject, dryRun: boolean): ApiObject {
-  if (object.metadata?.resourceVersion === undefined) return object;
+  if (object.metadata?.resourceVersion === undefined) {
+    return object;
+  }
   const { resourceVersion = '', ...metadata } = object.metadata;
   if (!dryRun && /^0*[1-9]\d*$/.test(resourceVersion)) {
     throw genericError('resourceVersion should not be set on objects to be created');
@@ -215,7 +223,9 @@ async function mutate(registry: Registry, creation: Creation): Promise<ApiObject
   const object = { ...withoutStatus(converted, creation), ...strategyTypeMeta(kind, storedKind), metadata };
   const name = metadata.name ?? '';
   const admitted = await registry.admission.admit({ ...admissionAttributes(creation), name, object }, object);
-  if (admitted === object) return object;
+  if (admitted === object) {
+    return object;
+  }
   return withoutStatus(repairAdmittedMetadata(admitted, object, creation.warnings), creation);
 }
 
@@ -254,14 +264,18 @@ async function prepareAndValidate(
   if (kind.custom?.isTerminating === true) {
     throw forbidden(storedKind, name, 'create not allowed while custom resource definition is terminating');
   }
-  if (creation.context !== undefined) await authorizeCreate(creation.context);
+  if (creation.context !== undefined) {
+    await authorizeCreate(creation.context);
+  }
   return candidate;
 }
 
 /** Resets the status, unless the kind accepts one on create. */
 function withoutStatus(object: ApiObject, { kind, storedKind }: Creation): ApiObject {
   const { acceptsStatus = 'never' } = kind.strategy;
-  if (acceptsStatus !== 'never' || !kind.hasStatus) return object;
+  if (acceptsStatus !== 'never' || !kind.hasStatus) {
+    return object;
+  }
   const { node } = storedKind.versions.get(object.apiVersion ?? '') ?? kind;
   return withEmptyStatus(object, node);
 }

@@ -16,7 +16,9 @@ export async function deleteCollection(context: StoredContext): Promise<ApiRespo
     try {
       await removeObject(context, namespace, name, deletion);
     } catch (error) {
-      if (!isNotFound(error)) throw error;
+      if (!isNotFound(error)) {
+        throw error;
+      }
     }
   });
   // The response lists the objects as they were before the deletion.

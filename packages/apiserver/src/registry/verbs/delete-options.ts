@@ -96,7 +96,9 @@ function propagationOf({ propagationPolicy, orphanDependents }: DeleteOptions): 
   if (propagationPolicy !== undefined && isPropagation(propagationPolicy)) {
     return propagationPolicy;
   }
-  if (orphanDependents === undefined) return undefined;
+  if (orphanDependents === undefined) {
+    return undefined;
+  }
   return orphanDependents ? 'Orphan' : 'Background';
 }
 

@@ -23,7 +23,9 @@ export async function remove(context: StoredContext): Promise<ApiResponse> {
   const { storedKind, info } = context;
   const deletion = await readDeletion(context);
   const protection = storedKind.strategy.whyUndeletable?.(info.name);
-  if (protection !== undefined) throw forbidden(storedKind, info.name, protection);
+  if (protection !== undefined) {
+    throw forbidden(storedKind, info.name, protection);
+  }
   warnOfOrphans(context, deletion);
   const result = await removeObject(context, storedKind.namespaced ? info.namespace : '', info.name, deletion);
   if (result.kind !== 'removed') {
@@ -34,7 +36,9 @@ export async function remove(context: StoredContext): Promise<ApiResponse> {
   const response = context.kind.resource.returnsDeleted
     ? await entryResponse(context, 200, result.entry)
     : valueResponse(200, removedStatus(context, result.entry), { ...context.representation, form: 'object' });
-  if (result.revision === undefined) return response;
+  if (result.revision === undefined) {
+    return response;
+  }
   return { ...response, written: { name: info.name, revision: result.revision } };
 }
 
@@ -70,15 +74,21 @@ export async function removeObject(
   if (result.kind === 'written' && isGraceful && isFinished(result.entry.object())) {
     result = dryRun ? { kind: 'removed', entry: result.entry } : await removeMarked(context, result.entry);
   }
-  if (result.kind === 'removed' && !dryRun) await afterRemoval(registry, storedKind, result.entry);
+  if (result.kind === 'removed' && !dryRun) {
+    await afterRemoval(registry, storedKind, result.entry);
+  }
   return result;
 }
 
 async function decide(context: RemovalContext, current: Entry, deletion: Deletion): Promise<Change> {
   checkPreconditions(context, current, deletion);
   const plan = planDeletion(current.object(), context.storedKind.strategy, deletion, context.registry.clock.now());
-  if (plan.kind === 'pending') return { kind: 'keep' };
-  if (deletion.admissionInput !== undefined) await admitDeletion(deletion.admissionInput, current, deletion.dryRun);
+  if (plan.kind === 'pending') {
+    return { kind: 'keep' };
+  }
+  if (deletion.admissionInput !== undefined) {
+    await admitDeletion(deletion.admissionInput, current, deletion.dryRun);
+  }
   return plan.kind === 'mark' ? { kind: 'write', object: plan.object } : plan;
 }
 
@@ -89,9 +99,13 @@ async function removeMarked({ registry, storedKind }: RemovalContext, marked: En
   try {
     const options = { dryRun: false, newest: marked };
     const result = await registry.objects.update(storedKind, marked.namespace, marked.name, options, change);
-    if (result.kind === 'removed') return result;
+    if (result.kind === 'removed') {
+      return result;
+    }
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
   }
   return { kind: 'removed', entry: marked, revision: marked.revision };
 }
@@ -122,7 +136,9 @@ function checkPreconditions(
   deletion: Deletion,
 ): void {
   const check = (field: string, expected: string | undefined, found: string, cause: string): void => {
-    if (expected === undefined || expected === found) return;
+    if (expected === undefined || expected === found) {
+      return;
+    }
     if (storedKind.group === '' && storedKind.resource === 'namespaces') {
       const detail = `Precondition failed: ${field} in precondition: ${expected}, ${field} in object meta: ${found}`;
       throw conflict(storedKind, current.name, detail);

@@ -38,15 +38,25 @@ export function planDeletion(
     return { kind: 'mark', object: strategy.markForDeletion(object, rfc3339(nowMs)) };
   }
   const finalizers = finalizersAfter(present, strategy, request.propagation);
-  if (isFirst && isNamespace(object)) return mark(object, nowMs, 0, finalizers);
-  if (specFinalizers(object).length > 0) return { kind: 'pending' };
+  if (isFirst && isNamespace(object)) {
+    return mark(object, nowMs, 0, finalizers);
+  }
+  if (specFinalizers(object).length > 0) {
+    return { kind: 'pending' };
+  }
   if (isFirst && strategy.gracefulDeletion !== undefined) {
     const seconds = strategy.gracefulDeletion(object, request.gracePeriodSeconds);
     return mark(object, nowMs + durationMs(seconds), seconds, finalizers);
   }
-  if (!isFirst && deletionGracePeriodSeconds !== 0) return planShorter(object, request, finalizers, nowMs);
-  if (finalizers.length === 0) return { kind: 'remove' };
-  if (isFirst) return mark(object, nowMs, 0, finalizers);
+  if (!isFirst && deletionGracePeriodSeconds !== 0) {
+    return planShorter(object, request, finalizers, nowMs);
+  }
+  if (finalizers.length === 0) {
+    return { kind: 'remove' };
+  }
+  if (isFirst) {
+    return mark(object, nowMs, 0, finalizers);
+  }
   return finalizers === present ? { kind: 'keep' } : mark(object, Date.parse(deletionTimestamp), 0, finalizers);
 }
 
@@ -65,11 +75,17 @@ function planShorter(
   nowMs: number,
 ): DeletionPlan {
   const { deletionTimestamp = '', deletionGracePeriodSeconds: present = 0 } = object.metadata ?? {};
-  if (requested === undefined) return { kind: 'pending' };
+  if (requested === undefined) {
+    return { kind: 'pending' };
+  }
   const seconds = requested < 0 ? 1 : requested;
-  if (seconds >= present) return { kind: 'pending' };
+  if (seconds >= present) {
+    return { kind: 'pending' };
+  }
   const endsMs = Date.parse(deletionTimestamp) - durationMs(present) + durationMs(seconds);
-  if (endsMs >= nowMs) return mark(object, endsMs, seconds, finalizers);
+  if (endsMs >= nowMs) {
+    return mark(object, endsMs, seconds, finalizers);
+  }
   // That time is over. One second remains, since 0 would remove the pod before its kubelet has ended it.
   return mark(object, nowMs, seconds === 0 ? 0 : 1, finalizers);
 }
@@ -118,7 +134,9 @@ function finalizersAfter(
   const byDefault = earlier ?? (defaultDeletion === 'orphan' ? ORPHAN : undefined);
   const requested = propagation === undefined ? byDefault : finalizerOf[propagation];
   const wanted = defaultDeletion === 'always background' ? undefined : requested;
-  if (wanted === earlier) return present;
+  if (wanted === earlier) {
+    return present;
+  }
   const others = present.filter((finalizer) => !isForGarbageCollector(finalizer));
   return wanted === undefined ? others : [...others, wanted];
 }

@@ -76,12 +76,16 @@ export async function patch(context: StoredContext): Promise<ApiResponse> {
 
 function patchedEntry(kind: ServedKind, current: Entry, parsed: ParsedPatch, validation: FieldValidation): DecodedBody {
   const patched = (copy: () => unknown) => patchedObject(copy as () => Json, parsed, expectedOf(kind), validation);
-  if (parsed.touchesManagedFields) return patched(() => mutableJson(kind, current));
+  if (parsed.touchesManagedFields) {
+    return patched(() => mutableJson(kind, current));
+  }
   const object = servedObject(kind, current) as ApiObject & { readonly spec?: unknown };
   const { spec, ...rest } = object;
   // Most patches are of the status. The spec is then neither copied, decoded nor compared, since it stays the same object.
   const keepsSpec = parsed.type === 'strategic' && Object.keys(parsed.value as JsonObject).every(isBesideSpec);
-  if (!keepsSpec || spec === undefined) return patched(() => mutableObject(object));
+  if (!keepsSpec || spec === undefined) {
+    return patched(() => mutableObject(object));
+  }
   const decoded = patched(() => mutableObject(rest));
   const { status, ...head } = decoded.object as ApiObject & { readonly status?: object };
   return { object: { ...head, spec, ...(status && { status }) } as ApiObject, warnings: decoded.warnings };

@@ -89,8 +89,12 @@ export async function findEntries(context: StoredContext, options: ListOptions):
     return findInStore(context, selection, token ?? { revision, start: '' }, options.limit);
   }
   checkCacheIsReady(context);
-  if (failure !== undefined) throw failure;
-  if (token !== undefined) return findNextPage(context, selection, token, options.limit);
+  if (failure !== undefined) {
+    throw failure;
+  }
+  if (token !== undefined) {
+    return findNextPage(context, selection, token, options.limit);
+  }
   if (options.resourceVersion !== undefined && isExact(options)) {
     await awaitRevision(context, options.resourceVersion);
     if (storedKind.cache.changedAt > options.resourceVersion) {
@@ -104,7 +108,9 @@ export async function findEntries(context: StoredContext, options: ListOptions):
     await awaitRevision(context, revision);
   } else {
     const isFresh = await catchUp(context);
-    if (!isFresh) return findInStore(context, selection, { revision: 0, start: '' }, options.limit);
+    if (!isFresh) {
+      return findInStore(context, selection, { revision: 0, start: '' }, options.limit);
+    }
   }
   // With resourceVersion=0, upstream serves the whole list from its cache and ignores the limit.
   const limit = options.resourceVersion === 0 ? 0 : options.limit;
@@ -124,7 +130,9 @@ async function findNextPage(
     await checkNotCompacted(context, token);
   } else {
     const isFresh = await catchUp(context);
-    if (!isFresh) return findInStore(context, selection, token, limit);
+    if (!isFresh) {
+      return findInStore(context, selection, token, limit);
+    }
   }
   const revision = token.revision > 0 ? token.revision : watchCache.revision;
   if (cache.changedAt <= revision && revision <= watchCache.revision) {
@@ -162,7 +170,9 @@ async function findInCache(
   cache.unreadable.check(selection.namespace, selection.name);
   if (selection.name !== undefined && selection.namespace !== undefined) {
     const entry = cache.get(selection.namespace, selection.name);
-    if (entry !== undefined) await selection.prepare?.([entry]);
+    if (entry !== undefined) {
+      await selection.prepare?.([entry]);
+    }
     return { entries: entry !== undefined && selection.matches(entry) ? [entry] : [], revision };
   }
   const parts = cache.snapshot(selection.namespace);

@@ -86,7 +86,9 @@ export async function writeUpdate(
     const desired = next(current);
     mayDropManagers = !('entries' in desired.managed);
     const plan = await planUpdate(context, current, desired, dryRun, async (candidate) => {
-      if (allocator === undefined || info.subresource !== '' || isFinished(candidate)) return candidate;
+      if (allocator === undefined || info.subresource !== '' || isFinished(candidate)) {
+        return candidate;
+      }
       allocated = await allocator.allocate(candidate, current.object(), dryRun);
       return allocated.object;
     });
@@ -97,12 +99,16 @@ export async function writeUpdate(
     registry.objects.update(storedKind, namespace, info.name, { dryRun, createMissing, signal }, change);
   try {
     const updated = await write().catch((error: unknown) => {
-      if (!isTooLarge(error) || !mayDropManagers) throw error;
+      if (!isTooLarge(error) || !mayDropManagers) {
+        throw error;
+      }
       dropsManagers = true;
       return write();
     });
     await allocated?.releaseOld();
-    if (updated.kind === 'removed' && !dryRun) await afterRemoval(registry, storedKind, updated.entry);
+    if (updated.kind === 'removed' && !dryRun) {
+      await afterRemoval(registry, storedKind, updated.entry);
+    }
     return updated;
   } catch (error) {
     if (!mayHaveHappened(error)) {
@@ -193,7 +199,9 @@ async function planUpdate(
     throw invalid(storedKind, info.name, errors);
   }
   if (rules?.warnings !== undefined) {
-    for (const warning of rules.warnings(candidate, old)) warnings.push(warning);
+    for (const warning of rules.warnings(candidate, old)) {
+      warnings.push(warning);
+    }
   }
   const object = await allocate(candidate);
   await registry.admission.validate({ ...attributes, object });
@@ -218,7 +226,9 @@ const unconditionalUpdate: FieldError = {
 function checkPreconditions(context: StoredContext, current: Entry, desired: ObjectMeta, dryRun: boolean): void {
   const { storedKind, info } = context;
   // In a patch, a changed uid is not a precondition; validation rejects it as an immutable field.
-  if (info.verb !== 'patch') checkStoredUid(storedKind, current, desired.uid, dryRun);
+  if (info.verb !== 'patch') {
+    checkStoredUid(storedKind, current, desired.uid, dryRun);
+  }
   const revision = desired.resourceVersion ?? '';
   if (revision === '' || revision === '0') {
     if (storedKind.strategy.allowUnconditionalUpdate === false) {
@@ -264,7 +274,9 @@ function withGeneration(
 }
 
 function sendsEmpty(next: ApiObject, old: ApiObject, field: string | undefined): boolean {
-  if (field === undefined) return false;
+  if (field === undefined) {
+    return false;
+  }
   const value = (next as Fields)[field];
   // A patch of the metadata shares the rest with the stored object, whose notes are those of an earlier request.
   const isShared = value === (old as Fields)[field];

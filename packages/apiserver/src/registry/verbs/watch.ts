@@ -24,11 +24,15 @@ export async function watch(context: StoredContext, bookmarks: Bookmarks): Promi
   checkCacheIsReady(context);
   const filling = context.registry.fillFailure(context);
   const failure = filling && (await filling);
-  if (failure !== undefined) throw failure;
+  if (failure !== undefined) {
+    throw failure;
+  }
   const lag = await awaitInitialState(context, options);
   context.storedKind.cache.unreadable.check(selection.namespace, selection.name);
   const encoder = watchEncoder(context);
-  if (options.sendInitialEvents === true) await prepareInitial(context, selection);
+  if (options.sendInitialEvents === true) {
+    await prepareInitial(context, selection);
+  }
   // The cache may have stopped during the waits, and has then ended only the watches that it had.
   checkCacheIsReady(context);
   return {
@@ -37,8 +41,11 @@ export async function watch(context: StoredContext, bookmarks: Bookmarks): Promi
     headers: { 'content-type': encoder.contentType },
     run: (plain, signal) => {
       const output = withClientFaults(context, plain, encoder, signal);
-      if (lag === undefined) run(context, options, selection, encoder, bookmarks, output, signal);
-      else endWithError(output, encoder, lag);
+      if (lag === undefined) {
+        run(context, options, selection, encoder, bookmarks, output, signal);
+      } else {
+        endWithError(output, encoder, lag);
+      }
     },
   };
 }
@@ -55,7 +62,9 @@ function withClientFaults(
 
 /** Waits until the cache has the state at which the watch begins. Returns the error to send if it lags. */
 async function awaitInitialState({ registry }: StoredContext, options: ListOptions): Promise<Status | undefined> {
-  if (options.resourceVersion !== undefined && options.sendInitialEvents !== true) return undefined;
+  if (options.resourceVersion !== undefined && options.sendInitialEvents !== true) {
+    return undefined;
+  }
   const { storage, watchCache } = registry;
   const revision = options.resourceVersion ?? (await withStatusErrors(storage.currentRevision()));
   const isReached = await watchCache.reached(revision, REVISION_WAIT.ms);
@@ -69,8 +78,12 @@ function endWithError(output: StreamOutput, encoder: WatchEncoder, status: Statu
 
 /** A watch is authorized for its name, so a selector of its own must select that name. */
 function withName(options: ListOptions, name: string): ListOptions {
-  if (name === '' || exactFieldValue(options.fields, 'metadata.name') === name) return options;
-  if (options.fields.length > 0) throw badRequest("fieldSelector metadata.name doesn't match requested name");
+  if (name === '' || exactFieldValue(options.fields, 'metadata.name') === name) {
+    return options;
+  }
+  if (options.fields.length > 0) {
+    throw badRequest("fieldSelector metadata.name doesn't match requested name");
+  }
   return { ...options, fields: [{ field: 'metadata.name', operator: '=', value: name }] };
 }
 
@@ -100,8 +113,12 @@ function run(
     unsubscribeFaults?.();
     watcher.close();
     bookmarks.remove(watcher);
-    if (reason === 'fault') faults?.countHit(...faults.all('watch'));
-    if (reason === 'tooSlow' || reason === 'fellBehind') watchMetrics.terminated(context.storedKind);
+    if (reason === 'fault') {
+      faults?.countHit(...faults.all('watch'));
+    }
+    if (reason === 'tooSlow' || reason === 'fellBehind') {
+      watchMetrics.terminated(context.storedKind);
+    }
     if (reason === 'fellBehind' || reason === 'cutOff') {
       output.write(encoder.error(expired('too old resource version: the watch fell behind the history').status));
     } else if (reason === 'failed') {
@@ -128,7 +145,9 @@ function run(
   signal.addEventListener('abort', () => end('gone'), { once: true });
   output.onDrain(() => watcher.resume());
   watcher.advance();
-  if (faults?.of('watch') !== undefined) end('fault');
+  if (faults?.of('watch') !== undefined) {
+    end('fault');
+  }
 }
 
 function startOf(
@@ -166,12 +185,16 @@ function startOf(
 
 /** Converts the initial objects in batches; the watcher would call the webhook once per object. */
 async function prepareInitial({ kind, storedKind }: StoredContext, selection: EntrySelection): Promise<void> {
-  if (kind.custom?.converter === undefined) return;
+  if (kind.custom?.converter === undefined) {
+    return;
+  }
   const entries = [...storedKind.cache.entries(selection.namespace)];
   await selection.prepare?.(entries);
   await awaitConversion(kind, entries.filter(selection.matches));
 }
 
 function* flattened(parts: readonly (readonly Entry[])[]): Generator<Entry> {
-  for (const part of parts) yield* part;
+  for (const part of parts) {
+    yield* part;
+  }
 }

@@ -164,7 +164,9 @@ function fieldRequirements({
 /** Requirements with unknown operators are left out. */
 function labelText({ rawSelector = '', requirements = [] }: LabelSelector = {}): string {
   const texts = requirements.flatMap(({ key, operator, values = [] }) => {
-    if (operator === 'In' || operator === 'NotIn') return `${key} ${operator.toLowerCase()} (${values.join()})`;
+    if (operator === 'In' || operator === 'NotIn') {
+      return `${key} ${operator.toLowerCase()} (${values.join()})`;
+    }
     return operator === 'Exists' ? key : operator === 'DoesNotExist' ? `!${key}` : [];
   });
   return rawSelector || texts.join();

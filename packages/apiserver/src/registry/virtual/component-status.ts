@@ -23,7 +23,9 @@ export async function componentStatuses(context: RequestContext, probes: Compone
       throw notFound({ group: '', resource: 'componentstatus' }, info.name);
     }
     const item = await probeStatus(info.name, probe);
-    if (representation.form === 'table') return asTable([item]);
+    if (representation.form === 'table') {
+      return asTable([item]);
+    }
     return valueResponse(
       200,
       representation.form === 'partial' ? partialOf(item, representation) : item,
@@ -31,7 +33,9 @@ export async function componentStatuses(context: RequestContext, probes: Compone
     );
   }
   const items = await Promise.all([...probes].map(([name, probe]) => probeStatus(name, probe)));
-  if (representation.form === 'table') return asTable(items);
+  if (representation.form === 'table') {
+    return asTable(items);
+  }
   if (representation.form === 'object') {
     return valueResponse(200, { kind: 'ComponentStatusList', apiVersion: 'v1', metadata: {}, items }, representation);
   }

@@ -38,7 +38,9 @@ const require = createRequire(import.meta.url);
 let isIncomplete = cache.runs < RUNS_RECORDED;
 
 if (file !== undefined && !process.argv.some((word) => word === '--help' || word === '--check-flags')) {
-  for (const ms of SAVE_AFTER_MS) setTimeout(saveCache, ms, file).unref();
+  for (const ms of SAVE_AFTER_MS) {
+    setTimeout(saveCache, ms, file).unref();
+  }
   process.on('exit', (code) => code === 0 && saveCache(file));
 }
 // A script cannot use `import()`, so it gets this module's (../simulation.ts).
@@ -48,12 +50,16 @@ export default await load('program.js');
 
 function load(name: string): unknown {
   const known = loaded.get(name);
-  if (known !== undefined) return known.exports;
+  if (known !== undefined) {
+    return known.exports;
+  }
   const path = `${import.meta.dirname}/${name}`;
   const cachedData = cache.code.get(name);
   const options = { filename: import.meta.url.replace(/[^/]+$/, name), ...(cachedData && { cachedData }) };
   const script = withDefaultFlags(() => new Script(fs.readFileSync(path, 'utf8'), options));
-  if (script.cachedDataRejected !== false) isIncomplete = true;
+  if (script.cachedDataRejected !== false) {
+    isIncomplete = true;
+  }
   // Frees the bytes, which V8 has copied.
   cache.code.delete(name);
   const exports = script.runInThisContext()(load, require, import.meta.dirname, path);
@@ -80,12 +86,16 @@ function cacheFile(): string | undefined {
 /** A cache that is missing, damaged or of another bundle is empty. */
 function readCache(): Cache {
   const empty: Cache = { runs: 0, code: new Map() };
-  if (file === undefined) return empty;
+  if (file === undefined) {
+    return empty;
+  }
   try {
     const bytes = fs.readFileSync(file);
     let end = bytes.indexOf('\n') + 1;
     const { digest, runs, checksum, chunks }: Header = JSON.parse(bytes.toString('utf8', 0, end));
-    if (digest !== PROGRAM.digest || checksum !== crc32(bytes.subarray(end))) return empty;
+    if (digest !== PROGRAM.digest || checksum !== crc32(bytes.subarray(end))) {
+      return empty;
+    }
     const code = new Map<string, Buffer>();
     for (const [name, length] of chunks) {
       code.set(name, Buffer.from(bytes.subarray(end, end + length)));
@@ -98,14 +108,17 @@ function readCache(): Cache {
 }
 
 function saveCache(path: string): void {
-  if (!isIncomplete) return;
+  if (!isIncomplete) {
+    return;
+  }
   isIncomplete = cache.runs < RUNS_RECORDED;
   const code = new Map(cache.code);
-  for (const [name, { script }] of loaded)
+  for (const [name, { script }] of loaded) {
     code.set(
       name,
       withDefaultFlags(() => script.createCachedData()),
     );
+  }
   const chunks = [...code].map(([name, { length }]) => [name, length] as const);
   const bytes = Buffer.concat([...code.values()]);
   const header: Header = { digest: PROGRAM.digest, runs: cache.runs + 1, checksum: crc32(bytes), chunks };

@@ -9,6 +9,8 @@ import { copiedRecords } from '../../daemons/records.ts';
  */
 export async function acceptCopiedLogs(layout: ClusterLayout): Promise<void> {
   for (const { spec } of copiedRecords(layout)) {
-    if (spec.kind === 'store') await rm(join(layout.data, spec.name, 'member', 'log-end'), { force: true });
+    if (spec.kind === 'store') {
+      await rm(join(layout.data, spec.name, 'member', 'log-end'), { force: true });
+    }
   }
 }

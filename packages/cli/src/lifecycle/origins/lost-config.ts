@@ -17,20 +17,28 @@ export function flagsFromRemains({ config }: ClusterLayout, remains: Remains, fl
   const { stores, nodes, port, isEtcdData, sharesAllFiles } = remains;
   const refuse = (problem: string) => new Failure(`Cannot write ${config} anew: ${problem}. Nothing was changed`);
   const common = { nodes, ...(port && { port }), ...(sharesAllFiles && { mount: ['/'] }) };
-  if (flags.etcdServers !== undefined) return { ...common, ...flags };
-  if (stores !== undefined && (flags.stores ?? stores) !== stores)
+  if (flags.etcdServers !== undefined) {
+    return { ...common, ...flags };
+  }
+  if (stores !== undefined && (flags.stores ?? stores) !== stores) {
     throw refuse(`the data is that of a store with ${counted(stores, 'member')}, so leave out --stores`);
-  if (stores !== undefined && isEtcdData !== chosenComponents(flags.official).includes('etcd'))
+  }
+  if (stores !== undefined && isEtcdData !== chosenComponents(flags.official).includes('etcd')) {
     throw refuse(isEtcdData ? "the data is etcd's, so add --official etcd" : "the data is not etcd's, but Wherry's");
+  }
   return { ...common, ...(stores && { stores }), ...flags };
 }
 
 /** Call it before cluster.json is written. A damaged one may have an edit of the user's, so it is kept. */
 export async function reportLostConfig(layout: ClusterLayout, hasCopy: boolean, progress: Progress): Promise<void> {
   const state = readVersioned(layout.config, configShape);
-  if (typeof state !== 'string') return;
+  if (typeof state !== 'string') {
+    return;
+  }
   const aside = `${layout.config}.damaged`;
-  if (state === 'damaged') await renameDurably(layout.config, aside);
+  if (state === 'damaged') {
+    await renameDurably(layout.config, aside);
+  }
   const source = hasCopy ? 'its copy' : "the cluster's files and this command's flags; give earlier flags again";
   const problem = state === 'damaged' ? `damaged (kept as ${aside})` : state;
   progress.note(`cluster.json is ${problem}: written anew from ${source}`);

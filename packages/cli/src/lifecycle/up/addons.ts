@@ -35,24 +35,35 @@ async function applyOnce(
   const context = { ...startup.context, signal };
   // Before the kubelets and the provisioner start, which would use the former paths.
   const notes = isNewCluster ? [] : await moveVolumes(client, layout, config, signal);
-  for (const note of [...notes, ...(await dropCopiedTokens(client, layout, signal))]) progress.note(note);
+  for (const note of [...notes, ...(await dropCopiedTokens(client, layout, signal))]) {
+    progress.note(note);
+  }
   const info = await clusterInfo(startup, config);
   await ensureAddons({ ...context, isNewCluster, dnsIp: dnsIp(config) }, client, info, config.disabled);
-  if (config.official?.apiserver !== undefined) await ensureAddon(context, client, 'official-apiserver');
-  else if (!isNewCluster)
+  if (config.official?.apiserver !== undefined) {
+    await ensureAddon(context, client, 'official-apiserver');
+  } else if (!isNewCluster) {
     await deleteIfExists(client, resources.clusterrolebindings, 'wherry:controllers-on-kube-apiserver', signal);
+  }
   const specs = specsOf(startup, config);
   const gateway = nodeNetwork(config)?.gateway;
-  if (gateway !== undefined) await publishScrapeTargets({ ...context, isNewCluster }, client, specs, gateway);
+  if (gateway !== undefined) {
+    await publishScrapeTargets({ ...context, isNewCluster }, client, specs, gateway);
+  }
   const metrics = specs.find(({ kind }) => kind === 'metrics-server');
   const local = metrics?.probe.host === LOOPBACK ? { loopbackPort: metrics.probe.port } : {};
   // A new cluster has nothing to remove, and with the add-on disabled the APIService is the user's.
-  if (metrics !== undefined || !(isNewCluster || config.disabled?.includes('metrics-server')))
+  if (metrics !== undefined || !(isNewCluster || config.disabled?.includes('metrics-server'))) {
     await ensureMetricsApi(client, metrics && { ...local, authority: info.authority }, signal);
-  if (config.verticalPodAutoscaler) await ensureVerticalPodAutoscaler(context, client);
-  else if (config.ports.verticalPodAutoscaler) await removeAutoscalerWebhook(client, signal);
-  if (config.hollowNodes !== undefined || !isNewCluster)
+  }
+  if (config.verticalPodAutoscaler) {
+    await ensureVerticalPodAutoscaler(context, client);
+  } else if (config.ports.verticalPodAutoscaler) {
+    await removeAutoscalerWebhook(client, signal);
+  }
+  if (config.hollowNodes !== undefined || !isNewCluster) {
     await ensureHollowRbac(client, readAddon(context.root, 'hollow-nodes'), config, signal);
+  }
 }
 
 /** The contents of the cluster-info ConfigMap. On a machine without a network the address is loopback. */

@@ -24,20 +24,29 @@ export async function writeFiles(startup: Startup, { flags, config, recorded, is
   // An external etcd keeps what was written to it, and that needs its key.
   const isRemovable = isFirst && !(config.etcd !== undefined && config.secretsEncryption);
   undo.add('the configuration', async () => {
-    if (recorded !== undefined) return writeConfig(layout, recorded);
+    if (recorded !== undefined) {
+      return writeConfig(layout, recorded);
+    }
     const created = isRemovable ? namesIn(layout.folder).filter((name) => !existing.includes(name)) : [];
-    for (const name of created) await removeFolder(context, join(layout.folder, name));
+    for (const name of created) {
+      await removeFolder(context, join(layout.folder, name));
+    }
     await removeVersioned(layout.config);
   });
-  if (!isFirst) await reportLostConfig(layout, recorded !== undefined, progress);
+  if (!isFirst) {
+    await reportLostConfig(layout, recorded !== undefined, progress);
+  }
   await writeConfig(layout, config);
-  if (config.etcd === undefined && isStoreEmpty(layout) && existsSync(logPath(layout, 'apiserver-1')))
+  if (config.etcd === undefined && isStoreEmpty(layout) && existsSync(logPath(layout, 'apiserver-1'))) {
     progress.note(`the store has no data in ${layout.data}, and starts empty`);
+  }
   await mkdir(layout.data, { recursive: true, mode: 0o700 });
   for (const node of nodeNames(config)) {
     await mkdir(manifestsFolder(layout, node), { recursive: true, mode: 0o750 });
   }
-  if (!(await readIfExists(layout.auditPolicy))) await writeAtomically(layout.auditPolicy, auditPolicy);
+  if (!(await readIfExists(layout.auditPolicy))) {
+    await writeAtomically(layout.auditPolicy, auditPolicy);
+  }
   if (config.secretsEncryption) {
     await ensureEncryptionKeys(startup, isFirst);
   }
@@ -48,9 +57,12 @@ export async function writeFiles(startup: Startup, { flags, config, recorded, is
 
 async function ensureEncryptionKeys({ context, layout, progress }: Startup, isFirst: boolean): Promise<void> {
   const keys = await ensureEncryptionConfig(layout, () => newEncryptionKey(context.random, context.clock.now()));
-  if (keys === 'repaired') progress.note(`${layout.encryptionConfig} is written anew from the keys that were kept`);
-  if (keys === 'new' && !isFirst)
+  if (keys === 'repaired') {
+    progress.note(`${layout.encryptionConfig} is written anew from the keys that were kept`);
+  }
+  if (keys === 'new' && !isFirst) {
     progress.note(
       `existing Secrets are encrypted when they change, or by ${hintFor(layout, 'secrets-encrypt rotate-keys')}`,
     );
+  }
 }

@@ -89,14 +89,21 @@ export async function checkDaemonFlags(startup: Startup, { flags, config }: Plan
 /** Checks the ports and address that the user chose, so that a conflict is reported here and not in a daemon's log. */
 async function checkPorts(layout: ClusterLayout, { ports, bindAddress }: ClusterConfig): Promise<void> {
   const own = Object.values(networkInterfaces()).flatMap((addresses) => addresses ?? []);
-  if (bindAddress !== undefined && bindAddress !== ALL_ADDRESSES && !own.some(({ address }) => address === bindAddress))
+  if (
+    bindAddress !== undefined &&
+    bindAddress !== ALL_ADDRESSES &&
+    !own.some(({ address }) => address === bindAddress)
+  ) {
     throw new Failure(`Cannot listen on ${bindAddress}: this machine has no such address. Give another --bind-address`);
+  }
   const held = observeDaemons(layout).flatMap(({ record, state }) => (state === 'gone' ? [] : record.spec.addresses));
   const chosen = [
     { port: ports.apiserver, flag: '--port' },
     ...(ports.published ?? []).map(({ port }) => ({ port, flag: '--publish' })),
   ];
   for (const { port, flag } of chosen) {
-    if (!held.includes(`${LOOPBACK}:${port}`) && !(await isFree(port))) throw portInUse(port, flag);
+    if (!held.includes(`${LOOPBACK}:${port}`) && !(await isFree(port))) {
+      throw portInUse(port, flag);
+    }
   }
 }

@@ -44,15 +44,24 @@ export function showSummary(
   const wherry = typedCommand(context);
   const typed = (words: string): string => commandFor(config, words, wherry);
   const published = config.ports.published ?? [];
-  if (nodes.length > 0) out(`${table([...nodeColumns], nodes)}\n`);
-  if (config.hollowNodes !== undefined)
+  if (nodes.length > 0) {
+    out(`${table([...nodeColumns], nodes)}\n`);
+  }
+  if (config.hollowNodes !== undefined) {
     out(`${counted(config.hollowNodes, 'hollow node')}: ${shippedPath(context, 'docs/use/hollow-nodes.md')}\n`);
-  for (const { port, target } of published) out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);
+  }
+  for (const { port, target } of published) {
+    out(`${LOOPBACK}:${port} leads to port ${target} of the cluster`);
+  }
   if (container !== undefined) {
     out(`The cluster runs inside container ${container}, and the addresses of nodes and pods are reached only there.`);
-    if (published.length === 0) out(`"${typed('up --publish 30080')}" publishes a NodePort on ${LOOPBACK}.`);
+    if (published.length === 0) {
+      out(`"${typed('up --publish 30080')}" publishes a NodePort on ${LOOPBACK}.`);
+    }
   }
-  if (container !== undefined || published.length > 0) out('');
+  if (container !== undefined || published.length > 0) {
+    out('');
+  }
   out('Next:');
   const suggest = (words: string): void => out(`  ${objectCommand(context, config, kubeconfig, wherry, words)}`);
   if (config.nodes > 0) {
@@ -66,7 +75,9 @@ export function showSummary(
     out(`  ${typed('status')}`);
   }
   out(`  ${kubectlCommand(kubeconfig)}`);
-  if (config.hollowReason === undefined) return;
+  if (config.hollowReason === undefined) {
+    return;
+  }
   out('\nThe nodes are hollow: pods say Running, but no container runs and no Job ends.');
   out(`Why: ${config.hollowReason}.`);
   out(`For real nodes, do that and then: ${typed('up')}`);

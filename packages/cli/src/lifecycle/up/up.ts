@@ -57,10 +57,16 @@ export async function up(
     const startup = { context, layout, progress, undo, findEngine, faults, hasFaults: readFaults(layout).length > 0 };
     return await withBindAddress(startup, flags, (given) => runPhases(startup, given));
   } catch (error) {
-    if (error instanceof Unhealthy) throw error;
-    if (isNew && !context.signal.aborted) undo.add('the logs', () => showLastWarnings(layout, progress));
+    if (error instanceof Unhealthy) {
+      throw error;
+    }
+    if (isNew && !context.signal.aborted) {
+      undo.add('the logs', () => showLastWarnings(layout, progress));
+    }
     await undo.run((problem) => context.terminal.err(problem));
-    if (error instanceof Failure && !existsSync(layout.logs)) error.message = withoutLogPaths(layout, error.message);
+    if (error instanceof Failure && !existsSync(layout.logs)) {
+      error.message = withoutLogPaths(layout, error.message);
+    }
     throw error;
   }
 }
@@ -109,9 +115,13 @@ async function startAsRecorded(startup: Startup): Promise<void> {
 /** The rollback of a new cluster removes the logs, which may hold the only hint at the cause. */
 async function showLastWarnings(layout: ClusterLayout, progress: Progress): Promise<void> {
   const names = observeDaemons(layout).map(({ record }) => record.spec.name);
-  if (names.length > 0) progress.note('removing the new cluster and its logs');
+  if (names.length > 0) {
+    progress.note('removing the new cluster and its logs');
+  }
   for (const name of names) {
     const warning = await lastWarning(layout, name);
-    if (warning !== undefined) progress.note(`last warning of ${name}: ${warning}`);
+    if (warning !== undefined) {
+      progress.note(`last warning of ${name}: ${warning}`);
+    }
   }
 }

@@ -32,8 +32,9 @@ const forHostsOnly: readonly string[] = [
 
 export async function writeAddonManifests(root: string, say: Say): Promise<void> {
   await mkdir(ADDONS_FOLDER, { recursive: true });
-  for (const addon of optionalAddons)
+  for (const addon of optionalAddons) {
     await writeGenerated(join(ADDONS_FOLDER, `${addon}.yaml`), addonManifest(root, addon), 0o644, say);
+  }
   await writeGenerated(POLICY_MANIFEST, addonManifest(root, 'network-policy'), 0o644, say);
 }
 

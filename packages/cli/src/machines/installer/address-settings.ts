@@ -22,10 +22,14 @@ export function configuredNodeIp(text: string): string | undefined {
 /** @param text the contents of /etc/default/kubelet */
 export function withNodeIp(text: string, address: string): string {
   const configured = configuredNodeIp(text);
-  if (configured?.split(',').includes(address)) return text;
+  if (configured?.split(',').includes(address)) {
+    return text;
+  }
   const flag = `--node-ip=${address}`;
   const assignment = lastAssignment(text);
-  if (assignment === undefined) return append(text, `KUBELET_EXTRA_ARGS=${flag}\n`);
+  if (assignment === undefined) {
+    return append(text, `KUBELET_EXTRA_ARGS=${flag}\n`);
+  }
 
   const [whole, name = '', value = ''] = assignment;
   const changed =
@@ -43,7 +47,9 @@ export function withDevice(text: string, device: string): string {
  * @throws Failure if the file is no YAML, or has the setting in a form that cannot be changed line by line
  */
 export function withAdvertiseAddress(text: string, address: string): string {
-  if (advertises(text, address)) return text;
+  if (advertises(text, address)) {
+    return text;
+  }
   const endpoint = `localAPIEndpoint:\n  advertiseAddress: ${address}`;
   const candidates = [
     text.replace(/^( +advertiseAddress:)(?: +[^\s#]+)?/m, `$1 ${address}`),
@@ -52,7 +58,9 @@ export function withAdvertiseAddress(text: string, address: string): string {
     append(text, `---\n${toYaml(initConfiguration(address))}`),
   ];
   const changed = candidates.find((candidate) => advertises(candidate, address));
-  if (changed !== undefined) return changed;
+  if (changed !== undefined) {
+    return changed;
+  }
   throw new Failure(
     `Cannot change ${KUBEADM_CONFIG}: set localAPIEndpoint.advertiseAddress of its InitConfiguration to ${address}, or remove the file`,
   );
@@ -64,7 +72,9 @@ function advertises(text: string, address: string): boolean {
     const endpoint = documents.find((document) => document['kind'] === 'InitConfiguration')?.['localAPIEndpoint'];
     return isObject(endpoint) && endpoint['advertiseAddress'] === address;
   } catch (error) {
-    if (error instanceof YamlError) return false;
+    if (error instanceof YamlError) {
+      return false;
+    }
     throw error;
   }
 }

@@ -83,8 +83,9 @@ beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), 'wherry-releases-'));
   // The host's own PATH may have a kubectl or an etcd.
   mkdirSync(join(folder, 'tools'));
-  for (const name of ['cat', 'curl', 'gzip', 'tar'])
+  for (const name of ['cat', 'curl', 'gzip', 'tar']) {
     symlinkSync(requireProgram(name, process.env), join(folder, 'tools', name));
+  }
   messages = [];
   files = { [KUBEADM]: elf('released'), [`${KUBEADM}.sha256`]: sha256(elf('released')) };
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -211,7 +212,9 @@ describe.runIf(process.platform === 'linux')('for a machine like this host', () 
 
     async function fetchEtcd() {
       put(`archive/${member}`, '#!/bin/sh\necho etcd Version: 3.7.5\n');
-      for (const tool of ['ctl', 'utl']) put(`archive/${member}${tool}`, `#!/bin/sh\necho '{"revision":7}'\n`);
+      for (const tool of ['ctl', 'utl']) {
+        put(`archive/${member}${tool}`, `#!/bin/sh\necho '{"revision":7}'\n`);
+      }
       const released = execFileSync('tar', ['-czC', join(folder, 'archive'), dirname(member)]);
       files = { [`/${location}`]: released, [`/${checksums}`]: sha256(released) };
       const context = contextOn('linux');
@@ -249,7 +252,9 @@ test.each(['fails', 'is absent'])('"up --official" asks the maker when micromamb
     files[`${path}.sha256`] = sha256(program);
   }
   put('bin/curl', '#!/bin/sh\nexec /usr/bin/curl "$@"\n');
-  if (state === 'fails') put('bin/micromamba', '#!/bin/sh\nexit 1\n');
+  if (state === 'fails') {
+    put('bin/micromamba', '#!/bin/sh\nexit 1\n');
+  }
   const environment = {
     PATH: join(folder, 'bin'),
     XDG_CACHE_HOME: join(folder, 'cache'),

@@ -47,7 +47,9 @@ export async function findOutsidePrograms(
 ): Promise<ReadonlyMap<OutsideProgram, string>> {
   const programs = new Set([...search.needed, ...search.wanted, ...search.accepted]);
   const atHand = new Map<OutsideProgram, string | undefined>();
-  for (const program of programs) atHand.set(program, await findAtHand(context, search, program, progress));
+  for (const program of programs) {
+    atHand.set(program, await findAtHand(context, search, program, progress));
+  }
   const locate = (program: OutsideProgram): string | undefined =>
     atHand.get(program) ?? findInCache(context, search, program);
   const isMissing = (program: OutsideProgram): boolean => locate(program) === undefined;
@@ -68,7 +70,9 @@ export async function findOutsidePrograms(
 
   for (const program of missing) {
     // One package of conda-forge has several programs, and so has etcd's archive.
-    if (!isMissing(program)) continue;
+    if (!isMissing(program)) {
+      continue;
+    }
     const isFound = (): boolean => !isMissing(program);
     const wanted = {
       program,
@@ -85,13 +89,15 @@ export async function findOutsidePrograms(
       );
     } catch (cause) {
       context.signal.throwIfAborted();
-      if (search.needed.includes(program))
+      if (search.needed.includes(program)) {
         throw new Failure(`Cannot get ${program} (you can put it into the folder of --official-dir)`, { cause });
+      }
       const file = failureFile(context, search, program);
-      if (!existsSync(file))
+      if (!existsSync(file)) {
         progress.note(
           `continuing without ${program}, which cannot be fetched. ${file} says why; remove it to try again`,
         );
+      }
       await mkdir(dirname(file), { recursive: true });
       await writeAtomically(file, `${describeError(cause)}\n`);
     }
@@ -100,7 +106,9 @@ export async function findOutsidePrograms(
   const found = new Map<OutsideProgram, string>();
   for (const program of programs) {
     const path = locate(program);
-    if (path !== undefined) found.set(program, realpathSync(path));
+    if (path !== undefined) {
+      found.set(program, realpathSync(path));
+    }
   }
   return found;
 }
@@ -123,17 +131,23 @@ async function findAtHand(
   const [named] = programsIn(namedFolders(search.officialDir), program, search);
   if (named !== undefined) {
     const problem = canRun ? await versionProblem(context, search, program, named) : undefined;
-    if (problem !== undefined) progress.note(`${named} ${problem}. It is used, since --official-dir has it`);
+    if (problem !== undefined) {
+      progress.note(`${named} ${problem}. It is used, since --official-dir has it`);
+    }
     return named;
   }
   const [installed] = programsIn([search.installed ?? ''], program, search);
   // Debian 12 and Ubuntu 24.04 have an etcd that is too old for kubeadm.
-  if (installed !== undefined || isOfEtcd(program) || !canRun) return installed;
+  if (installed !== undefined || isOfEtcd(program) || !canRun) {
+    return installed;
+  }
 
   const onPath = programsIn((context.environment['PATH'] ?? '').split(delimiter), program, search);
   for (const file of new Set(onPath.map((each) => realpathSync(each)))) {
     const problem = await versionProblem(context, search, program, file);
-    if (problem === undefined) return file;
+    if (problem === undefined) {
+      return file;
+    }
     progress.note(`${file} is not used: it ${problem}`);
   }
   return undefined;
@@ -171,7 +185,9 @@ const ELF_MACHINE_OFFSET = 18;
 
 /** A script, a program for macOS, or a link to a launcher such as `snap` would not work on the machine. */
 function isProgramItself(file: string, architecture: Architecture): boolean {
-  if (!basename(realpathSync(file)).startsWith(basename(file))) return false;
+  if (!basename(realpathSync(file)).startsWith(basename(file))) {
+    return false;
+  }
   const header = Buffer.alloc(ELF_MACHINE_OFFSET + 2);
   const descriptor = openSync(file, 'r');
   try {

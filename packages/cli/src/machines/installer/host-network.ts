@@ -29,8 +29,11 @@ export async function writeNodeAddress({ address, device }: InterfaceAddress): P
 /** Keeps a link and the file's mode, since the user may have put a token there. */
 async function edit(path: string, change: (text: string) => string): Promise<void> {
   const text = change(readOrEmpty(path));
-  if (existsSync(path)) await writeAtomically(realpathSync(path), text, statSync(path).mode & 0o777);
-  else await writeAtomically(path, text, 0o644);
+  if (existsSync(path)) {
+    await writeAtomically(realpathSync(path), text, statSync(path).mode & 0o777);
+  } else {
+    await writeAtomically(path, text, 0o644);
+  }
 }
 
 const readOrEmpty = (path: string): string => unlessCode(['ENOENT'], () => readFileSync(path, 'utf8')) ?? '';

@@ -65,7 +65,9 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   checkHost(context, isImage);
   const progress = new Progress(context.terminal, context.clock);
   const { node, note, warning } = isImage ? {} : chooseAddress(flags, readHostNetwork());
-  if (note !== undefined) progress.note(note);
+  if (note !== undefined) {
+    progress.note(note);
+  }
   const what = 'a kubelet, kubeadm and containerd on this host, and replace the configuration of containerd,';
   await confirmInstall(context, what, 'apt-get and systemctl', { say: () => undefined, yes: flags.yes });
   // sudo keeps a stricter umask, and every user must be able to run kubectl.
@@ -91,7 +93,9 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   const programs = await findOutsidePrograms(context, search, progress);
   // Before the programs are copied, since the next attempt would find a refused kubeadm among the copies.
   const tags = await imageTags(context, programs, official);
-  if (flags.upgradable) await checkFirstVersion(context, programs);
+  if (flags.upgradable) {
+    await checkFirstVersion(context, programs);
+  }
   await progress.step(
     'copying programs',
     () => installPrograms(context, programs, official),
@@ -99,10 +103,14 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
   );
 
   const references = await writeKubeadmConfig(context, tags, isImage, progress);
-  if (node !== undefined) await writeNodeAddress(node);
+  if (node !== undefined) {
+    await writeNodeAddress(node);
+  }
   await writeAddonManifests(context.root, (text) => progress.note(text));
   const next = flags.upgradable ? await nextReferences(context, programs) : [];
-  if (flags.upgradable) await installPackages(context, programs);
+  if (flags.upgradable) {
+    await installPackages(context, programs);
+  }
   await progress.step(
     'making images',
     async () => writeImages(context, await podImages(context, references, official, next)),
@@ -115,8 +123,12 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
     () => runProgram(join(SCRIPTS, 'system.sh'), [place, sandbox, flags.cni], context),
     () => 'the units of containerd and the kubelet are enabled',
   );
-  if (warning !== undefined) context.terminal.err(`Warning: ${warning}`);
-  if (!isImage) warnOfObstacles(context, flags);
+  if (warning !== undefined) {
+    context.terminal.err(`Warning: ${warning}`);
+  }
+  if (!isImage) {
+    warnOfObstacles(context, flags);
+  }
   context.terminal.out(`Next, on the first machine:\n  kubeadm init --config ${KUBEADM_CONFIG}`);
   context.terminal.out('It prints the "kubeadm join" for the others.');
   if (node !== undefined) {
@@ -127,25 +139,35 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
 function checkHost({ userId, platform, environment }: Context, isImage: boolean): void {
   const refusal = (reason: string): Failure => new Failure(`Cannot make this host a node: ${reason}`);
   const inContainers = '"wherry up --kubeadm" makes machines in containers';
-  if (platform !== 'linux' || findSystemProgram('apt-get', environment) === undefined)
+  if (platform !== 'linux' || findSystemProgram('apt-get', environment) === undefined) {
     throw refusal(`it is no Debian or Ubuntu. ${inContainers}`);
-  if (userId !== 0) throw refusal('that needs root. Use sudo');
-  if (!isImage && !existsSync('/run/systemd/system')) throw refusal(`systemd does not run. ${inContainers}`);
-  if (!isImage && !existsSync('/run/dbus/system_bus_socket'))
+  }
+  if (userId !== 0) {
+    throw refusal('that needs root. Use sudo');
+  }
+  if (!isImage && !existsSync('/run/systemd/system')) {
+    throw refusal(`systemd does not run. ${inContainers}`);
+  }
+  if (!isImage && !existsSync('/run/dbus/system_bus_socket')) {
     throw refusal('the kubelet needs D-Bus, which does not run. Install the package dbus');
-  if (isForeign(KUBELET)) throw refusal(`${KUBELET} belongs to another installation. Remove that first`);
+  }
+  if (isForeign(KUBELET)) {
+    throw refusal(`${KUBELET} belongs to another installation. Remove that first`);
+  }
 }
 
 /** What would keep the node from working, and is for the host's owner to change. */
 function warnOfObstacles({ terminal }: Context, { cni }: InstallFlags): void {
-  if (existsSync('/proc/swaps') && /^\//m.test(readFileSync('/proc/swaps', 'utf8')))
+  if (existsSync('/proc/swaps') && /^\//m.test(readFileSync('/proc/swaps', 'utf8'))) {
     terminal.err(
       'Warning: the kubelet does not start while swap is on. Run "swapoff -a", and remove it from /etc/fstab',
     );
+  }
   const networks = readdirSync(CNI_FOLDER).filter((name) => /\.(conf|conflist|json)$/.test(name));
   const [first = OWN_NETWORK] = networks.sort();
-  if (cni === 'ptp' && first !== OWN_NETWORK)
+  if (cni === 'ptp' && first !== OWN_NETWORK) {
     terminal.err(`Warning: pods get the network of ${join(CNI_FOLDER, first)}. Move that file away, or use --cni none`);
+  }
 }
 
 /** Whether something is there that is not one of the installer's links. */
@@ -166,7 +188,9 @@ async function installPrograms(
 
   for (const [name, from] of [...programs, ['node', node] as const]) {
     const to = join(PROGRAMS, name);
-    if (from !== to) await writeAtomically(to, async (file) => file.writeFile(await readFile(from)), 0o755);
+    if (from !== to) {
+      await writeAtomically(to, async (file) => file.writeFile(await readFile(from)), 0o755);
+    }
   }
 
   const bundle = join(RELEASE_FOLDER, PROGRAMS_FOLDER, 'kubelet/main.mjs');
@@ -177,12 +201,16 @@ async function installPrograms(
   await link(official.includes('kubelet') ? 'kubelet' : 'wherry-kubelet', KUBELET);
   await link('node', join(RELEASE_FOLDER, 'bin/node'));
   for (const tool of ['kubeadm', 'kubectl', 'etcdctl', 'etcdutl', ...optionalPrograms] as const) {
-    if (programs.has(tool)) await link(tool, join('/usr/bin', tool));
+    if (programs.has(tool)) {
+      await link(tool, join('/usr/bin', tool));
+    }
   }
 }
 
 async function link(program: string, path: string): Promise<void> {
-  if (isForeign(path)) return;
+  if (isForeign(path)) {
+    return;
+  }
   await mkdir(dirname(path), { recursive: true });
   await rm(path, { force: true });
   await symlink(join(PROGRAMS, program), path);
@@ -208,7 +236,9 @@ async function imageTags(
   const listed = await runProgram(programs.get('kubeadm') ?? 'kubeadm', list, context);
   const kubeadmsTag = (image: string): string => {
     const tag = new RegExp(`/${image}:(\\S+)$`, 'm').exec(listed)?.[1];
-    if (tag === undefined) throw new Failure(`"kubeadm ${list.join(' ')}" prints no image of ${image}`);
+    if (tag === undefined) {
+      throw new Failure(`"kubeadm ${list.join(' ')}" prints no image of ${image}`);
+    }
     return tag;
   };
   const coredns = await version('coredns');
@@ -226,8 +256,9 @@ async function writeKubeadmConfig(
   isImage: boolean,
   progress: Progress,
 ): Promise<readonly string[]> {
-  if (existsSync(KUBEADM_CONFIG)) progress.note(`${KUBEADM_CONFIG} is kept, since it may have been changed by hand`);
-  else {
+  if (existsSync(KUBEADM_CONFIG)) {
+    progress.note(`${KUBEADM_CONFIG} is kept, since it may have been changed by hand`);
+  } else {
     await mkdir(dirname(KUBEADM_CONFIG), { recursive: true });
     await writeAtomically(KUBEADM_CONFIG, kubeadmConfig(tags, isImage), 0o644);
   }
@@ -243,14 +274,20 @@ async function writeKubeadmConfig(
 async function writeImages(context: Context, images: readonly ImageSource[]): Promise<void> {
   const pieces = await imageArchive(images, architectureOf(process.arch));
   const hash = createHash('sha256');
-  for (const piece of pieces) hash.update(piece);
+  for (const piece of pieces) {
+    hash.update(piece);
+  }
   const folder = IMAGES_FOLDER;
   const archive = `${folder}.tar`;
   // In a machine's container, containerd has links to the layers of the earlier installation.
-  if (!existsSync(join(PROGRAMS, 'layers'))) await rm(folder, { recursive: true, force: true });
+  if (!existsSync(join(PROGRAMS, 'layers'))) {
+    await rm(folder, { recursive: true, force: true });
+  }
   await mkdir(folder, { recursive: true });
   await writeAtomically(archive, async (file) => {
-    for (const piece of pieces) await file.writeFile(piece);
+    for (const piece of pieces) {
+      await file.writeFile(piece);
+    }
   });
   await runProgram('tar', ['--extract', '--touch', '--file', archive, '--directory', folder], context);
   await rm(archive);

@@ -24,7 +24,9 @@ function raisedTimeouts(limitMs: number): Readonly<Record<string, string>> {
 /** @param text the machine's file for `kubeadm init`. Limits that it sets itself stay. */
 export function initFile(text: string, limitMs: number): string {
   const raised = raisedTimeouts(limitMs);
-  if (Object.keys(raised).length === 0) return text;
+  if (Object.keys(raised).length === 0) {
+    return text;
+  }
   const documents = text.split(/^---.*\n/m);
   const values = documents.map((document) => readYaml(document).value);
   const index = values.findIndex((value) => isObject(value) && value['kind'] === 'InitConfiguration');

@@ -16,7 +16,9 @@ export async function writeLocalRegistry(folder: string, archive: string, index:
   const hosts = new Set<string>();
   for (const image of kubeadmImages(index)) {
     const [, host, name, tag] = /^([^/]+)\/(.+):([^:]+)$/.exec(image.reference) ?? [];
-    if (host === undefined || name === undefined || tag === undefined) continue;
+    if (host === undefined || name === undefined || tag === undefined) {
+      continue;
+    }
     hosts.add(host);
     await addImage(join(staged, 'v2', name), tag, archive, image);
   }

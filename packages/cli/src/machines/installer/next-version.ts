@@ -22,7 +22,9 @@ const nextVersion = (programs: Programs): string => (programs.has('kubeadm-1.37'
 export async function checkFirstVersion(context: Context, programs: Programs): Promise<void> {
   for (const program of ['kubeadm', 'kubelet', 'kube-apiserver'] as const) {
     const version = `v${await versionOf(context, program, programs.get(program) ?? program)}`;
-    if (version.startsWith(`${FIRST_MINOR}.`)) continue;
+    if (version.startsWith(`${FIRST_MINOR}.`)) {
+      continue;
+    }
     throw new Failure(
       `An upgradable cluster begins on ${FIRST_MINOR}, and ${program} is ${version}: take it off PATH, or name a folder with another one in --official-dir`,
     );
@@ -42,11 +44,17 @@ export async function installPackages(context: Context, programs: Programs): Pro
   const packages: string[] = [];
   const add = async (repository: string, program: OutsideProgram): Promise<void> => {
     const file = programs.get(program);
-    if (file === undefined) return;
+    if (file === undefined) {
+      return;
+    }
     packages.push([repository, commandOf(program), await versionOf(context, program, file), program].join());
   };
-  for (const program of ['kubeadm', 'kubelet', 'kubectl'] as const) await add(FIRST_MINOR, program);
-  for (const program of nextPrograms) await add(NEXT_MINOR, program);
+  for (const program of ['kubeadm', 'kubelet', 'kubectl'] as const) {
+    await add(FIRST_MINOR, program);
+  }
+  for (const program of nextPrograms) {
+    await add(NEXT_MINOR, program);
+  }
   packages.push([NEXT_MINOR, 'kubelet', KUBERNETES_VERSION.slice(1), 'wherry-kubelet'].join());
   await runProgram(join(SCRIPTS, 'apt-repository.sh'), packages, context);
   await writeAtomically(NEXT_VERSION_FILE, `${nextVersion(programs)}\n`, 0o644);

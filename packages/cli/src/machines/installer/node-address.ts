@@ -33,12 +33,16 @@ export function chooseAddress(flags: AddressFlags, host: HostNetwork): AddressCh
   if (flags.nodeIp !== undefined || flags.interface !== undefined) {
     const node = findNamed(flags, host.addresses);
     const note = `the node's address is ${describe(node)}`;
-    if (!host.isInCluster || node === configured) return { node, note };
+    if (!host.isInCluster || node === configured) {
+      return { node, note };
+    }
     const warning = 'kubeadm has run on this host, and a control plane keeps its former address until "kubeadm reset"';
     return { node, note, warning };
   }
   // The cluster knows this node by the address that it has, and the user may have set the files by hand.
-  if (host.isInCluster) return {};
+  if (host.isInCluster) {
+    return {};
+  }
   if (configured !== undefined) {
     return { node: configured, note: `the node's address is ${describe(configured)}, as in the kubelet's --node-ip` };
   }
@@ -53,7 +57,9 @@ function findNamed(flags: AddressFlags, addresses: readonly InterfaceAddress[]):
   const matches = ({ address, device }: InterfaceAddress): boolean =>
     (flags.nodeIp ?? address) === address && (flags.interface ?? device) === device;
   const found = addresses.find(matches);
-  if (found !== undefined) return found;
+  if (found !== undefined) {
+    return found;
+  }
   const which = flags.nodeIp === undefined ? '' : ` ${JSON.stringify(flags.nodeIp)}`;
   const where = flags.interface === undefined ? '' : ` on ${JSON.stringify(flags.interface)}`;
   const own = addresses.filter(({ isOfContainers }) => !isOfContainers);
@@ -61,7 +67,9 @@ function findNamed(flags: AddressFlags, addresses: readonly InterfaceAddress[]):
 }
 
 function acceptSingle(only: InterfaceAddress | undefined): AddressChoice {
-  if (only === undefined || !natAddresses.has(only.address)) return {};
+  if (only === undefined || !natAddresses.has(only.address)) {
+    return {};
+  }
   const cure = 'For several nodes, give the VMs a common network, and name its address with --node-ip';
   return { warning: `${describeNat(only)}. ${cure}` };
 }

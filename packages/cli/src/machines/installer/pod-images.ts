@@ -40,8 +40,9 @@ export async function podImages(
     const image = await podImage(context, name, base, official);
     images.push(...aliases.map((reference) => ({ ...image, reference })));
   }
-  for (const reference of next)
+  for (const reference of next) {
     images.push({ ...(await podImage(context, imageName(reference), base, [])), reference });
+  }
   return images;
 }
 
@@ -51,16 +52,23 @@ async function podImage(
   base: Layer,
   official: readonly UpstreamProgram[],
 ): Promise<Omit<ImageSource, 'reference'>> {
-  if (name === 'pause') return sandboxImage(architectureOf(process.arch));
+  if (name === 'pause') {
+    return sandboxImage(architectureOf(process.arch));
+  }
   const program = upstreamPrograms.find((candidate) => candidate === name);
-  if (program === undefined && name !== 'coredns')
+  if (program === undefined && name !== 'coredns') {
     throw new Failure(`This kubeadm needs an image "${name}", which Wherry cannot make`);
+  }
 
   const isOutside = program === undefined || official.includes(program);
   const layer = isOutside ? [await programEntry(name)] : daemonEntries(program);
-  if (name === 'etcd') layer.push(await programEntry('etcdctl'), await programEntry('etcdutl'));
+  if (name === 'etcd') {
+    layer.push(await programEntry('etcdctl'), await programEntry('etcdutl'));
+  }
   const needsScript = name === 'coredns' && isOldCoreDns(await versionOf(context, name, join(PROGRAMS, name)));
-  if (needsScript) layer.push(await programEntry('old-coredns', join(SCRIPTS, 'old-coredns.sh')));
+  if (needsScript) {
+    layer.push(await programEntry('old-coredns', join(SCRIPTS, 'old-coredns.sh')));
+  }
   if (name === 'kube-proxy') {
     const tools = proxyTools.map((tool) => [tool, realpathSync(requireProgram(tool, context.environment))] as const);
     const { files, links } = await filesOfPrograms(context, new Map(tools));

@@ -22,6 +22,8 @@ export const findVersion = (output: string): string | undefined => /\d+\.\d+\.\d
 export async function versionOf(context: Context, program: OutsideProgram, file: string): Promise<string> {
   const args = versionArguments[program] ?? ['--version'];
   const version = findVersion(await runProgram(file, args, context));
-  if (version === undefined) throw new Failure(`"${program} ${args.join(' ')}" prints no version`);
+  if (version === undefined) {
+    throw new Failure(`"${program} ${args.join(' ')}" prints no version`);
+  }
   return version;
 }

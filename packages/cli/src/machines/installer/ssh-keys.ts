@@ -19,7 +19,9 @@ export async function shareSshKey(machines: readonly Machine[]): Promise<void> {
   const states = await Promise.all(machines.map(async (machine) => (await machine.shell(STATE_SCRIPT)).trim()));
   const lacking = machines.filter((_, index) => states[index] === 'new');
   const [first] = lacking;
-  if (first === undefined) return;
+  if (first === undefined) {
+    return;
+  }
   const key =
     (await findKey(machines.filter((_, index) => states[index] === 'done'))) ?? (await first.run([SCRIPT, 'new']));
   await Promise.all(
@@ -30,7 +32,9 @@ export async function shareSshKey(machines: readonly Machine[]): Promise<void> {
 async function findKey(machines: readonly Machine[]): Promise<string | undefined> {
   for (const machine of machines) {
     const key = await machine.shell(`if [ -e ${KEY} ]; then cat ${KEY}; fi`);
-    if (key !== '') return key;
+    if (key !== '') {
+      return key;
+    }
   }
   return undefined;
 }

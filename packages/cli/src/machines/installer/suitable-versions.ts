@@ -27,22 +27,38 @@ export function unsuitability(
   version: string | undefined,
   controlPlane: ControlPlane,
 ): string | undefined {
-  if (version === undefined) return 'prints no version';
+  if (version === undefined) {
+    return 'prints no version';
+  }
   const series = suitableSeries(program, controlPlane);
-  if (series.some((each) => version.startsWith(`${each}.`))) return undefined;
+  if (series.some((each) => version.startsWith(`${each}.`))) {
+    return undefined;
+  }
   return `is ${version}, and machines need ${series.join(' or ')}`;
 }
 
 function suitableSeries(program: OutsideProgram, controlPlane: ControlPlane): readonly string[] {
-  if (program === 'helm') return ['4'];
-  if (isOfEtcd(program)) return ['3'];
-  if (program === 'coredns' || program === 'crictl') return ['1'];
-  if (nextPrograms.some((next) => next === program)) return [CURRENT];
-  if (program === 'kubeadm' || program === 'kubectl') return toolMinors[controlPlane];
+  if (program === 'helm') {
+    return ['4'];
+  }
+  if (isOfEtcd(program)) {
+    return ['3'];
+  }
+  if (program === 'coredns' || program === 'crictl') {
+    return ['1'];
+  }
+  if (nextPrograms.some((next) => next === program)) {
+    return [CURRENT];
+  }
+  if (program === 'kubeadm' || program === 'kubectl') {
+    return toolMinors[controlPlane];
+  }
   return controlPlane === 'upgradable' ? [PREVIOUS] : [PREVIOUS, CURRENT];
 }
 
 export function controlPlaneOf(official: readonly OutsideProgram[], upgradable: boolean | undefined): ControlPlane {
-  if (upgradable) return 'upgradable';
+  if (upgradable) {
+    return 'upgradable';
+  }
   return official.includes('kube-apiserver') ? 'official' : 'wherry';
 }

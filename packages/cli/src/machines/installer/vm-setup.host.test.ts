@@ -18,7 +18,9 @@ function shell(args: readonly string[], settings: object = {}) {
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'wherry-vm-setup-'));
-  for (const path of ['bin', 'etc/kubernetes']) mkdirSync(join(folder, path), { recursive: true });
+  for (const path of ['bin', 'etc/kubernetes']) {
+    mkdirSync(join(folder, path), { recursive: true });
+  }
   writeFileSync(join(folder, 'etc/kubernetes/admin.conf'), 'administrator');
 });
 
@@ -32,8 +34,12 @@ describe.each(['init', 'control-plane', 'worker'])('setup.sh in the role %s', (R
   beforeEach(() => {
     const script = readFileSync(join(repository, 'deploy/vms/setup.sh'), 'utf8');
     writeFileSync(join(folder, 'setup.sh'), script.replace(/\/(etc|root)\b/g, `${folder}/$1`));
-    for (const file of ['get-wherry.sh', 'etc/kubernetes/kubeadm.yaml', 'runs']) writeFileSync(join(folder, file), '');
-    for (const name of ['systemctl', 'swapoff', 'wherry', 'kubectl']) mock(name, '');
+    for (const file of ['get-wherry.sh', 'etc/kubernetes/kubeadm.yaml', 'runs']) {
+      writeFileSync(join(folder, file), '');
+    }
+    for (const name of ['systemctl', 'swapoff', 'wherry', 'kubectl']) {
+      mock(name, '');
+    }
     mock('id', 'echo 0');
     mock('curl', 'echo jws-kubeconfig-abcdef');
     mock(
@@ -55,8 +61,9 @@ describe.each(['init', 'control-plane', 'worker'])('setup.sh in the role %s', (R
 
   test("puts no secret into a program's arguments", () => {
     mock('kubeadm', 'echo "$*" >>arguments; for word; do :; done; [ ! -e "$word" ] || cat "$word" >>read');
-    for (const name of ['sed', 'awk', 'grep'])
+    for (const name of ['sed', 'awk', 'grep']) {
       mock(name, `echo "$*" >>arguments; PATH=/usr/bin:/bin exec ${name} "$@"`);
+    }
     writeFileSync(join(folder, 'etc/kubernetes/kubeadm.yaml'), 'kind: InitConfiguration\n');
     expect(setUp().status).toBe(0);
     const secrets = [settings.TOKEN, ...(ROLE === 'worker' ? [] : [settings.CERTIFICATE_KEY])];

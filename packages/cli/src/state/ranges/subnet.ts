@@ -19,7 +19,9 @@ export function chooseSubnet(taken: readonly string[]): Subnet {
   const networks = [...taken, ...reserved];
   for (const prefix of candidates()) {
     const subnet = { cidr: `${prefix}.0/24`, gateway: `${prefix}.1` };
-    if (!overlapsAny(subnet, networks)) return subnet;
+    if (!overlapsAny(subnet, networks)) {
+      return subnet;
+    }
   }
   throw new Failure(
     'Cannot find a free network for the nodes: 172.30.0.0/16, 10.90.0.0/16 and 198.18.0.0/16 are in use on this machine. Give one with --subnet',
@@ -38,7 +40,9 @@ export function chooseIpv6Subnet(taken: readonly string[], ipv4: Subnet): Subnet
   for (const prefix of [ipv4.gateway.replace(/\.\d+$/, ''), ...candidates()]) {
     const network = canonicalIp(`fd00:${prefix.replaceAll('.', ':')}::`);
     const subnet = { cidr: `${network}/64`, gateway: `${network}1` };
-    if (!overlapsAny(subnet, taken)) return subnet;
+    if (!overlapsAny(subnet, taken)) {
+      return subnet;
+    }
   }
   throw new Failure(
     'Cannot find a free IPv6 network for the nodes: all candidates in fd00::/16 are in use on this machine. Give one with --subnet',
@@ -61,7 +65,9 @@ export function serverAddress(subnet: Subnet, index: number): string {
 /** The pod CIDR that goes with a subnet, and that a cluster prefers. Undefined means the default. `migrate.ts` relies on it. */
 export function podNetwork(subnet: Subnet): string | undefined {
   const third = Number(/^172\.30\.(\d+)\./.exec(subnet.gateway)?.[1] ?? 0);
-  if (third === 0 || third >= 64) return undefined;
+  if (third === 0 || third >= 64) {
+    return undefined;
+  }
   // Count up from 10.244, then continue from 10.192, staying inside `wideClusterCidr`.
   return `10.${third < 12 ? 244 + third : 192 + third - 12}.0.0/16`;
 }
@@ -69,7 +75,9 @@ export function podNetwork(subnet: Subnet): string | undefined {
 /** The ranges for LoadBalancer Services: the parts of the subnet between nodes and API servers, and above those. */
 export function loadBalancerCidrs(subnet: Subnet): readonly string[] {
   // In IPv6 one range above all other addresses is enough.
-  if (subnet.gateway.includes(':')) return [`${subnet.gateway}:0/112`];
+  if (subnet.gateway.includes(':')) {
+    return [`${subnet.gateway}:0/112`];
+  }
   const [prefix = ''] = /^.*\./.exec(subnet.gateway) ?? [];
   return ['112/28', '128/26', '224/28', '240/29'].map((range) => `${prefix}${range}`);
 }
@@ -89,7 +97,9 @@ const reserved = ['10.96.0.0/12', '10.244.0.0/16'];
 /** The last pool is for hosts that route all private addresses. */
 function* candidates(): Generator<string> {
   for (const prefix of ['172.30', '10.90', '198.18']) {
-    for (let third = 0; third < 256; third++) yield `${prefix}.${third}`;
+    for (let third = 0; third < 256; third++) {
+      yield `${prefix}.${third}`;
+    }
   }
 }
 

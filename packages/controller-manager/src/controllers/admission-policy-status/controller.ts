@@ -15,7 +15,9 @@ export function startAdmissionPolicyStatus(context: ControllerContext): void {
   controller.run([policies], async (name, { signal }) => {
     const policy = policies.get(name);
     const generation = policy?.metadata.generation ?? 0;
-    if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) return undefined;
+    if (policy === undefined || generation <= (policy.status?.observedGeneration ?? 0)) {
+      return undefined;
+    }
     const warnings = await checkTypes(context, policy, signal);
     const typeChecking = warnings.length === 0 ? {} : { expressionWarnings: warnings };
     const applied = { metadata: { name }, status: { observedGeneration: generation, typeChecking } };
@@ -50,7 +52,9 @@ async function checkTypes(context: ControllerContext, policy: ValidatingAdmissio
 }
 
 function paramKind({ spec }: ValidatingAdmissionPolicy): Kind | undefined {
-  if (spec?.paramKind === undefined) return undefined;
+  if (spec?.paramKind === undefined) {
+    return undefined;
+  }
   const { apiVersion = '', kind = '' } = spec.paramKind;
   const [version = '', group = ''] = apiVersion.split('/').toReversed();
   return { group, version, kind };

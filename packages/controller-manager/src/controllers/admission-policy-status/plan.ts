@@ -15,7 +15,9 @@ export interface GroupVersionResource {
 export function namedResources({ spec }: ValidatingAdmissionPolicy): readonly GroupVersionResource[] {
   return (spec?.matchConstraints?.resourceRules ?? []).flatMap(
     ({ apiGroups = [], apiVersions = [], resources = [] }) => {
-      if ([...apiGroups, ...apiVersions].includes('*')) return [];
+      if ([...apiGroups, ...apiVersions].includes('*')) {
+        return [];
+      }
       const named = resources.filter((resource) => !/[*/]/.test(resource)).sort();
       return [...apiGroups]
         .sort()

@@ -97,7 +97,9 @@ it.each(['no', 0, 1, 2, 3, 4, 5, 6, 7])(
     ];
     for (const [index, [step, expected]] of steps.entries()) {
       await step();
-      if (index === restartAt) await settled(world.restart());
+      if (index === restartAt) {
+        await settled(world.restart());
+      }
       expect(seen()).toBe(expected);
     }
   },
@@ -208,8 +210,9 @@ it('a disk that is being detached is not listed for a new pod, and is attached a
 it('a disk is not detached if the kubelet has reported it in use at the last moment', async () => {
   await attachToA();
   world.send = async (request) => {
-    if (request.path.includes('nodes/a/status'))
+    if (request.path.includes('nodes/a/status')) {
       await world.client.patch(nodes, 'a', { status: { volumesInUse: [DISK] } }, status);
+    }
     return world.api.request(request);
   };
   await removePod('first');
@@ -259,7 +262,9 @@ describe.each([
     await attachToA();
     await settled(change());
     await report([DISK]);
-    if (restarts) await settled(world.restart());
+    if (restarts) {
+      await settled(world.restart());
+    }
     expect(seen()).toBe('attach a, listed a');
     await removePod('first');
     await report([]);

@@ -54,9 +54,14 @@ export function startAttachDetach(context: ControllerContext): void {
   /** Last state of deleted nodes, which are not ready: their mounted volumes may stay in use for a while. */
   const deletedNodes = new Map<string, Stored<Node>>();
   controller.watch(nodes, ({ kind, key, object, previous }) => {
-    if (kind === 'deleted') deletedNodes.set(key, { ...object, status: { ...object.status, conditions: [] } });
-    else deletedNodes.delete(key);
-    if (kind === 'deleted' || previous === undefined) return [key];
+    if (kind === 'deleted') {
+      deletedNodes.set(key, { ...object, status: { ...object.status, conditions: [] } });
+    } else {
+      deletedNodes.delete(key);
+    }
+    if (kind === 'deleted' || previous === undefined) {
+      return [key];
+    }
     return jsonEqual(attachFields(previous), attachFields(object)) ? [] : [key];
   });
 
@@ -79,7 +84,9 @@ export function startAttachDetach(context: ControllerContext): void {
     const actual = actualOf(key);
     const isDeleted = nodes.get(key) === undefined;
     const isManaged = actual.node.metadata?.annotations?.[MANAGED_ANNOTATION] !== undefined;
-    if (!isDeleted && !isManaged && !known.has(key)) return undefined;
+    if (!isDeleted && !isManaged && !known.has(key)) {
+      return undefined;
+    }
     const plan = planAttachments({
       ...actual,
       isDeleted,
@@ -95,14 +102,20 @@ export function startAttachDetach(context: ControllerContext): void {
     });
     metrics.follow(key, known.get(key) ?? new Map(), plan.known);
     // Before any write, so that the plan for another node cannot attach the same exclusive volume.
-    for (const node of remember(known, key, plan.known)) controller.enqueue(node, undefined);
-    if (plan.known.size === 0) deletedNodes.delete(key);
+    for (const node of remember(known, key, plan.known)) {
+      controller.enqueue(node, undefined);
+    }
+    if (plan.known.size === 0) {
+      deletedNodes.delete(key);
+    }
     for (const { pod, type, reason, message, holders } of plan.events) {
       if (holders !== undefined) {
         controller.logger.info({ pod: objectKey(pod), pods: holders }, multiAttachLine(holders));
       }
       recorder.event(referenceTo(resources.pods, pod), type, reason, message);
-      if (type === 'Warning') controller.logFailure(key, new Error(message));
+      if (type === 'Warning') {
+        controller.logFailure(key, new Error(message));
+      }
     }
     const startMs = clock.monotonicMs();
     await execute(plan, sync, (volume, message) => {
@@ -134,8 +147,11 @@ function multiAttachLine(holders: readonly string[]): string {
 /** @returns the other nodes that may be waiting for a volume whose state has changed */
 function remember(known: Map<string, NodeVolumes>, node: string, next: NodeVolumes): readonly string[] {
   const changed = [...(known.get(node) ?? [])].filter(([name, { state }]) => next.get(name)?.state !== state);
-  if (next.size === 0) known.delete(node);
-  else known.set(node, next);
+  if (next.size === 0) {
+    known.delete(node);
+  } else {
+    known.set(node, next);
+  }
   const concerned = changed.flatMap(([name]) => [...known].filter(([, ofNode]) => ofNode.has(name)));
   return concerned.map(([other]) => other).filter((other) => other !== node);
 }
@@ -169,7 +185,9 @@ async function execute(
       logger.info({ volumeName, nodeName: key }, 'attacherDetacher.AttachVolume started');
       await sync.create(resources.volumeattachments, attachment);
     } catch (cause) {
-      if (isAlreadyExists(cause) || signal.aborted) return;
+      if (isAlreadyExists(cause) || signal.aborted) {
+        return;
+      }
       const volume = attachment.spec.source.persistentVolumeName ?? '';
       const message = `AttachVolume.Attach failed for volume "${volume}" : kubernetes.io/csi: attacher.Attach failed: ${messageOf(cause)}`;
       onRefused(volume, message);
@@ -184,15 +202,21 @@ async function execute(
     ...create.map(attach),
   ]);
   const failed = outcomes.find((outcome) => outcome.status === 'rejected');
-  if (failed !== undefined) throw failed.reason;
+  if (failed !== undefined) {
+    throw failed.reason;
+  }
 }
 
 function boundVolumes(caches: Caches, pod: Pod): readonly Stored<PersistentVolume>[] {
   return (pod.spec?.volumes ?? []).flatMap((podVolume) => {
     const key = `${pod.metadata?.namespace ?? ''}/${claimNameOf(pod, podVolume) ?? ''}`;
     const claim = caches.of(resources.persistentvolumeclaims).get(key);
-    if (claim?.status?.phase !== 'Bound') return [];
-    if (podVolume.ephemeral !== undefined && foreignClaimProblem(pod, claim) !== undefined) return [];
+    if (claim?.status?.phase !== 'Bound') {
+      return [];
+    }
+    if (podVolume.ephemeral !== undefined && foreignClaimProblem(pod, claim) !== undefined) {
+      return [];
+    }
     const volume = caches.of(resources.persistentvolumes).get(claim.spec?.volumeName ?? '');
     return volume !== undefined && volume.spec?.claimRef?.uid === claim.metadata.uid ? [volume] : [];
   });

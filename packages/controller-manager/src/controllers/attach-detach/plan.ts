@@ -82,8 +82,11 @@ export function planAttachments(input: AttachInput): AttachPlan {
   for (const name of [...names].sort()) {
     const need = needs.get(name);
     const attachment = attachments.get(attachmentName(name, node));
-    if (need !== undefined) known.set(name, { ...planNeeded(input, name, need, attachment), need });
-    else if (attachment !== undefined) known.set(name, planUnneeded(input, name, attachment));
+    if (need !== undefined) {
+      known.set(name, { ...planNeeded(input, name, need, attachment), need });
+    } else if (attachment !== undefined) {
+      known.set(name, planUnneeded(input, name, attachment));
+    }
   }
   const plans = [...known.values()];
   const attached = [...known]
@@ -113,17 +116,24 @@ function planNeeded(
   attachment: Stored<VolumeAttachment> | undefined,
 ): VolumePlan {
   const before = input.known.get(name)?.state;
-  if (before === 'attached' && attachment?.status?.attached === true) return { state: 'attached' };
+  if (before === 'attached' && attachment?.status?.attached === true) {
+    return { state: 'attached' };
+  }
   const { accessModes = [] } = need.volume.spec ?? {};
   const isShared = accessModes.some((mode) => mode === 'ReadWriteMany' || mode === 'ReadOnlyMany');
   const others = isShared ? [] : input.elsewhere(name);
   const holders = others.filter(({ state }) => state === 'attached');
-  if (holders.length > 0)
+  if (holders.length > 0) {
     return { state: 'refused', events: before === 'refused' ? [] : multiAttachEvents(need, holders) };
-  if (attachment !== undefined) return followAttacher(need, attachment, input.known.get(name), input.nowMs);
+  }
+  if (attachment !== undefined) {
+    return followAttacher(need, attachment, input.known.get(name), input.nowMs);
+  }
   // As upstream, an uncertain attachment does not hold the volume back. The driver refuses if it is still attached.
   const isBusy = others.some(({ state }) => state === 'attaching' || state === 'detaching');
-  if (isBusy || input.isDeleted) return { state: 'waiting' };
+  if (isBusy || input.isDeleted) {
+    return { state: 'waiting' };
+  }
   return { state: 'attaching', create: newAttachment(name, need, input.node) };
 }
 
@@ -136,7 +146,9 @@ function followAttacher(
   const { metadata, spec, status } = attachment;
   const failed = (problem: string, attemptMs = FIRST_LOOK_MS): VolumePlan => {
     const { count, nextMs } = before?.failures ?? { count: 0, nextMs: nowMs };
-    if (nowMs < nextMs) return { state: 'uncertain', failures: { count, nextMs } };
+    if (nowMs < nextMs) {
+      return { state: 'uncertain', failures: { count, nextMs } };
+    }
     const backoffMs = exponentialBackoffMs(BACKOFF_MS_FIRST, BACKOFF_MS_MAX, count);
     const failures = { count: count + 1, nextMs: nowMs + backoffMs + attemptMs };
     const message = `AttachVolume.Attach failed for volume "${volume.metadata.name}" : ${problem}`;
@@ -152,8 +164,12 @@ function followAttacher(
       events: pods.map((pod) => ({ pod, type: 'Normal', reason: 'SuccessfulAttachVolume', message })),
     };
   }
-  if (status?.attachError !== undefined) return failed(status.attachError.message ?? '');
-  if (!hasTimedOut(metadata.creationTimestamp, nowMs)) return { state: 'attaching' };
+  if (status?.attachError !== undefined) {
+    return failed(status.attachError.message ?? '');
+  }
+  if (!hasTimedOut(metadata.creationTimestamp, nowMs)) {
+    return { state: 'attaching' };
+  }
   const handle = volume.spec?.csi?.volumeHandle ?? '';
   return failed(
     `timed out waiting for external-attacher of ${spec.attacher} CSI driver to attach volume ${handle}`,
@@ -170,11 +186,15 @@ function planUnneeded(
   const isForced = mayForceDetach(node, isTimeoutDisabled ? 0 : nowMs - unneededSinceMs);
   const isKept = isInUse(node, name) && !isForced;
   const isAttached = attachment.status?.attached === true;
-  if (isKept && isAttached && before === 'attached') return { state: 'attached', unneededSinceMs };
+  if (isKept && isAttached && before === 'attached') {
+    return { state: 'attached', unneededSinceMs };
+  }
   if (attachment.metadata.deletionTimestamp !== undefined) {
     return { state: hasDetachFailed(attachment, nowMs) ? 'uncertain' : 'detaching', unneededSinceMs };
   }
-  if (!isKept) return { state: 'detaching', unneededSinceMs, remove: { uniqueName: name, attachment, isForced } };
+  if (!isKept) {
+    return { state: 'detaching', unneededSinceMs, remove: { uniqueName: name, attachment, isForced } };
+  }
   const hasAttachFailed =
     attachment.status?.attachError !== undefined || hasTimedOut(attachment.metadata.creationTimestamp, nowMs);
   return { state: !isAttached && hasAttachFailed ? 'uncertain' : 'detaching', unneededSinceMs };
@@ -189,7 +209,9 @@ export function isOutOfService(node: Node): boolean {
 }
 
 function mayForceDetach(node: Node, waitedMs: number): boolean {
-  if (isOutOfService(node)) return true;
+  if (isOutOfService(node)) {
+    return true;
+  }
   return !isConditionTrue(node.status?.conditions, 'Ready') && waitedMs > UNMOUNT_WAIT.ms;
 }
 
@@ -215,12 +237,17 @@ function multiAttachEvents({ volume, pods }: Need, holders: readonly NodeVolume[
 
 /** Pods of other namespaces are only counted, since the reader of the event may not see them. */
 function describeUsers(users: readonly Pod[], reader: Pod): string {
-  if (users.length === 0)
+  if (users.length === 0) {
     return 'Volume is already exclusively attached to one node, waiting on detach before it can be attached to another node';
+  }
   const visible = users.filter(({ metadata }) => metadata?.namespace === reader.metadata?.namespace);
   const parts: string[] = [];
-  if (visible.length > 0) parts.push(`pod(s) ${visible.map(({ metadata }) => metadata?.name).join(', ')}`);
-  if (visible.length < users.length) parts.push(`${users.length - visible.length} pod(s) in different namespaces`);
+  if (visible.length > 0) {
+    parts.push(`pod(s) ${visible.map(({ metadata }) => metadata?.name).join(', ')}`);
+  }
+  if (visible.length < users.length) {
+    parts.push(`${users.length - visible.length} pod(s) in different namespaces`);
+  }
   return `Volume is already used by ${parts.join(' and ')}`;
 }
 

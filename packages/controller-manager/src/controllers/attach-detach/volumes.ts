@@ -78,11 +78,15 @@ export function recordedVolumes({ node, attachments, volume: find }: ActualInput
   for (const { metadata, spec } of attachments) {
     const volume = find(spec.source.persistentVolumeName ?? '');
     // Attachments under any other name were not made by this controller.
-    if (volume === undefined || attachmentName(uniqueName(volume), node) !== metadata.name) continue;
+    if (volume === undefined || attachmentName(uniqueName(volume), node) !== metadata.name) {
+      continue;
+    }
     found.set(uniqueName(volume), { state: 'attaching' });
   }
   for (const { name } of node.status?.volumesAttached ?? []) {
-    if (name.startsWith(CSI_PREFIX)) found.set(name, { state: 'attached' });
+    if (name.startsWith(CSI_PREFIX)) {
+      found.set(name, { state: 'attached' });
+    }
   }
   return found;
 }
@@ -92,12 +96,16 @@ export function neededVolumes({ pods, volumesOf, isAttachable, known }: DesiredI
   const earlier = [...known.values()].flatMap(({ need }) => need ?? []);
   const needs = new Map<string, Need>();
   for (const pod of pods) {
-    if (hasEnded(pod)) continue;
+    if (hasEnded(pod)) {
+      continue;
+    }
     const kept = earlier.filter((need) => need.pods.some(({ metadata }) => metadata?.uid === pod.metadata?.uid));
     const volumes = [...volumesOf(pod), ...kept.map(({ volume }) => volume)];
     for (const volume of volumes.filter(isAttachable)) {
       const need = needs.get(uniqueName(volume)) ?? { volume, pods: [] };
-      if (!need.pods.includes(pod)) needs.set(uniqueName(volume), { ...need, pods: [...need.pods, pod] });
+      if (!need.pods.includes(pod)) {
+        needs.set(uniqueName(volume), { ...need, pods: [...need.pods, pod] });
+      }
     }
   }
   return needs;
@@ -105,8 +113,12 @@ export function neededVolumes({ pods, volumesOf, isAttachable, known }: DesiredI
 
 /** A deleted pod starts no more containers. Upstream: pkg/volume/util/util.go, IsPodTerminated. */
 function hasEnded(pod: Pod): boolean {
-  if (isPodTerminal(pod)) return true;
-  if (pod.metadata?.deletionTimestamp === undefined) return false;
+  if (isPodTerminal(pod)) {
+    return true;
+  }
+  if (pod.metadata?.deletionTimestamp === undefined) {
+    return false;
+  }
   const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod.status ?? {};
   const statuses = [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses];
   return statuses.every(({ state }) => state?.terminated !== undefined || state?.waiting !== undefined);

@@ -20,8 +20,12 @@ export function startTokenCleaner(context: ControllerContext): void {
   controller.run([secrets], async (key, sync) => {
     const secret = secrets.get(key);
     const leftMs = secret === undefined ? undefined : expiresInMs(secret, decode, clock.now());
-    if (secret === undefined || leftMs === undefined) return undefined;
-    if (leftMs > 0) return { requeueAfterMs: leftMs, waitsFor: TOKEN_EXPIRY };
+    if (secret === undefined || leftMs === undefined) {
+      return undefined;
+    }
+    if (leftMs > 0) {
+      return { requeueAfterMs: leftMs, waitsFor: TOKEN_EXPIRY };
+    }
     const preconditions = pick(secret.metadata, 'uid', 'resourceVersion');
     await sync.delete(resources.secrets, secret, { preconditions }).catch(ignoreErrors(isNotFound, isConflict));
     sync.logPlan([secret], 'the token has expired');
@@ -40,7 +44,9 @@ export function startBootstrapSigner(context: ControllerContext): void {
   controller.watch(configMaps, ({ key }) => (key === CLUSTER_INFO ? [key] : []));
   controller.run([secrets, configMaps], async (key, sync) => {
     const info = configMaps.get(key);
-    if (info === undefined) return undefined;
+    if (info === undefined) {
+      return undefined;
+    }
     const tokens = secrets.list().filter(({ metadata }) => metadata.namespace === NAMESPACE);
     const tools = { decode, sign: detachedSignature };
     const { data, requeueAfterMs } = planSignatures(info.data ?? {}, tokens, tools, clock.now());

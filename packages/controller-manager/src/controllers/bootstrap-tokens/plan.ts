@@ -13,7 +13,9 @@ export type Decode = (base64: string) => string;
 /** Milliseconds until a bootstrap token expires, 0 if it has; undefined if it never expires or is not a token. */
 export function expiresInMs(secret: Secret, decode: Decode, nowMs: number): number | undefined {
   const encoded = secret.data?.['expiration'] ?? '';
-  if (secret.type !== TOKEN_TYPE || encoded === '') return undefined;
+  if (secret.type !== TOKEN_TYPE || encoded === '') {
+    return undefined;
+  }
   // An unparsable expiration counts as expired, so that a typo cannot make a token permanent.
   const expires = parseRfc3339(decode(encoded)) ?? nowMs;
   return Math.max(0, expires - nowMs);
@@ -37,15 +39,21 @@ export function planSignatures(
   nowMs: number,
 ): SigningPlan {
   const content = data[CONTENT_KEY];
-  if (content === undefined) return { data: undefined, requeueAfterMs: undefined };
+  if (content === undefined) {
+    return { data: undefined, requeueAfterMs: undefined };
+  }
   const next = Object.fromEntries(Object.entries(data).filter(([key]) => !key.startsWith(SIGNATURE_PREFIX)));
   let requeueAfterMs: number | undefined;
   for (const secret of secrets) {
     const leftMs = expiresInMs(secret, tools.decode, nowMs);
     const token = leftMs === 0 ? undefined : signingToken(secret, tools.decode);
-    if (token === undefined) continue;
+    if (token === undefined) {
+      continue;
+    }
     next[`${SIGNATURE_PREFIX}${token.id}`] = tools.sign(content, token.id, token.secret);
-    if (leftMs !== undefined) requeueAfterMs = Math.min(leftMs, requeueAfterMs ?? leftMs);
+    if (leftMs !== undefined) {
+      requeueAfterMs = Math.min(leftMs, requeueAfterMs ?? leftMs);
+    }
   }
   const keys = Object.keys(next);
   const same = keys.length === Object.keys(data).length && keys.every((key) => next[key] === data[key]);
@@ -54,10 +62,14 @@ export function planSignatures(
 
 function signingToken(secret: Secret, decode: Decode): { readonly id: string; readonly secret: string } | undefined {
   const { name = '', deletionTimestamp } = secret.metadata ?? {};
-  if (secret.type !== TOKEN_TYPE || deletionTimestamp !== undefined) return undefined;
+  if (secret.type !== TOKEN_TYPE || deletionTimestamp !== undefined) {
+    return undefined;
+  }
   const field = (key: string): string => decode(secret.data?.[key] ?? '');
   const id = field('token-id');
   const text = field('token-secret');
-  if (!/^[a-z0-9]{6}$/.test(id) || text === '' || name !== `${SECRET_PREFIX}${id}`) return undefined;
+  if (!/^[a-z0-9]{6}$/.test(id) || text === '' || name !== `${SECRET_PREFIX}${id}`) {
+    return undefined;
+  }
   return field('usage-bootstrap-signing') === 'true' ? { id, secret: text } : undefined;
 }

@@ -48,7 +48,9 @@ export function startCertificateApproving(context: ControllerContext): void {
   const maps = caches.of(resources.configmaps);
   controller.run([requests, nodes, slices, maps], async (name, sync) => {
     const request = requests.get(name);
-    if (request === undefined || stateOf(request) !== 'pending') return undefined;
+    if (request === undefined || stateOf(request) !== 'pending') {
+      return undefined;
+    }
     let subject: RequestedSubject;
     try {
       subject = parseSpec(request).subject;
@@ -66,12 +68,16 @@ export function startCertificateApproving(context: ControllerContext): void {
       ? ['selfnodeserver']
       : kubeletRequests(request, subject);
     for (const kind of kinds) {
-      if (!(await isAllowed(sync, request, kind))) continue;
+      if (!(await isAllowed(sync, request, kind))) {
+        continue;
+      }
       const condition = approvedCondition(kind, rfc3339(context.clock.now()));
       await writeStatus(sync, request, 'approval', withCondition(request, condition), approvalWhy[kind]);
       return undefined;
     }
-    if (kinds.length === 0) return undefined;
+    if (kinds.length === 0) {
+      return undefined;
+    }
     context.logger.debug({ request: name, kinds }, 'recognized csr, but subject access review was not approved');
     // No watch tells of a permission that is granted later.
     return { requeueAfterMs: reviewAgainMs(request, context.clock.now()) };
@@ -132,9 +138,13 @@ export function startCertificateSigning(context: ControllerContext): void {
   controller.watchPrimary(requests);
   controller.run([requests], async (name, sync) => {
     const request = requests.get(name);
-    if (request === undefined || !needsSigning(request)) return undefined;
+    if (request === undefined || !needsSigning(request)) {
+      return undefined;
+    }
     const pair = clusterSigning.get(request.spec.signerName);
-    if (pair === undefined) return undefined;
+    if (pair === undefined) {
+      return undefined;
+    }
     const authority = new CertificateAuthority(pair, context.random, context.cryptography);
     const now = rfc3339(context.clock.now());
     const { pkcs10, subject } = parseSpec(request);
@@ -163,9 +173,13 @@ export function startCertificateCleaning(context: ControllerContext): void {
   );
   controller.run([requests], async (name, sync): Promise<Outcome | undefined> => {
     const request = requests.get(name);
-    if (request === undefined) return undefined;
+    if (request === undefined) {
+      return undefined;
+    }
     const { leftMs, why } = retentionOf(request, clock.now());
-    if (leftMs > 0) return { requeueAfterMs: untilCheckMs(), waitsFor: cleaning };
+    if (leftMs > 0) {
+      return { requeueAfterMs: untilCheckMs(), waitsFor: cleaning };
+    }
     controller.logger.info({ csr: name }, `Cleaning CSR as ${why}.`);
     await sync.delete(resources.certificatesigningrequests, request).catch(ignoreErrors(isNotFound));
     sync.logPlan([request], `the request is ${stateOf(request)} and past its retention time`);

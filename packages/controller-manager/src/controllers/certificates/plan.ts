@@ -26,8 +26,12 @@ export type State = keyof typeof RETENTION_MS;
 
 export function stateOf(request: CertificateSigningRequest): State {
   const has = (type: string) => request.status?.conditions?.some((condition) => condition.type === type) ?? false;
-  if (has('Denied')) return 'denied';
-  if (has('Failed')) return 'failed';
+  if (has('Denied')) {
+    return 'denied';
+  }
+  if (has('Failed')) {
+    return 'failed';
+  }
   return has('Approved') ? 'approved' : 'pending';
 }
 
@@ -96,8 +100,12 @@ export function kubeletRequests(
   request: CertificateSigningRequest,
   subject: RequestedSubject,
 ): readonly KubeletRequest[] {
-  if (request.spec.signerName !== 'kubernetes.io/kube-apiserver-client-kubelet') return [];
-  if (validationError(request, subject) !== undefined) return [];
+  if (request.spec.signerName !== 'kubernetes.io/kube-apiserver-client-kubelet') {
+    return [];
+  }
+  if (validationError(request, subject) !== undefined) {
+    return [];
+  }
   return request.spec.username === subject.commonName ? ['selfnodeclient', 'nodeclient'] : ['nodeclient'];
 }
 
@@ -119,8 +127,12 @@ export function isOwnServingRequest(
   subject: RequestedSubject,
   known: KnownAddresses,
 ): boolean {
-  if (request.spec.signerName !== KUBELET_SERVING || request.spec.username !== subject.commonName) return false;
-  if (validationError(request, subject) !== undefined || subject.dnsNames.length > 0) return false;
+  if (request.spec.signerName !== KUBELET_SERVING || request.spec.username !== subject.commonName) {
+    return false;
+  }
+  if (validationError(request, subject) !== undefined || subject.dnsNames.length > 0) {
+    return false;
+  }
   return subject.ipAddresses.every((address) => known.own.includes(address) && !known.others.has(address));
 }
 
@@ -156,17 +168,35 @@ export function validationError(request: CertificateSigningRequest, subject: Req
     case 'kubernetes.io/kube-apiserver-client':
       return clientUsageProblem(usages);
     case 'kubernetes.io/kube-apiserver-client-kubelet':
-      if (!isNodeGroup) return NOT_NODES;
-      if (dnsNames.length > 0) return 'DNS subjectAltNames are not allowed';
-      if (emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
-      if (ipAddresses.length > 0) return 'IP subjectAltNames are not allowed';
-      if (uris.length > 0) return 'URI subjectAltNames are not allowed';
+      if (!isNodeGroup) {
+        return NOT_NODES;
+      }
+      if (dnsNames.length > 0) {
+        return 'DNS subjectAltNames are not allowed';
+      }
+      if (emailAddresses.length > 0) {
+        return 'Email subjectAltNames are not allowed';
+      }
+      if (ipAddresses.length > 0) {
+        return 'IP subjectAltNames are not allowed';
+      }
+      if (uris.length > 0) {
+        return 'URI subjectAltNames are not allowed';
+      }
       return isNode ? kubeletUsageProblem(usages, 'client auth') : NOT_A_NODE;
     case KUBELET_SERVING:
-      if (!isNodeGroup) return NOT_NODES;
-      if (dnsNames.length + ipAddresses.length === 0) return 'DNS or IP subjectAltName is required';
-      if (emailAddresses.length > 0) return 'Email subjectAltNames are not allowed';
-      if (uris.length > 0) return 'URI subjectAltNames are not allowed';
+      if (!isNodeGroup) {
+        return NOT_NODES;
+      }
+      if (dnsNames.length + ipAddresses.length === 0) {
+        return 'DNS or IP subjectAltName is required';
+      }
+      if (emailAddresses.length > 0) {
+        return 'Email subjectAltNames are not allowed';
+      }
+      if (uris.length > 0) {
+        return 'URI subjectAltNames are not allowed';
+      }
       return kubeletUsageProblem(usages, 'server auth') ?? (isNode ? undefined : NOT_A_NODE);
     default:
       return undefined;
@@ -178,7 +208,9 @@ const NOT_A_NODE = 'subject common name does not begin with system:node:';
 
 function clientUsageProblem(usages: readonly string[]): string | undefined {
   const other = usages.find((usage) => !['client auth', 'digital signature', 'key encipherment'].includes(usage));
-  if (other !== undefined) return `invalid usage for client certificate: ${other}`;
+  if (other !== undefined) {
+    return `invalid usage for client certificate: ${other}`;
+  }
   return usages.includes('client auth') ? undefined : 'missing required usage for client certificate: client auth';
 }
 

@@ -38,7 +38,9 @@ export function knownAddresses(nodeName: string, facts: AddressFacts): KnownAddr
 }
 
 function isHostAddress(address: string, ranges: readonly string[]): boolean {
-  if (parseStrictIp(address) === undefined) return false;
+  if (parseStrictIp(address) === undefined) {
+    return false;
+  }
   return ![...rangesOfNoHost, ...ranges].some((cidr) => isInCidr(canonicalIp(address), cidr.trim()));
 }
 

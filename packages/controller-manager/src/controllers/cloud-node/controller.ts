@@ -12,7 +12,9 @@ export function startCloudNodes(context: ControllerContext): void {
   const { name } = context.controller;
   startForNodes(context, awaitsInitialization, async (cached, listMachines, sync) => {
     const plan = planInitialization(cached, context.options.clusterName, await listMachines());
-    if (plan === undefined) return undefined;
+    if (plan === undefined) {
+      return undefined;
+    }
     const { addresses, labels, spec } = plan;
     let node = cached;
     if (!jsonEqual(cached.status?.addresses, addresses)) {
@@ -43,7 +45,9 @@ export function startCloudNodeLifecycle(context: ControllerContext): void {
       const message = `Deleting node ${sync.key} because it does not exist in the cloud provider`;
       context.recorder(name).event(referenceTo(resources.nodes, node), 'Normal', 'DeletingNode', message);
     }
-    if (plan !== undefined) sync.logPlan([node], plan.why);
+    if (plan !== undefined) {
+      sync.logPlan([node], plan.why);
+    }
     return { requeueAfterMs: context.options.nodeMonitorPeriodMs };
   });
 }
@@ -66,12 +70,16 @@ function startForNodes(
 ): void {
   const { controller } = context;
   const { localMachines, clusterName } = context.options;
-  if (localMachines === undefined) return;
+  if (localMachines === undefined) {
+    return;
+  }
   const nodes = context.caches.of(resources.nodes);
   controller.watch(nodes, ({ key, object }) => (selects(object, clusterName) ? [key] : []));
   controller.run([nodes], async (key, sync) => {
     const node = nodes.get(key);
-    if (node === undefined || !selects(node, clusterName)) return undefined;
+    if (node === undefined || !selects(node, clusterName)) {
+      return undefined;
+    }
     return reconcile(node, () => context.listMachines(localMachines, clusterName, sync.signal), sync);
   });
 }

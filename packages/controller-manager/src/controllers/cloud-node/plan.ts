@@ -49,7 +49,9 @@ export function planInitialization(
   machines: readonly Machine[],
 ): Initialization | undefined {
   const machine = machineOf(node, cluster, machines);
-  if (machine === undefined) return undefined;
+  if (machine === undefined) {
+    return undefined;
+  }
   const ips = node.metadata?.annotations?.[PROVIDED_NODE_IP]?.split(',') ?? machine.addresses;
   const foreign = ips.find((ip) => !machine.addresses.includes(ip));
   if (foreign !== undefined) {
@@ -83,10 +85,16 @@ export type LifecyclePlan = { readonly why: string } & (
  */
 export function planLifecycle(node: Node, cluster: string, machines: readonly Machine[]): LifecyclePlan | undefined {
   const others = taintsWithout(node, shutdownTaint);
-  if (isNodeReady(node)) return { kind: 'taint', taints: others, why: 'the node is Ready again' };
+  if (isNodeReady(node)) {
+    return { kind: 'taint', taints: others, why: 'the node is Ready again' };
+  }
   const machine = machineOf(node, cluster, machines);
-  if (machine === undefined) return { kind: 'delete', why: 'the node is not Ready, and its machine is gone' };
-  if (!machine.isStopped || hasTaint(node, shutdownTaint)) return undefined;
+  if (machine === undefined) {
+    return { kind: 'delete', why: 'the node is not Ready, and its machine is gone' };
+  }
+  if (!machine.isStopped || hasTaint(node, shutdownTaint)) {
+    return undefined;
+  }
   return {
     kind: 'taint',
     taints: [...others, shutdownTaint],

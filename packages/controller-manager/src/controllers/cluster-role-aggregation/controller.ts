@@ -16,7 +16,9 @@ export function startClusterRoleAggregation(context: ControllerContext): void {
   controller.run([roles], async (name, sync) => {
     const role = roles.get(name);
     const rules = role === undefined ? undefined : aggregatedRules(role, roles.list());
-    if (role === undefined || rules === undefined) return undefined;
+    if (role === undefined || rules === undefined) {
+      return undefined;
+    }
     const config = { metadata: { name, resourceVersion: role.metadata.resourceVersion }, rules };
     const options = { fieldManager: controller.name, force: true, signal: sync.signal };
     const written = await context.client.apply(resources.clusterroles, config, options);

@@ -8,7 +8,9 @@ export function aggregatedRules(
   all: readonly Stored<ClusterRole>[],
 ): readonly PolicyRule[] | undefined {
   const selectors = role.aggregationRule?.clusterRoleSelectors;
-  if (selectors === undefined) return undefined;
+  if (selectors === undefined) {
+    return undefined;
+  }
   const others = all
     .filter((other) => other.metadata.name !== role.metadata.name)
     .sort((left, right) => (left.metadata.name < right.metadata.name ? -1 : 1));
@@ -16,7 +18,11 @@ export function aggregatedRules(
     others.filter((other) => labelSelectorMatches(selector, other.metadata.labels)),
   );
   const rules = new Map<string, PolicyRule>();
-  for (const source of sources) for (const rule of source.rules ?? []) rules.set(canonicalJson(rule), rule);
+  for (const source of sources) {
+    for (const rule of source.rules ?? []) {
+      rules.set(canonicalJson(rule), rule);
+    }
+  }
   const wanted = [...rules.values()];
   return canonicalJson(wanted) === canonicalJson(role.rules ?? []) ? undefined : wanted;
 }

@@ -73,16 +73,24 @@ const isRefusal = (error: unknown): boolean => statusErrorOf(error) !== undefine
 
 async function act(workload: Workload<CronJob>, plan: CronJobPlan, onCreated: OnCreated): Promise<void> {
   // A finished Job that cannot be deleted has its event, and must not hold up the next run.
-  for (const job of plan.deleteFinished) await deleteJob(workload, job).catch(ignoreErrors(isRefusal));
-  for (const job of plan.replace) await deleteJob(workload, job);
+  for (const job of plan.deleteFinished) {
+    await deleteJob(workload, job).catch(ignoreErrors(isRefusal));
+  }
+  for (const job of plan.replace) {
+    await deleteJob(workload, job);
+  }
   let { status } = plan;
   const { scheduledMs } = plan;
   if (plan.create !== undefined && scheduledMs !== undefined) {
     const created = await createJob(workload, plan.create, (createdMs) => onCreated(createdMs - scheduledMs));
-    if (created === undefined) return;
+    if (created === undefined) {
+      return;
+    }
     status = withActive(status ?? {}, created, plan.replace, rfc3339(scheduledMs));
   }
-  if (status !== undefined) await workload.writeStatus(status);
+  if (status !== undefined) {
+    await workload.writeStatus(status);
+  }
 }
 
 /** A Job's name contains its scheduled time, so one run cannot be created twice. */
@@ -97,7 +105,9 @@ async function createJob(
     workload.event('Normal', 'SuccessfulCreate', `Created job ${created.metadata.name}`);
     return created;
   } catch (error) {
-    if (isNamespaceTerminating(error)) return undefined;
+    if (isNamespaceTerminating(error)) {
+      return undefined;
+    }
     if (isAlreadyExists(error)) {
       const { sync, owner } = workload;
       const found = await sync.get(resources.jobs, objectKey(job));
@@ -118,7 +128,9 @@ async function deleteJob(workload: Workload, job: Stored<Job>): Promise<void> {
     await workload.sync.delete(resources.jobs, job, { propagationPolicy: 'Background' });
     workload.event('Normal', 'SuccessfulDelete', `Deleted job ${job.metadata.name}`);
   } catch (error) {
-    if (isNotFound(error)) return;
+    if (isNotFound(error)) {
+      return;
+    }
     workload.event('Warning', 'FailedDelete', `Deleted job: ${messageOf(error)}`);
     throw error;
   }

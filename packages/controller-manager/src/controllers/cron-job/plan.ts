@@ -53,13 +53,16 @@ export function planCronJob(input: CronJobInput): CronJobPlan {
     scheduledMs: undefined,
     requeueAfterMs: undefined,
   };
-  if (owner.deleting || cronJob.spec?.suspend === true)
+  if (owner.deleting || cronJob.spec?.suspend === true) {
     return { ...base, events, why: 'the CronJob is suspended or being deleted' };
+  }
   let schedule: Schedule;
   try {
     schedule = parseSchedule(cronJob.spec?.schedule ?? '', cronJob.spec?.timeZone ?? 'UTC');
   } catch (error) {
-    if (!(error instanceof ScheduleError)) throw error;
+    if (!(error instanceof ScheduleError)) {
+      throw error;
+    }
     return { ...base, events: [...events, invalidScheduleEvent(cronJob, error)], why: error.message };
   }
   const due = mostRecentDue(input, schedule);
@@ -70,8 +73,12 @@ export function planCronJob(input: CronJobInput): CronJobPlan {
     const message = `invalid schedule: ${cronJob.spec?.schedule} : time difference between two schedules is less than 1 second`;
     events.push({ type: 'Warning', reason: 'InvalidSchedule', message });
   }
-  if (due.missed > MISSED_MAX) events.push(TOO_MANY_MISSED);
-  if (due.atMs === undefined) return { ...waiting, events, why: 'no run is due' };
+  if (due.missed > MISSED_MAX) {
+    events.push(TOO_MANY_MISSED);
+  }
+  if (due.atMs === undefined) {
+    return { ...waiting, events, why: 'no run is due' };
+  }
   return start(input, due.atMs, status, events, waiting);
 }
 
@@ -81,13 +88,17 @@ export function planCronJob(input: CronJobInput): CronJobPlan {
  */
 export function delayAfterChangeMs({ spec }: CronJob, previous: CronJob | undefined, nowMs: number): number {
   const before = previous?.spec;
-  if (before === undefined || (before.schedule === spec?.schedule && before.timeZone === spec.timeZone)) return 0;
+  if (before === undefined || (before.schedule === spec?.schedule && before.timeZone === spec.timeZone)) {
+    return 0;
+  }
   try {
     const nextMs = parseSchedule(spec?.schedule ?? '', spec?.timeZone ?? 'UTC').next(nowMs);
     return nextMs === undefined ? 0 : nextMs - nowMs + SLACK_MS;
   } catch (error) {
     // The reconcile reports it.
-    if (error instanceof ScheduleError) return 0;
+    if (error instanceof ScheduleError) {
+      return 0;
+    }
     throw error;
   }
 }
@@ -102,8 +113,9 @@ function start(
   const { cronJob, owner, listed } = input;
   const name = jobName(owner.name, atMs);
   const active = status.active ?? [];
-  if (active.some((job) => job.name === name))
+  if (active.some((job) => job.name === name)) {
     return { ...waiting, events, why: 'the Job for this run already exists' };
+  }
   const policy = cronJob.spec?.concurrencyPolicy ?? 'Allow';
   if (policy === 'Forbid' && active.length > 0) {
     const message = 'Not starting job because prior execution is running and concurrency policy is Forbid';
@@ -166,7 +178,9 @@ function buildJob({ cronJob, owner, rfc3339 }: CronJobInput, name: string, atMs:
 
 /** An RFC 3339 offset: `Z` or `+05:30`. */
 function offsetText(offsetMs: number): string {
-  if (offsetMs === 0) return 'Z';
+  if (offsetMs === 0) {
+    return 'Z';
+  }
   return `${offsetMs < 0 ? '-' : '+'}${new Date(Math.abs(offsetMs)).toISOString().slice(11, 16)}`;
 }
 
@@ -186,7 +200,9 @@ function updateActiveJobs({ cronJob, jobs, listed }: CronJobInput): {
       return false;
     }
     const outcome = outcomeOf(job);
-    if (outcome === undefined) return true;
+    if (outcome === undefined) {
+      return true;
+    }
     const message = `Saw completed job: ${name}, condition: ${outcome}`;
     events.push({ type: 'Normal', reason: 'SawCompletedJob', message });
     return false;
@@ -217,7 +233,9 @@ function jobsBeyondHistory({ cronJob, jobs }: CronJobInput): readonly Stored<Job
   const { successfulJobsHistoryLimit, failedJobsHistoryLimit } = cronJob.spec ?? {};
   const startedMs = (job: Stored<Job>) => parseApiTime(job.status?.startTime) ?? Number.MAX_SAFE_INTEGER;
   const surplus = (outcome: 'Complete' | 'Failed', limit: number | undefined): readonly Stored<Job>[] => {
-    if (limit === undefined) return [];
+    if (limit === undefined) {
+      return [];
+    }
     const finished = jobs.filter((job) => outcomeOf(job) === outcome && job.metadata.deletionTimestamp === undefined);
     finished.sort(
       (left, right) => startedMs(left) - startedMs(right) || byBytes(left.metadata.name, right.metadata.name),
@@ -235,13 +253,17 @@ function mostRecentDue(
   const sinceMs =
     parseApiTime(cronJob.status?.lastScheduleTime) ?? parseApiTime(cronJob.metadata?.creationTimestamp) ?? nowMs;
   const first = schedule.next(sinceMs);
-  if (first === undefined || first > nowMs) return { atMs: undefined, missed: 0, nextMs: first };
+  if (first === undefined || first > nowMs) {
+    return { atMs: undefined, missed: 0, nextMs: first };
+  }
   const periodMs = (schedule.next(first) ?? nowMs + 1) - first;
   const missed = Math.floor((nowMs - first) / periodMs) + 1;
   const atMs = lastStart(schedule, { first, periodMs, missed, nowMs });
   const nextMs = schedule.next(atMs);
   const deadlineMs = Number(cronJob.spec?.startingDeadlineSeconds ?? Number.POSITIVE_INFINITY) * 1000;
-  if (atMs + deadlineMs < nowMs) return { atMs: undefined, missed: 0, nextMs };
+  if (atMs + deadlineMs < nowMs) {
+    return { atMs: undefined, missed: 0, nextMs };
+  }
   return { atMs, missed: Math.min(missed, Math.ceil(deadlineMs / periodMs)), nextMs };
 }
 
@@ -260,8 +282,12 @@ function lastStart(schedule: Schedule, { first, periodMs, missed, nowMs }: Misse
   for (let back = 2; ; back *= 2) {
     const from = first + Math.max(0, missed - back) * periodMs;
     let last = from === first ? first : undefined;
-    for (let next = schedule.next(from); next !== undefined && next <= nowMs; next = schedule.next(next)) last = next;
-    if (last !== undefined) return last;
+    for (let next = schedule.next(from); next !== undefined && next <= nowMs; next = schedule.next(next)) {
+      last = next;
+    }
+    if (last !== undefined) {
+      return last;
+    }
   }
 }
 

@@ -64,7 +64,9 @@ async function reconcile(
   const { sync, object: set, owner } = workload;
   const { caches, clock } = sync.context;
   const owned = await claimPodsAndRevisions(workload, set.spec.selector, workload.candidates(resources.pods));
-  if (owned === undefined) return undefined;
+  if (owned === undefined) {
+    return undefined;
+  }
   const plan = planDaemonSet({
     set,
     owner,
@@ -75,7 +77,9 @@ async function reconcile(
   });
   await act(workload, plan, backoffs).finally(() => sync.logPlan([set, ...owned.pods], plan.why));
   // The first deadline holds, however many syncs follow before it.
-  if (plan.requeue !== undefined) controller.enqueue(sync.key, undefined, plan.requeue);
+  if (plan.requeue !== undefined) {
+    controller.enqueue(sync.key, undefined, plan.requeue);
+  }
   return undefined;
 }
 
@@ -87,11 +91,17 @@ async function act(workload: Workload<DaemonSet>, plan: DaemonSetPlan, backoffs:
   }
   const created = await podControl.createAll(workload, plan.create);
   await podControl.forEach(sync, plan.delete, ({ pod, backoffNode, event }) => {
-    if (backoffNode !== undefined) backoffs.extend(set, backoffNode, sync.context.clock.monotonicMs());
-    if (event !== undefined) workload.events([event]);
+    if (backoffNode !== undefined) {
+      backoffs.extend(set, backoffNode, sync.context.clock.monotonicMs());
+    }
+    if (event !== undefined) {
+      workload.events([event]);
+    }
     return podControl.delete(workload, pod);
   });
-  if (plan.status !== undefined) await workload.writeStatus(plan.status);
+  if (plan.status !== undefined) {
+    await workload.writeStatus(plan.status);
+  }
   await pruneRevisions(sync, plan.deleteRevisions);
   throwIfFailed(created);
 }

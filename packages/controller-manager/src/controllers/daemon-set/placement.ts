@@ -53,7 +53,9 @@ export function placementOn(template: PodTemplateSpec, node: Node): Placement {
   if (wantedNode !== undefined && wantedNode !== '' && wantedNode !== node.metadata?.name) {
     return { shouldRun: false, shouldContinueRunning: false };
   }
-  if (!nodeSuitsPod({ spec }, node)) return { shouldRun: false, shouldContinueRunning: false };
+  if (!nodeSuitsPod({ spec }, node)) {
+    return { shouldRun: false, shouldContinueRunning: false };
+  }
   const { taints } = node.spec ?? {};
   const shouldContinueRunning = untoleratedTaint(taints, spec.tolerations, ['NoExecute']) === undefined;
   return {
@@ -64,11 +66,15 @@ export function placementOn(template: PodTemplateSpec, node: Node): Placement {
 
 /** The node that a daemon pod is bound to or, before binding, pinned to by its affinity. */
 export function targetNode(pod: Pod): string | undefined {
-  if (pod.spec?.nodeName !== undefined && pod.spec.nodeName !== '') return pod.spec.nodeName;
+  if (pod.spec?.nodeName !== undefined && pod.spec.nodeName !== '') {
+    return pod.spec.nodeName;
+  }
   const terms = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
   for (const { matchFields } of terms ?? []) {
     for (const { key, operator, values } of matchFields ?? []) {
-      if (key === 'metadata.name' && operator === 'In' && values?.length === 1) return values[0];
+      if (key === 'metadata.name' && operator === 'In' && values?.length === 1) {
+        return values[0];
+      }
     }
   }
   return undefined;

@@ -173,15 +173,20 @@ function manage(view: View): Changes {
     const running = alive.filter((pod) => !isPodTerminal(pod));
     // With maxSurge two pods may share a node, so the new one does not wait until its predecessor is gone.
     const blocking = view.surge > 0 ? running : pods;
-    if (shouldRun && blocking.length === 0) create.push(node);
+    if (shouldRun && blocking.length === 0) {
+      create.push(node);
+    }
     if (!shouldContinueRunning) {
       remove.push(...alive.map((pod) => ({ pod })));
       continue;
     }
     for (const pod of alive.filter(isPodTerminal)) {
       const event = terminatedEvent(pod, node);
-      if (pod.status?.phase === 'Succeeded') remove.push({ pod, event });
-      else if (view.backoffLeftMs(node) === 0) remove.push({ pod, event, backoffNode: node });
+      if (pod.status?.phase === 'Succeeded') {
+        remove.push({ pod, event });
+      } else if (view.backoffLeftMs(node) === 0) {
+        remove.push({ pod, event, backoffNode: node });
+      }
     }
     remove.push(...surplus(view, running));
   }
@@ -189,7 +194,9 @@ function manage(view: View): Changes {
   for (const pod of view.pods) {
     // A pod pinned to a deleted node would stay pending forever. Bound pods are left to the pod garbage collector.
     const isNodeGone = (pod.spec?.nodeName ?? '') === '' && !known.has(targetNode(pod) ?? '');
-    if (isNodeGone && pod.metadata.deletionTimestamp === undefined) remove.push({ pod });
+    if (isNodeGone && pod.metadata.deletionTimestamp === undefined) {
+      remove.push({ pod });
+    }
   }
   return { create, delete: remove };
 }
@@ -211,19 +218,26 @@ function terminatedEvent(pod: Stored<Pod>, node: string): PlannedEvent {
 
 /** Duplicate pods on one node. The oldest is kept; with maxSurge, one old and one new pod are. */
 function surplus(view: View, alive: readonly Stored<Pod>[]): readonly DaemonDeletion[] {
-  if (alive.length <= 1) return [];
+  if (alive.length <= 1) {
+    return [];
+  }
   const sorted = [...alive].sort(byAge);
   const keep = new Set<Stored<Pod>>();
   if (view.surge > 0) {
     const updatedPod = sorted.find((pod) => isUpdated(view, pod));
     const old = sorted.find((pod) => !isUpdated(view, pod));
-    if (updatedPod !== undefined) keep.add(updatedPod);
+    if (updatedPod !== undefined) {
+      keep.add(updatedPod);
+    }
     // A ready old pod is kept until its replacement is available.
-    if (old !== undefined && (updatedPod === undefined || (isPodReady(old) && !isAvailable(view, updatedPod))))
+    if (old !== undefined && (updatedPod === undefined || (isPodReady(old) && !isAvailable(view, updatedPod)))) {
       keep.add(old);
+    }
   } else {
     const [oldest] = sorted;
-    if (oldest !== undefined) keep.add(oldest);
+    if (oldest !== undefined) {
+      keep.add(oldest);
+    }
   }
   return sorted.filter((pod) => !keep.has(pod)).map((pod) => ({ pod }));
 }
@@ -240,7 +254,9 @@ function byAge(left: Stored<Pod>, right: Stored<Pod>): number {
 }
 
 function update(view: View): Changes {
-  if ((view.set.spec?.updateStrategy?.type ?? 'RollingUpdate') !== 'RollingUpdate') return NOTHING;
+  if ((view.set.spec?.updateStrategy?.type ?? 'RollingUpdate') !== 'RollingUpdate') {
+    return NOTHING;
+  }
   return view.surge > 0 ? updateWithSurge(view) : updateWithoutSurge(view);
 }
 
@@ -250,14 +266,19 @@ function updateWithoutSurge(view: View): Changes {
   const unhealthy: Stored<Pod>[] = [];
   const healthy: Stored<Pod>[] = [];
   for (const { shouldRun, pods } of view.nodePods) {
-    if (!shouldRun && pods.length === 0) continue;
+    if (!shouldRun && pods.length === 0) {
+      continue;
+    }
     const { updatedPod, old, hasDuplicates } = versions(view, pods);
     const hasOneVersion = (updatedPod === undefined) !== (old === undefined);
-    if (hasDuplicates || !hasOneVersion) unavailable++;
-    else if (updatedPod !== undefined) unavailable += Number(!isAvailable(view, updatedPod));
-    else if (old !== undefined) {
-      if (isAvailable(view, old)) healthy.push(old);
-      else {
+    if (hasDuplicates || !hasOneVersion) {
+      unavailable++;
+    } else if (updatedPod !== undefined) {
+      unavailable += Number(!isAvailable(view, updatedPod));
+    } else if (old !== undefined) {
+      if (isAvailable(view, old)) {
+        healthy.push(old);
+      } else {
         unavailable++;
         unhealthy.push(old);
       }
@@ -284,14 +305,24 @@ function updateWithSurge(view: View): Changes {
       continue;
     }
     const serving = old ?? updatedPod;
-    if (serving !== undefined && isAvailable(view, serving)) available++;
-    if (old === undefined) continue;
+    if (serving !== undefined && isAvailable(view, serving)) {
+      available++;
+    }
+    if (old === undefined) {
+      continue;
+    }
     if (updatedPod !== undefined) {
-      if (isAvailable(view, updatedPod)) remove.push(old);
-      else surging++;
+      if (isAvailable(view, updatedPod)) {
+        remove.push(old);
+      } else {
+        surging++;
+      }
     } else if (shouldRun) {
-      if (isAvailable(view, old)) candidates.push(node);
-      else urgent.push(node);
+      if (isAvailable(view, old)) {
+        candidates.push(node);
+      } else {
+        urgent.push(node);
+      }
     } else if (isAvailable(view, old)) {
       stranded.push(old);
     } else {
@@ -339,7 +370,9 @@ function computeStatus(view: View): DaemonSetStatus {
       continue;
     }
     counts.desired++;
-    if (oldest === undefined) continue;
+    if (oldest === undefined) {
+      continue;
+    }
     counts.current++;
     counts.ready += Number(isPodReady(oldest));
     counts.available += Number(isAvailable(view, oldest));

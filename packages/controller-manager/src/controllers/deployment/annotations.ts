@@ -46,20 +46,26 @@ export function newestAnnotations(deployment: Deployment, replicaSet: ReplicaSet
   const current = replicaSet.metadata?.annotations ?? {};
   const changes: Record<string, string> = {};
   for (const [key, value] of Object.entries(deployment.metadata?.annotations ?? {})) {
-    if (isInherited(key) && current[key] !== value) changes[key] = value;
+    if (isInherited(key) && current[key] !== value) {
+      changes[key] = value;
+    }
   }
   const oldRevision = revisionOf(replicaSet);
   if (oldRevision < newRevision) {
     changes[REVISION] = String(newRevision);
     const old = current[REVISION];
-    if (old !== undefined && old !== '') changes[REVISION_HISTORY] = appendHistory(current[REVISION_HISTORY], old);
+    if (old !== undefined && old !== '') {
+      changes[REVISION_HISTORY] = appendHistory(current[REVISION_HISTORY], old);
+    }
   }
   return changes;
 }
 
 /** Drops the oldest entries while the list would be too long. */
 function appendHistory(history: string | undefined, revision: string): string {
-  if (history === undefined || history === '') return revision;
+  if (history === undefined || history === '') {
+    return revision;
+  }
   const entries = history.split(',');
   while (entries.length > 0 && entries.join(',').length + 1 + revision.length > REVISION_HISTORY_CHARS_MAX) {
     entries.shift();

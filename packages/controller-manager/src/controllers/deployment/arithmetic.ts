@@ -34,7 +34,9 @@ export function maxSurge(deployment: Deployment): number {
 
 export function maxUnavailable(deployment: Deployment): number {
   const desired = desiredReplicas(deployment);
-  if (!isRolling(deployment) || desired === 0) return 0;
+  if (!isRolling(deployment) || desired === 0) {
+    return 0;
+  }
   return Math.min(fenceposts(deployment).unavailable, desired);
 }
 
@@ -45,18 +47,24 @@ export function newReplicaSetSize(
   newReplicaSet: ReplicaSet | undefined,
 ): number {
   const desired = desiredReplicas(deployment);
-  if (!isRolling(deployment)) return desired;
+  if (!isRolling(deployment)) {
+    return desired;
+  }
   const current = newReplicaSet === undefined ? 0 : specReplicas(newReplicaSet);
   const total = sumOf(all, specReplicas);
   const surge = scaledValue(deployment.spec?.strategy?.rollingUpdate?.maxSurge ?? '25%', desired, 'up') ?? 0;
   const totalMax = desired + surge;
-  if (total >= totalMax) return current;
+  if (total >= totalMax) {
+    return current;
+  }
   return current + Math.min(totalMax - total, desired - current);
 }
 
 /** Whether the ReplicaSet's spec, annotation and available replicas all equal the Deployment's desired replicas. */
 export function isSaturated(deployment: Deployment, replicaSet: ReplicaSet | undefined): boolean {
-  if (replicaSet === undefined) return false;
+  if (replicaSet === undefined) {
+    return false;
+  }
   const desired = desiredReplicas(deployment);
   return (
     specReplicas(replicaSet) === desired &&
@@ -71,7 +79,9 @@ export function isSaturated(deployment: Deployment, replicaSet: ReplicaSet | und
  * @param added replicas already assigned to other ReplicaSets
  */
 export function proportion(deployment: Deployment, replicaSet: ReplicaSet, toAdd: number, added: number): number {
-  if (specReplicas(replicaSet) === 0 || toAdd === 0 || toAdd === added) return 0;
+  if (specReplicas(replicaSet) === 0 || toAdd === 0 || toAdd === added) {
+    return 0;
+  }
   const fraction = fractionOf(deployment, replicaSet);
   const left = toAdd - added;
   return toAdd > 0 ? Math.min(fraction, left) : Math.max(fraction, left);
@@ -80,11 +90,15 @@ export function proportion(deployment: Deployment, replicaSet: ReplicaSet, toAdd
 function fractionOf(deployment: Deployment, replicaSet: ReplicaSet): number {
   const size = specReplicas(replicaSet);
   const desired = desiredReplicas(deployment);
-  if (desired === 0) return -size;
+  if (desired === 0) {
+    return -size;
+  }
   const totalMax = desired + maxSurge(deployment);
   const annotated = annotatedNumber(replicaSet, MAX_REPLICAS);
   const before = annotated === undefined || annotated === 0 ? (deployment.status?.replicas ?? 0) : annotated;
-  if (before === 0) return 0;
+  if (before === 0) {
+    return 0;
+  }
   const exact = (size * totalMax) / before;
   return Math.sign(exact) * Math.round(Math.abs(exact)) - size;
 }

@@ -38,7 +38,9 @@ it('does not scale down a ReplicaSet that has changed since the plan', async () 
       await world.client.patch(resources.replicasets, old.metadata.name, patch, { ...options, subresource: 'status' });
     }
     const response = await world.api.request(request);
-    if (request.method === 'PATCH' && request.path.includes(old.metadata.name)) codes.push(response.status);
+    if (request.method === 'PATCH' && request.path.includes(old.metadata.name)) {
+      codes.push(response.status);
+    }
     return response;
   };
   await world.client.patch(resources.deployments, 'a', { spec: { template: template('new') } }, options);
@@ -63,12 +65,20 @@ it('keeps to maxSurge when the template changes after a scaling whose response w
     }
   }
   world.send = async (request) => {
-    if (!request.path.includes('replicasets')) return world.api.request(request);
+    if (!request.path.includes('replicasets')) {
+      return world.api.request(request);
+    }
     const isLost = lag === undefined && request.method === 'PATCH' && sizes().join() === '0,0';
-    if (isLost) lag = world.clock.sleep(5_000);
+    if (isLost) {
+      lag = world.clock.sleep(5_000);
+    }
     const response = await world.api.request(request);
-    if (request.path.includes('watch=true')) return { ...response, body: delayed(response.body) };
-    if (!isLost) return response;
+    if (request.path.includes('watch=true')) {
+      return { ...response, body: delayed(response.body) };
+    }
+    if (!isLost) {
+      return response;
+    }
     await setImage('3');
     throw new Error('the response is lost');
   };

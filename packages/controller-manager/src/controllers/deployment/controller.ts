@@ -42,7 +42,9 @@ export function startDeployments(context: ControllerContext): void {
   controller.watch(replicaSets, (change) => ownerKeys(change, 'Deployment', deployments, ({ spec }) => spec?.selector));
   // Recreate waits until the last old pod is deleted, which the ReplicaSet's status does not show.
   controller.watch(caches.pods, ({ kind, object }) => {
-    if (kind !== 'deleted') return [];
+    if (kind !== 'deleted') {
+      return [];
+    }
     const key = controllerKey(replicaSets.get(controllerKey(object, 'ReplicaSet') ?? ''), 'Deployment');
     return deployments.get(key ?? '')?.spec?.strategy?.type === 'Recreate' ? [key] : [];
   });
@@ -89,7 +91,9 @@ async function adoptAndRelease(workload: Workload, { adopt, release }: Claim<Sto
   const { sync, owner } = workload;
   const patch = (set: ReplicaSet, verb: string, body: object) =>
     sync.patch(resources.replicasets, set, verb, body, { type: 'strategic' });
-  if (adopt.length > 0) await workload.confirmCanAdopt();
+  if (adopt.length > 0) {
+    await workload.confirmCanAdopt();
+  }
   await forEachConcurrently(adopt, (set) => patch(set, 'adopt', adoptionPatch(owner, set.metadata.uid)));
   await forEachConcurrently(release, (set) => patch(set, 'release', releasePatch(owner, set.metadata.uid)));
 }
@@ -103,7 +107,9 @@ async function act(
   for (const action of actions) {
     switch (action.kind) {
       case 'create':
-        if (!(await createReplicaSet(workload, action.replicaSet))) return;
+        if (!(await createReplicaSet(workload, action.replicaSet))) {
+          return;
+        }
         break;
       case 'update':
         patched.note(sync, action.replicaSet);
@@ -113,9 +119,13 @@ async function act(
         await deleteReplicaSet(sync, action.replicaSet);
         continue;
     }
-    if (action.event !== undefined) workload.events([action.event]);
+    if (action.event !== undefined) {
+      workload.events([action.event]);
+    }
   }
-  if (status === undefined) return;
+  if (status === undefined) {
+    return;
+  }
   // A Deployment's status subresource also accepts annotations.
   const annotations = { ...deployment.metadata.annotations, ...(revision !== undefined && { [REVISION]: revision }) };
   await sync.updateStatus(resources.deployments, {
@@ -151,7 +161,9 @@ async function createReplicaSet(workload: Workload<Deployment>, replicaSet: Repl
       await resolveCollision(workload, replicaSet);
       return false;
     }
-    if (!isNamespaceTerminating(error)) await reportFailedCreate(workload, replicaSet, error);
+    if (!isNamespaceTerminating(error)) {
+      await reportFailedCreate(workload, replicaSet, error);
+    }
     throw error;
   }
 }
@@ -183,8 +195,12 @@ async function reportFailedCreate(workload: Workload<Deployment>, set: ReplicaSe
   const message = `Failed to create new replica set "${set.metadata?.name}": ${messageOf(error)}`;
   const reason = 'ReplicaSetCreateError';
   workload.event('Warning', reason, message);
-  if (!hasDeadline(workload.object)) return;
+  if (!hasDeadline(workload.object)) {
+    return;
+  }
   const failed = { type: 'Progressing', status: 'False', reason, message };
   const conditions = withCondition(status?.conditions ?? [], failed, rfc3339(workload.sync.context.clock.now()));
-  if (conditions !== status?.conditions) await workload.writeStatus({ ...status, conditions });
+  if (conditions !== status?.conditions) {
+    await workload.writeStatus({ ...status, conditions });
+  }
 }

@@ -29,7 +29,9 @@ export class Draft {
     this.deployment = deployment;
     const desired = desiredReplicas(deployment);
     this.#sizeAnnotations = sizeAnnotations(desired, desired + maxSurge(deployment));
-    for (const replicaSet of replicaSets) this.#replicaSets.set(nameOf(replicaSet), replicaSet);
+    for (const replicaSet of replicaSets) {
+      this.#replicaSets.set(nameOf(replicaSet), replicaSet);
+    }
   }
 
   get all(): readonly ReplicaSet[] {
@@ -55,7 +57,9 @@ export class Draft {
     annotations: Readonly<Record<string, string>>,
     minReadySeconds: number | undefined,
   ): void {
-    if (Object.keys(annotations).length === 0 && minReadySeconds === undefined) return;
+    if (Object.keys(annotations).length === 0 && minReadySeconds === undefined) {
+      return;
+    }
     this.actions.push({
       kind: 'update',
       replicaSet,
@@ -78,7 +82,9 @@ export class Draft {
     const annotated =
       annotatedNumber(current, DESIRED_REPLICAS) === Number(this.#sizeAnnotations[DESIRED_REPLICAS]) &&
       annotatedNumber(current, MAX_REPLICAS) === Number(this.#sizeAnnotations[MAX_REPLICAS]);
-    if (from === replicas && annotated) return false;
+    if (from === replicas && annotated) {
+      return false;
+    }
     const resized = from !== replicas;
     this.actions.push({
       kind: 'update',
@@ -88,7 +94,9 @@ export class Draft {
       annotations: this.#sizeAnnotations,
       event: resized ? scalingEvent(replicas > from ? 'up' : 'down', current, from, replicas) : undefined,
     });
-    if (resized) this.why.push(`${nameOf(current)} ${from} → ${replicas}: ${why}`);
+    if (resized) {
+      this.why.push(`${nameOf(current)} ${from} → ${replicas}: ${why}`);
+    }
     this.#replicaSets.set(nameOf(current), withAnnotations(withReplicas(current, replicas), this.#sizeAnnotations));
     return resized;
   }

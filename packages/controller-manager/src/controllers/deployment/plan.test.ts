@@ -111,8 +111,12 @@ function plan(deployment: Deployment, sets: readonly SetShape[], running = 0): D
 function told(actions: readonly DeploymentAction[]): string[] {
   return actions.map((action) => {
     const image = action.replicaSet.spec?.template?.spec?.containers[0]?.image;
-    if (action.kind === 'create') return `create ${image} ${action.replicaSet.spec?.replicas}`;
-    if (action.kind === 'delete') return `delete ${image}`;
+    if (action.kind === 'create') {
+      return `create ${image} ${action.replicaSet.spec?.replicas}`;
+    }
+    if (action.kind === 'delete') {
+      return `delete ${image}`;
+    }
     return action.replicas === undefined ? `annotate ${image}` : `scale ${image} ${action.replicas}`;
   });
 }

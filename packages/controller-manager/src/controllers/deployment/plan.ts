@@ -83,7 +83,9 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   const selector = input.deployment.spec?.selector;
   const selectsAll =
     Object.keys(selector?.matchLabels ?? {}).length === 0 && (selector?.matchExpressions ?? []).length === 0;
-  if (selectsAll) return rejectEmptySelector(input.deployment);
+  if (selectsAll) {
+    return rejectEmptySelector(input.deployment);
+  }
 
   const deployment = withPauseCondition(input.deployment, input.now);
   const draft = new Draft(deployment, input.replicaSets);
@@ -99,7 +101,9 @@ export function planDeployment(input: DeploymentInput): DeploymentPlan {
   if (paused || isScalingEvent(deployment, input.replicaSets)) {
     const known = newest === undefined ? undefined : adjustNewest(draft, newest, old, input.now);
     scaleProportionally(draft, known?.newest, old);
-    if (paused) cleanUp(draft, old);
+    if (paused) {
+      cleanUp(draft, old);
+    }
     const current = known === undefined ? undefined : draft.current(known.newest);
     const basis = known?.deployment ?? deployment;
     return finish(input, draft, computeStatus(basis, draft.all, current, input.now), known?.revision);
@@ -130,7 +134,9 @@ function rollOut(
 ): DeploymentPlan {
   const { deployment, newest, revision } = ensureNewest(input, draft, found, old);
   const scaled = rollingStep(draft, newest, old);
-  if (!scaled && isComplete(deployment, deployment.status ?? {})) cleanUp(draft, old);
+  if (!scaled && isComplete(deployment, deployment.status ?? {})) {
+    cleanUp(draft, old);
+  }
   return finish(input, draft, rolloutStatus(deployment, draft.all, draft.current(newest), input), revision);
 }
 
@@ -154,13 +160,19 @@ function recreate(
 
   const { deployment, newest, revision } = known ?? ensureNewest(input, draft, found, old);
   const desired = desiredReplicas(deployment);
-  if (specReplicas(newest) !== desired) draft.scale(newest, desired, 'all old pods have terminated');
-  if (isComplete(deployment, deployment.status ?? {})) cleanUp(draft, old);
+  if (specReplicas(newest) !== desired) {
+    draft.scale(newest, desired, 'all old pods have terminated');
+  }
+  if (isComplete(deployment, deployment.status ?? {})) {
+    cleanUp(draft, old);
+  }
   return finish(input, draft, rolloutStatus(deployment, draft.all, draft.current(newest), input), revision);
 }
 
 function oldPodsRun(input: DeploymentInput, old: readonly ReplicaSet[]): boolean {
-  if (sumOf(old, statusReplicas) > 0) return true;
+  if (sumOf(old, statusReplicas) > 0) {
+    return true;
+  }
   return old.some((replicaSet) => input.podsOf(replicaSet).some((pod) => !isPodTerminal(pod)));
 }
 
@@ -178,7 +190,9 @@ function ensureNewest(
   found: ReplicaSet | undefined,
   old: readonly ReplicaSet[],
 ): Newest {
-  if (found !== undefined) return adjustNewest(draft, found, old, input.now);
+  if (found !== undefined) {
+    return adjustNewest(draft, found, old, input.now);
+  }
   const created = buildReplicaSet(draft.deployment, input.owner, old);
   draft.create(created);
   const name = created.metadata?.name ?? '';
@@ -214,9 +228,13 @@ function withProgress(deployment: Deployment, reason: string, message: string, n
 
 function withPauseCondition(deployment: Deployment, now: string): Deployment {
   const progressing = getCondition(deployment.status?.conditions, 'Progressing');
-  if (!hasDeadline(deployment) || progressing?.reason === 'ProgressDeadlineExceeded') return deployment;
+  if (!hasDeadline(deployment) || progressing?.reason === 'ProgressDeadlineExceeded') {
+    return deployment;
+  }
   const paused = deployment.spec?.paused === true;
-  if (paused === (progressing?.reason === 'DeploymentPaused')) return deployment;
+  if (paused === (progressing?.reason === 'DeploymentPaused')) {
+    return deployment;
+  }
   const condition = paused
     ? { reason: 'DeploymentPaused', message: 'Deployment is paused' }
     : { reason: 'DeploymentResumed', message: 'Deployment is resumed' };
@@ -242,7 +260,9 @@ function isScalingEvent(deployment: Deployment, replicaSets: readonly ReplicaSet
 /** Deletes the oldest ReplicaSets beyond revisionHistoryLimit, unless they have or want pods. */
 function cleanUp(draft: Draft, old: readonly ReplicaSet[]): void {
   const limit = draft.deployment.spec?.revisionHistoryLimit;
-  if (limit === undefined) return;
+  if (limit === undefined) {
+    return;
+  }
   const alive = old.filter((replicaSet) => replicaSet.metadata?.deletionTimestamp === undefined).sort(byRevision);
   for (const replicaSet of alive.slice(0, Math.max(0, alive.length - limit))) {
     const { generation = 0 } = replicaSet.metadata ?? {};

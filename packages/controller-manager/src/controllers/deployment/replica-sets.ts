@@ -12,14 +12,18 @@ export const TEMPLATE_HASH_LABEL = 'pod-template-hash';
 export function byAge(left: ReplicaSet, right: ReplicaSet): number {
   const leftMs = parseApiTime(left.metadata?.creationTimestamp) ?? 0;
   const rightMs = parseApiTime(right.metadata?.creationTimestamp) ?? 0;
-  if (leftMs !== rightMs) return leftMs - rightMs;
+  if (leftMs !== rightMs) {
+    return leftMs - rightMs;
+  }
   return (left.metadata?.name ?? '') < (right.metadata?.name ?? '') ? -1 : 1;
 }
 
 export function byRevision(left: ReplicaSet, right: ReplicaSet): number {
   const leftRevision = revisionOf(left);
   const rightRevision = revisionOf(right);
-  if (leftRevision !== rightRevision) return leftRevision < rightRevision ? -1 : 1;
+  if (leftRevision !== rightRevision) {
+    return leftRevision < rightRevision ? -1 : 1;
+  }
   return byAge(left, right);
 }
 
@@ -29,7 +33,9 @@ export function sameTemplate(left: PodTemplateSpec | undefined, right: PodTempla
 }
 
 export function withoutHash(template: PodTemplateSpec | undefined): PodTemplateSpec | undefined {
-  if (template?.metadata?.labels?.[TEMPLATE_HASH_LABEL] === undefined) return template;
+  if (template?.metadata?.labels?.[TEMPLATE_HASH_LABEL] === undefined) {
+    return template;
+  }
   const { [TEMPLATE_HASH_LABEL]: _, ...labels } = template.metadata.labels;
   return { ...template, metadata: { ...template.metadata, labels } };
 }
@@ -78,7 +84,9 @@ export function buildReplicaSet(deployment: Deployment, owner: Owner, old: reado
 }
 
 export function withReplicas(replicaSet: ReplicaSet, replicas: number): ReplicaSet {
-  if (replicaSet.spec === undefined || specReplicas(replicaSet) === replicas) return replicaSet;
+  if (replicaSet.spec === undefined || specReplicas(replicaSet) === replicas) {
+    return replicaSet;
+  }
   return { ...replicaSet, spec: { ...replicaSet.spec, replicas } };
 }
 

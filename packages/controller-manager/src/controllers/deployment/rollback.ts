@@ -14,7 +14,9 @@ export interface Rollback {
 /** Handles the legacy rollback annotation; undefined if the Deployment has none. */
 export function planRollback(deployment: Deployment, replicaSets: readonly ReplicaSet[]): Rollback | undefined {
   const { [ROLLBACK_TO]: requested, ...annotations } = deployment.metadata?.annotations ?? {};
-  if (requested === undefined || !/^\d+$/.test(requested)) return undefined;
+  if (requested === undefined || !/^\d+$/.test(requested)) {
+    return undefined;
+  }
   const cleared: Deployment = { ...deployment, metadata: { ...deployment.metadata, annotations } };
   const refuse = (reason: string, message: string): Rollback => ({
     deployment: cleared,
@@ -24,7 +26,9 @@ export function planRollback(deployment: Deployment, replicaSets: readonly Repli
   const isLast = BigInt(requested) === 0n;
   const target = isLast ? sorted.at(-2) : sorted.find((replicaSet) => revisionOf(replicaSet) === BigInt(requested));
   const missing = isLast ? 'Unable to find last revision.' : 'Unable to find the revision to rollback to.';
-  if (target?.spec === undefined) return refuse('DeploymentRollbackRevisionNotFound', missing);
+  if (target?.spec === undefined) {
+    return refuse('DeploymentRollbackRevisionNotFound', missing);
+  }
   const name = deployment.metadata?.name;
   if (deployment.spec === undefined || sameTemplate(target.spec.template, deployment.spec.template)) {
     const message = `The rollback revision contains the same template as current deployment "${name}"`;

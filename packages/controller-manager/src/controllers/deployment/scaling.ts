@@ -28,10 +28,16 @@ export function rollingStep(draft: Draft, newest: ReplicaSet, old: readonly Repl
 function scaleNewest(draft: Draft, newest: ReplicaSet): boolean {
   const desired = desiredReplicas(draft.deployment);
   const current = specReplicas(newest);
-  if (current === desired) return false;
-  if (current > desired) return draft.scale(newest, desired, 'the Deployment was scaled down');
+  if (current === desired) {
+    return false;
+  }
+  if (current > desired) {
+    return draft.scale(newest, desired, 'the Deployment was scaled down');
+  }
   const size = newReplicaSetSize(draft.deployment, draft.all, newest);
-  if (size === current) return false;
+  if (size === current) {
+    return false;
+  }
   return draft.scale(
     newest,
     size,
@@ -40,11 +46,15 @@ function scaleNewest(draft: Draft, newest: ReplicaSet): boolean {
 }
 
 function scaleOld(draft: Draft, newest: ReplicaSet, old: readonly ReplicaSet[]): boolean {
-  if (sumOf(old, specReplicas) === 0) return false;
+  if (sumOf(old, specReplicas) === 0) {
+    return false;
+  }
   const minAvailable = desiredReplicas(draft.deployment) - maxUnavailable(draft.deployment);
   const newUnavailable = specReplicas(newest) - availableReplicas(newest);
   const removable = sumOf(draft.all, specReplicas) - minAvailable - newUnavailable;
-  if (removable <= 0) return false;
+  if (removable <= 0) {
+    return false;
+  }
   const cleaned = removeUnhealthy(draft, old, removable);
   const removed = removeHealthy(draft, old, minAvailable);
   return cleaned + removed > 0;
@@ -55,12 +65,18 @@ function removeUnhealthy(draft: Draft, old: readonly ReplicaSet[], removable: nu
   let total = 0;
   for (const replicaSet of [...old].sort(byAge)) {
     const size = specReplicas(replicaSet);
-    if (total >= removable) break;
+    if (total >= removable) {
+      break;
+    }
     const unhealthy = size - availableReplicas(replicaSet);
-    if (size === 0 || unhealthy === 0) continue;
+    if (size === 0 || unhealthy === 0) {
+      continue;
+    }
     const count = Math.min(removable - total, unhealthy);
     // More replicas are available than desired: the ReplicaSet is already scaling down.
-    if (count <= 0) continue;
+    if (count <= 0) {
+      continue;
+    }
     draft.scale(replicaSet, size - count, `${unhealthy} of its replicas are not available`);
     total += count;
   }
@@ -73,10 +89,14 @@ function removeHealthy(draft: Draft, old: readonly ReplicaSet[], minAvailable: n
   const removable = available - minAvailable;
   let total = 0;
   for (const replicaSet of old.map((entry) => draft.current(entry)).sort(byAge)) {
-    if (total >= removable) break;
+    if (total >= removable) {
+      break;
+    }
     const size = specReplicas(replicaSet);
     const count = Math.min(size, removable - total);
-    if (count <= 0) continue;
+    if (count <= 0) {
+      continue;
+    }
     draft.scale(replicaSet, size - count, `${available} are available, ${minAvailable} are required`);
     total += count;
   }
@@ -89,7 +109,9 @@ export function scaleProportionally(draft: Draft, newest: ReplicaSet | undefined
   const desired = desiredReplicas(deployment);
   const single = activeOrLatest(newest, old);
   if (single !== undefined) {
-    if (specReplicas(single) !== desired) draft.scale(single, desired, `the Deployment specifies ${desired}`);
+    if (specReplicas(single) !== desired) {
+      draft.scale(single, desired, `the Deployment specifies ${desired}`);
+    }
     return;
   }
   if (isSaturated(deployment, newest)) {
@@ -98,7 +120,9 @@ export function scaleProportionally(draft: Draft, newest: ReplicaSet | undefined
     }
     return;
   }
-  if (isRolling(deployment)) distributeReplicas(draft, newest, old);
+  if (isRolling(deployment)) {
+    distributeReplicas(draft, newest, old);
+  }
 }
 
 function distributeReplicas(draft: Draft, newest: ReplicaSet | undefined, old: readonly ReplicaSet[]): void {
@@ -127,6 +151,8 @@ function distributeReplicas(draft: Draft, newest: ReplicaSet | undefined, old: r
 function activeOrLatest(newest: ReplicaSet | undefined, old: readonly ReplicaSet[]): ReplicaSet | undefined {
   const all = newest === undefined ? old : [...old, newest];
   const active = all.filter((replicaSet) => specReplicas(replicaSet) > 0);
-  if (active.length > 1) return undefined;
+  if (active.length > 1) {
+    return undefined;
+  }
   return active[0] ?? newest ?? [...old].sort(byAge).at(-1);
 }

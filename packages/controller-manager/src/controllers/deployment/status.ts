@@ -32,7 +32,9 @@ export function withCondition(
   now: string,
 ): Conditions {
   const current = getCondition(conditions, condition.type);
-  if (current?.status === condition.status && current.reason === condition.reason) return conditions;
+  if (current?.status === condition.status && current.reason === condition.reason) {
+    return conditions;
+  }
   const since = current?.status === condition.status ? (current.lastTransitionTime ?? now) : now;
   return [
     ...removeCondition(conditions, condition.type),
@@ -90,7 +92,9 @@ function sumTerminating(all: readonly ReplicaSet[]): number | undefined {
   let sum = 0;
   for (const { status } of all) {
     const isSynced = (status?.observedGeneration ?? 0) !== 0;
-    if (isSynced && status?.terminatingReplicas === undefined) return undefined;
+    if (isSynced && status?.terminatingReplicas === undefined) {
+      return undefined;
+    }
     sum += status?.terminatingReplicas ?? 0;
   }
   return sum;
@@ -118,9 +122,15 @@ function isProgressing(old: DeploymentStatus, next: DeploymentStatus): boolean {
 
 function isTimedOut(deployment: Deployment, status: DeploymentStatus, nowMs: number): boolean {
   const progressing = getCondition(status.conditions, 'Progressing');
-  if (!hasDeadline(deployment) || progressing === undefined) return false;
-  if (progressing.reason === 'NewReplicaSetAvailable') return false;
-  if (progressing.reason === 'ProgressDeadlineExceeded') return true;
+  if (!hasDeadline(deployment) || progressing === undefined) {
+    return false;
+  }
+  if (progressing.reason === 'NewReplicaSetAvailable') {
+    return false;
+  }
+  if (progressing.reason === 'ProgressDeadlineExceeded') {
+    return true;
+  }
   const since = parseApiTime(progressing.lastUpdateTime);
   return since !== undefined && since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 < nowMs;
 }
@@ -136,11 +146,16 @@ export function rolloutStatus(
   let conditions: Conditions = status.conditions ?? [];
   const current = getCondition(conditions, 'Progressing');
   const wasComplete = status.replicas === status.updatedReplicas && current?.reason === 'NewReplicaSetAvailable';
-  if (!hasDeadline(deployment)) conditions = removeCondition(conditions, 'Progressing');
-  else if (!wasComplete) conditions = progressed(deployment, status, newest, conditions, time);
+  if (!hasDeadline(deployment)) {
+    conditions = removeCondition(conditions, 'Progressing');
+  } else if (!wasComplete) {
+    conditions = progressed(deployment, status, newest, conditions, time);
+  }
   const failures = replicaFailures(all, newest);
   conditions = removeCondition(conditions, 'ReplicaFailure');
-  if (failures !== undefined) conditions = [...conditions, failures];
+  if (failures !== undefined) {
+    conditions = [...conditions, failures];
+  }
   return { ...status, conditions };
 }
 
@@ -178,7 +193,9 @@ function progressed(
       },
     ];
   }
-  if (!isTimedOut(deployment, status, time.nowMs)) return conditions;
+  if (!isTimedOut(deployment, status, time.nowMs)) {
+    return conditions;
+  }
   const message = `${subject} has timed out progressing.`;
   return withCondition(
     conditions,
@@ -191,7 +208,9 @@ function progressed(
 function replicaFailures(all: readonly ReplicaSet[], newest: ReplicaSet | undefined): DeploymentCondition | undefined {
   for (const replicaSet of newest === undefined ? all : [newest, ...all]) {
     const failure = replicaSet.status?.conditions?.find((condition) => condition.type === 'ReplicaFailure');
-    if (failure === undefined) continue;
+    if (failure === undefined) {
+      continue;
+    }
     const { lastTransitionTime } = failure;
     return { ...failure, ...(lastTransitionTime !== undefined && { lastUpdateTime: lastTransitionTime }) };
   }
@@ -201,12 +220,18 @@ function replicaFailures(all: readonly ReplicaSet[], newest: ReplicaSet | undefi
 /** The delay until the progress deadline must be checked again. */
 export function deadlineCheckMs(deployment: Deployment, status: DeploymentStatus, nowMs: number): number | undefined {
   const progressing = getCondition(status.conditions, 'Progressing');
-  if (!hasDeadline(deployment) || progressing === undefined) return undefined;
-  if (isComplete(deployment, status) || progressing.reason === 'ProgressDeadlineExceeded') return undefined;
+  if (!hasDeadline(deployment) || progressing === undefined) {
+    return undefined;
+  }
+  if (isComplete(deployment, status) || progressing.reason === 'ProgressDeadlineExceeded') {
+    return undefined;
+  }
   const since = parseApiTime(progressing.lastUpdateTime) ?? nowMs;
   const left = since + (deployment.spec?.progressDeadlineSeconds ?? 0) * 1000 - nowMs;
   // A rollout that has ended or is paused does not time out. Upstream keeps checking the former, which changes nothing.
-  if (left < 0) return undefined;
+  if (left < 0) {
+    return undefined;
+  }
   // Upstream's requeueStuckDeployment checks a second late. Within the last second it checks every 5 ms instead.
   return left < 1000 ? left + 5 : left + 1000;
 }

@@ -12,7 +12,9 @@ async function statusWith(owner: { apiVersion: string; kind: string; name: strin
     metadata: { name, namespace: 'ns', labels: { app: 'a' }, ownerReferences: [{ ...owner, controller: true }] },
     spec: { containers: [] },
   });
-  for (const name of ['a', 'b']) await world.client.create(resources.pods, pod(name));
+  for (const name of ['a', 'b']) {
+    await world.client.create(resources.pods, pod(name));
+  }
   const spec = { maxUnavailable: 1, selector: { matchLabels: { app: 'a' } } };
   await world.client.create(resources.poddisruptionbudgets, { metadata: { name: 'b', namespace: 'ns' }, spec });
   await world.run(1_000);

@@ -64,9 +64,13 @@ function startStaleTargets(context: ControllerContext): void {
   controller.watch(caches.pods, ({ key, object }) => (staleTargetInMs(object, clock.now()) === undefined ? [] : [key]));
   controller.run([caches.pods], async (key, sync) => {
     const pod = caches.pods.get(key);
-    if (pod === undefined) return undefined;
+    if (pod === undefined) {
+      return undefined;
+    }
     const leftMs = staleTargetInMs(pod, clock.now());
-    if (leftMs !== 0) return { requeueAfterMs: leftMs, waitsFor: STALE_TARGET };
+    if (leftMs !== 0) {
+      return { requeueAfterMs: leftMs, waitsFor: STALE_TARGET };
+    }
     const conditions = withoutTarget(pod, rfc3339(clock.now()));
     const patch = { metadata: { resourceVersion: pod.metadata.resourceVersion }, status: { conditions } };
     await sync.patch(resources.pods, pod, 'update', patch, { subresource: 'status' }).catch(ignoreErrors(isNotFound));
@@ -89,7 +93,9 @@ async function reconcile(
     sync.logPlan([budget, ...pods], `${status.currentHealthy} of ${status.desiredHealthy} are healthy`);
   };
   const regarding = referenceTo(resources.poddisruptionbudgets, budget);
-  if (pods.length === 0) recorder.event(regarding, 'Normal', 'NoPods', 'No matching pods found');
+  if (pods.length === 0) {
+    recorder.event(regarding, 'Normal', 'NoPods', 'No matching pods found');
+  }
   try {
     const scaleOf = needsScales(budget) ? await scales.of(pods, sync.signal) : () => undefined;
     const plan = planDisruption({ budget, pods, scaleOf, nowMs: clock.now(), now });
@@ -103,15 +109,21 @@ async function reconcile(
       const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
       recorder.event(referenceTo(resources.pods, pod), 'Warning', 'NotDeleted', message);
     }
-    if (plan.status !== undefined) await write(plan.status);
+    if (plan.status !== undefined) {
+      await write(plan.status);
+    }
     return { requeueAfterMs: plan.requeueAfterMs, waitsFor: DELETION_TIMEOUT };
   } catch (error) {
-    if (!(error instanceof UnknownScale)) throw error;
+    if (!(error instanceof UnknownScale)) {
+      throw error;
+    }
     const message = `Failed to calculate the number of expected pods: ${error.message}`;
     recorder.event(regarding, 'Warning', 'CalculateExpectedPodCountFailed', message);
     sync.context.logger.warn({ key: sync.key, err: error.message }, 'Failed to sync PDB');
     const status = failSafe(budget, error.message, now);
-    if (!sameStatus(status, budget.status)) await write(status);
+    if (!sameStatus(status, budget.status)) {
+      await write(status);
+    }
     return {};
   }
 }

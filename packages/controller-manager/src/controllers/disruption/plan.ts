@@ -38,7 +38,9 @@ export interface DisruptionPlan {
 /** The pods that the budget selects. An empty selector matches all, a missing one none. */
 export function protectedPods(budget: PodDisruptionBudget, pods: readonly Stored<Pod>[]): readonly Stored<Pod>[] {
   const selector = budget.spec?.selector;
-  if (selector === undefined) return [];
+  if (selector === undefined) {
+    return [];
+  }
   return pods.filter((pod) => labelSelectorMatches(selector, pod.metadata.labels));
 }
 
@@ -104,7 +106,9 @@ function pendingEvictions({ budget, pods, nowMs }: DisruptionInput): {
   let requeueAfterMs: number | undefined;
   for (const [name, grantedAt] of Object.entries(budget.status?.disruptedPods ?? {})) {
     const leftMs = (parseApiTime(grantedAt) ?? 0) + DELETION_TIMEOUT.ms - nowMs;
-    if (!waiting.has(name) || leftMs <= 0) continue;
+    if (!waiting.has(name) || leftMs <= 0) {
+      continue;
+    }
     left[name] = grantedAt;
     requeueAfterMs = Math.min(requeueAfterMs ?? leftMs, leftMs);
   }
@@ -143,8 +147,11 @@ function expectedScale({ pods, scaleOf }: DisruptionInput): {
   const unmanaged: Stored<Pod>[] = [];
   for (const pod of pods) {
     const scale = scaleOf(pod);
-    if (scale === undefined) unmanaged.push(pod);
-    else owners.set(scale.owner, scale.replicas);
+    if (scale === undefined) {
+      unmanaged.push(pod);
+    } else {
+      owners.set(scale.owner, scale.replicas);
+    }
   }
   return { expected: [...owners.values()].reduce((sum, replicas) => sum + replicas, 0), unmanaged };
 }
@@ -173,7 +180,9 @@ function withAllowed(
  */
 export function staleTargetInMs(pod: Stored<Pod>, nowMs: number): number | undefined {
   const target = pod.status?.conditions?.find(({ type }) => type === 'DisruptionTarget');
-  if (target?.status !== 'True' || target.reason === 'TerminationByKubelet' || !isPodActive(pod)) return undefined;
+  if (target?.status !== 'True' || target.reason === 'TerminationByKubelet' || !isPodActive(pod)) {
+    return undefined;
+  }
   return Math.max(0, (parseApiTime(target.lastTransitionTime) ?? 0) + STALE_TARGET.ms - nowMs);
 }
 

@@ -27,7 +27,9 @@ export function startEndpointSliceMirroring(context: ControllerContext): void {
     const source = endpoints.get(key);
     const present = slices.byIndex(BY_SERVICE, key).filter((slice) => keyOf(slice) === key);
     const mirrored = source !== undefined && isMirrored(source, services.get(key));
-    if (!mirrored && present.length === 0) return undefined;
+    if (!mirrored && present.length === 0) {
+      return undefined;
+    }
     const skipped = mirrored ? skippedAddresses(source) : 0;
     if (mirrored && skipped > 0) {
       const message = `A max of ${ENDPOINTS_PER_SUBSET_MAX} addresses can be mirrored to EndpointSlices per Endpoints subset. ${skipped} addresses were skipped`;

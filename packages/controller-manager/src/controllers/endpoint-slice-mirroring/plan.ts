@@ -15,7 +15,9 @@ export const ENDPOINTS_PER_SUBSET_MAX = 1000;
 
 /** The Endpoints of a Service without a selector are mirrored, so that consumers only need to read EndpointSlices. */
 export function isMirrored(endpoints: Stored<Endpoints> | undefined, service: Service | undefined): boolean {
-  if (endpoints === undefined || service === undefined || hasSelector(service)) return false;
+  if (endpoints === undefined || service === undefined || hasSelector(service)) {
+    return false;
+  }
   const { labels, annotations } = endpoints.metadata;
   return labels?.[SKIP_LABEL] !== 'true' && annotations?.[LEADER_ANNOTATION] === undefined;
 }

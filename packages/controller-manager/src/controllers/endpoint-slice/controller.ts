@@ -40,7 +40,9 @@ export function startEndpointSlices(context: ControllerContext): void {
     const zone = (node: Stored<Node> | undefined) => node?.metadata.labels?.[ZONE_LABEL];
     const moved = kind !== 'updated' || zone(object) !== zone(previous);
     const keys = serviceKeys(caches, moved ? caches.pods.byIndex(BY_NODE, object.metadata.name) : []);
-    if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) return keys;
+    if (kind === 'updated' && zoneCapacity(object) === zoneCapacity(previous)) {
+      return keys;
+    }
     return [...keys, ...services.list().filter(isTopologyAware).map(objectKey)];
   });
   const syncs = context.metrics.counter('endpoint_slice_controller_syncs', 'Syncs of Services with a selector', [
@@ -49,7 +51,9 @@ export function startEndpointSlices(context: ControllerContext): void {
   controller.run([services, caches.pods, slices, nodes], async (key, sync) => {
     const service = services.get(key);
     // The garbage collector deletes the slices of a deleted Service.
-    if (service === undefined || !isSelecting(service)) return undefined;
+    if (service === undefined || !isSelecting(service)) {
+      return undefined;
+    }
     const present = slices.byIndex(BY_SERVICE, key).filter((slice) => serviceKeyOf(slice, MANAGED_BY) !== undefined);
     const pods = selectedPods(caches, service);
     const plan = planSlices({
@@ -66,7 +70,9 @@ export function startEndpointSlices(context: ControllerContext): void {
       await sliceControl.write(sync, plan);
       syncs.inc({ result: 'success' });
     } catch (error) {
-      if (isNamespaceTerminating(error)) return undefined;
+      if (isNamespaceTerminating(error)) {
+        return undefined;
+      }
       syncs.inc({ result: 'error' });
       const message = `Error updating Endpoint Slices for Service ${key}: ${messageOf(error)}`;
       recorder.event(regarding, 'Warning', 'FailedToUpdateEndpointSlices', message);
@@ -107,7 +113,9 @@ export function watchSelectedPods({ controller, caches }: ControllerContext, bat
   controller.watch(
     caches.pods,
     ({ object, previous, kind }) => {
-      if (kind === 'updated' && !affectsEndpoints(object, previous)) return [];
+      if (kind === 'updated' && !affectsEndpoints(object, previous)) {
+        return [];
+      }
       return serviceKeys(caches, previous === undefined ? [object] : [object, previous]);
     },
     () => batch,
@@ -125,7 +133,9 @@ function serviceKeys(caches: Caches, pods: readonly Stored<Pod>[]): Set<string> 
   const keys = new Set<string>();
   for (const { metadata } of pods) {
     for (const service of caches.of(resources.services).byIndex(BY_NAMESPACE, metadata.namespace ?? '')) {
-      if (selects(service, metadata.labels)) keys.add(objectKey(service));
+      if (selects(service, metadata.labels)) {
+        keys.add(objectKey(service));
+      }
     }
   }
   return keys;

@@ -35,7 +35,9 @@ export function isHeadless(service: Service): boolean {
 /** The Service's IP families. */
 export function addressTypes({ spec }: Service): readonly IpFamily[] {
   const { clusterIP = '', ipFamilies = [] } = spec ?? {};
-  if (ipFamilies.length === 0) return [familyOf(clusterIP)];
+  if (ipFamilies.length === 0) {
+    return [familyOf(clusterIP)];
+  }
   return ipFamilies.map((family) => (family === 'IPv6' ? 'IPv6' : 'IPv4'));
 }
 
@@ -52,8 +54,12 @@ export function desiredGroups(
   >();
   for (const pod of pods) {
     const addresses = podAddresses(pod).filter((address) => familyOf(address) === addressType);
-    if (addresses.length === 0 || isPodTerminal(pod)) continue;
-    if (lacksNode(service, pod, nodeOf)) continue;
+    if (addresses.length === 0 || isPodTerminal(pod)) {
+      continue;
+    }
+    if (lacksNode(service, pod, nodeOf)) {
+      continue;
+    }
     const node = nodeOf(pod.spec?.nodeName ?? '');
     const ports = endpointPorts(service, pod);
     const group = groups.get(portsKey(ports)) ?? { ports, endpoints: new Map<string, DesiredEndpoint>() };
@@ -86,7 +92,9 @@ export function endpointKey(endpoint: Endpoint): string {
 
 export function podAddresses(pod: Pod): readonly string[] {
   const { podIPs, podIP } = pod.status ?? {};
-  if (podIPs !== undefined && podIPs.length > 0) return podIPs.map(({ ip }) => ip).filter((ip) => ip !== '');
+  if (podIPs !== undefined && podIPs.length > 0) {
+    return podIPs.map(({ ip }) => ip).filter((ip) => ip !== '');
+  }
   return podIP === undefined || podIP === '' ? [] : [podIP];
 }
 
@@ -118,7 +126,9 @@ function podEndpoint(
 /** A pod gets a DNS hostname if its subdomain is the Service's name. */
 export function endpointHostname(service: Service, pod: Stored<Pod>): string | undefined {
   const { hostname, subdomain } = pod.spec ?? {};
-  if (hostname === undefined || hostname === '' || subdomain !== service.metadata?.name) return undefined;
+  if (hostname === undefined || hostname === '' || subdomain !== service.metadata?.name) {
+    return undefined;
+  }
   return hostname;
 }
 
@@ -129,7 +139,9 @@ function hintsFor(service: Service, zone: string | undefined, nodeName: string |
     return undefined;
   }
   const forNode = distribution === 'PreferSameNode' ? nodeName : undefined;
-  if (zone === undefined && forNode === undefined) return undefined;
+  if (zone === undefined && forNode === undefined) {
+    return undefined;
+  }
   return {
     ...(zone !== undefined && { forZones: [{ name: zone }] }),
     ...(forNode !== undefined && { forNodes: [{ name: forNode }] }),
@@ -140,7 +152,9 @@ function endpointPorts(service: Service, pod: Stored<Pod>): DiscoveryV1EndpointP
   const ports: DiscoveryV1EndpointPort[] = [];
   for (const servicePort of service.spec?.ports ?? []) {
     const port = findPort(pod, servicePort);
-    if (port === undefined) continue;
+    if (port === undefined) {
+      continue;
+    }
     ports.push({
       name: servicePort.name ?? '',
       port,
@@ -154,7 +168,9 @@ function endpointPorts(service: Service, pod: Stored<Pod>): DiscoveryV1EndpointP
 /** Resolves a Service's targetPort on a pod. A name is looked up in containers and sidecars. */
 export function findPort(pod: Pod, servicePort: ServicePort): number | undefined {
   const target = servicePort.targetPort ?? servicePort.port;
-  if (typeof target === 'number') return target === 0 ? servicePort.port : target;
+  if (typeof target === 'number') {
+    return target === 0 ? servicePort.port : target;
+  }
   const sidecars = (pod.spec?.initContainers ?? []).filter((container) => container.restartPolicy === 'Always');
   for (const container of [...(pod.spec?.containers ?? []), ...sidecars]) {
     for (const port of container.ports ?? []) {

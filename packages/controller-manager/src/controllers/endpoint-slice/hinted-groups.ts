@@ -47,7 +47,9 @@ function hintsIn(slices: readonly EndpointSlice[]): ReadonlyMap<string, string> 
 function hinted(groups: Groups, zones: ReadonlyMap<Endpoint, string | undefined>): Groups {
   const withHint = (desired: DesiredEndpoint): DesiredEndpoint => {
     const name = zones.get(desired.endpoint);
-    if (name === undefined) return desired;
+    if (name === undefined) {
+      return desired;
+    }
     return { ...desired, endpoint: { ...desired.endpoint, hints: { forZones: [{ name }] } } };
   };
   return new Map(

@@ -53,7 +53,9 @@ export function packSlices(
     [...wanted.keys()].some((family) => family === slice.addressType);
   const plan = { create: [] as EndpointSlice[], update: [] as EndpointSlice[], delete: [] as EndpointSlice[] };
   // The garbage collector may just have orphaned the slices of a deleted owner, and would delete new ones again.
-  if (!template.deleting) plan.delete.push(...alive.filter((slice) => !usable(slice)));
+  if (!template.deleting) {
+    plan.delete.push(...alive.filter((slice) => !usable(slice)));
+  }
   for (const [family, groups] of wanted) {
     const slices = alive.filter((slice) => usable(slice) && slice.addressType === family);
     packFamily(template, family, groups, slices, plan);
@@ -72,13 +74,23 @@ function packFamily(
   const drafts: Draft[] = [];
   const spare: EndpointSlice[] = [];
   const changes: (number | undefined)[] = slices.length === 0 ? [template.createdMs] : [];
-  for (const [key, group] of groups) fill(template, group, byPorts.get(key) ?? [], drafts, spare, changes);
-  for (const [key, unused] of byPorts) if (!groups.has(key)) spare.push(...unused);
+  for (const [key, group] of groups) {
+    fill(template, group, byPorts.get(key) ?? [], drafts, spare, changes);
+  }
+  for (const [key, unused] of byPorts) {
+    if (!groups.has(key)) {
+      spare.push(...unused);
+    }
+  }
   // A Service always has a slice, so that consumers can distinguish "no endpoints" from "not synced yet".
-  if (drafts.length === 0 && template.placeholder) drafts.push(placeholder(spare));
+  if (drafts.length === 0 && template.placeholder) {
+    drafts.push(placeholder(spare));
+  }
   const trigger = triggerTime(changes);
   for (const draft of drafts) {
-    if (draft.slice !== undefined && !draft.changed && matchesTemplate(template, draft.slice)) continue;
+    if (draft.slice !== undefined && !draft.changed && matchesTemplate(template, draft.slice)) {
+      continue;
+    }
     // Reuse a slice that would be deleted instead of creating one: one write instead of two.
     const base = draft.slice ?? spare.shift();
     (base === undefined ? plan.create : plan.update).push(buildSlice(template, family, base, draft, trigger));
@@ -88,7 +100,9 @@ function packFamily(
 
 function placeholder(spare: EndpointSlice[]): Draft {
   const index = spare.findIndex(({ endpoints, ports }) => (endpoints ?? []).length === 0 && (ports ?? []).length === 0);
-  if (index === -1) return { slice: undefined, ports: [], endpoints: [], changed: true };
+  if (index === -1) {
+    return { slice: undefined, ports: [], endpoints: [], changed: true };
+  }
   const [slice] = spare.splice(index, 1);
   return { slice, ports: [], endpoints: [], changed: false };
 }
@@ -115,7 +129,9 @@ function fill(
         continue;
       }
       draft.endpoints.push(desired.endpoint);
-      if (canonicalJson(endpoint) === canonicalJson(desired.endpoint)) continue;
+      if (canonicalJson(endpoint) === canonicalJson(desired.endpoint)) {
+        continue;
+      }
       draft.changed = true;
       changes.push(desired.sinceMs);
     }
@@ -134,8 +150,11 @@ function fill(
     kept.push(fresh);
   }
   for (const draft of kept) {
-    if (draft.endpoints.length > 0) drafts.push(draft);
-    else if (draft.slice !== undefined) spare.push(draft.slice);
+    if (draft.endpoints.length > 0) {
+      drafts.push(draft);
+    } else if (draft.slice !== undefined) {
+      spare.push(draft.slice);
+    }
   }
 }
 
@@ -145,7 +164,9 @@ function place(template: SliceTemplate, rest: DesiredEndpoint[], drafts: readonl
   for (const draft of drafts) {
     while (rest.length > 0 && draft.endpoints.length < template.endpointsMax) {
       const next = rest.shift();
-      if (next === undefined) return;
+      if (next === undefined) {
+        return;
+      }
       draft.endpoints.push(next.endpoint);
       draft.changed = true;
     }
@@ -178,7 +199,9 @@ function buildSlice(
 }
 
 function matchesTemplate({ labels, annotations }: SliceTemplate, slice: EndpointSlice): boolean {
-  if (canonicalJson(labels) !== canonicalJson(slice.metadata?.labels ?? {})) return false;
+  if (canonicalJson(labels) !== canonicalJson(slice.metadata?.labels ?? {})) {
+    return false;
+  }
   return annotations === undefined || canonicalJson(annotations) === canonicalJson(ownAnnotations(slice));
 }
 

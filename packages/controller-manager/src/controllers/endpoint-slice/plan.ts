@@ -38,7 +38,9 @@ export function planSlices(input: SliceInput): SlicePlan & { readonly events: re
       const hinted = withZoneHints(groups, family, slices, input.zoneShares());
       wanted.set(family, hinted.groups);
       events.push(...hinted.events);
-    } else wanted.set(family, groups);
+    } else {
+      wanted.set(family, groups);
+    }
   }
   const template = {
     generateName: `${name}-`,

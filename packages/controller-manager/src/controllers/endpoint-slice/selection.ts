@@ -15,7 +15,11 @@ export function isSelecting(service: Service): boolean {
 /** An empty selector matches nothing here. */
 export function selects(service: Service, labels: Readonly<Record<string, string>> | undefined): boolean {
   const selector = service.spec?.selector;
-  for (const key in selector) if (labels?.[key] !== selector[key]) return false;
+  for (const key in selector) {
+    if (labels?.[key] !== selector[key]) {
+      return false;
+    }
+  }
   return hasSelector(service);
 }
 

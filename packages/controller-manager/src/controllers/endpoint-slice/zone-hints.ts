@@ -37,7 +37,9 @@ export function isTopologyAware({ metadata }: Service): boolean {
 export function zoneCapacity(node: Node | undefined): string {
   const { labels = {} } = node?.metadata ?? {};
   const isReady = node?.status?.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True');
-  if (isReady !== true || CONTROL_PLANE_LABELS.some((label) => label in labels)) return '';
+  if (isReady !== true || CONTROL_PLANE_LABELS.some((label) => label in labels)) {
+    return '';
+  }
   return `${labels[ZONE_LABEL] ?? ''} ${node?.status?.allocatable?.['cpu'] ?? '0'}`;
 }
 
@@ -46,7 +48,9 @@ export function zoneShares(nodes: readonly Node[]): ZoneShares {
   for (const capacity of nodes.map(zoneCapacity).filter((text) => text !== '')) {
     const [zone = '', cpu = '0'] = capacity.split(' ');
     const amount = quantityToNumber(cpu);
-    if (zone === '' || amount === 0) return undefined;
+    if (zone === '' || amount === 0) {
+      return undefined;
+    }
     cpus.set(zone, (cpus.get(zone) ?? 0) + amount);
   }
   const total = [...cpus.values()].reduce((sum, amount) => sum + amount, 0);
@@ -60,7 +64,9 @@ export function zoneHints(endpoints: readonly HintedEndpoint[], shares: ZoneShar
     return none('Insufficient Node information: allocatable CPU or zone not specified on one or more nodes');
   }
   const numbers = `(${endpoints.length} endpoints, ${shares.size} zones)`;
-  if (shares.size > endpoints.length) return none(`Insufficient number of endpoints ${numbers}`);
+  if (shares.size > endpoints.length) {
+    return none(`Insufficient number of endpoints ${numbers}`);
+  }
   const minimums = new Map(
     [...shares].map(([zone, share]) => [zone, Math.ceil((share * endpoints.length) / (1 + OVERLOAD_MAX))]),
   );
@@ -70,11 +76,15 @@ export function zoneHints(endpoints: readonly HintedEndpoint[], shares: ZoneShar
     return none(`${why} ${numbers}`);
   }
   const own = endpoints.flatMap(({ zone }) => zone ?? []);
-  if (own.length < endpoints.length) return none('One or more endpoints do not have a zone specified');
+  if (own.length < endpoints.length) {
+    return none('One or more endpoints do not have a zone specified');
+  }
   const known = endpoints.flatMap(({ hint }) => (hint !== undefined && shares.has(hint) ? [hint] : []));
   // Keep the current hints while every zone has its minimum: each change is sent to all nodes.
   const isEnough = [...minimums].every(([zone, count]) => known.filter((hint) => hint === zone).length >= count);
-  if (known.length === endpoints.length && isEnough) return { kind: 'hints', zones: known };
+  if (known.length === endpoints.length && isEnough) {
+    return { kind: 'hints', zones: known };
+  }
   const wanted = new Map(
     [...shares].map(([zone, share]) => [zone, Math.max(share * endpoints.length, minimums.get(zone) ?? 0)]),
   );
@@ -88,11 +98,15 @@ export function zoneHints(endpoints: readonly HintedEndpoint[], shares: ZoneShar
 function redistribute(own: readonly string[], wanted: ReadonlyMap<string, number>): readonly string[] {
   const zones = [...own];
   const surplus = new Map([...wanted].map(([zone, count]) => [zone, -count]));
-  for (const zone of own) surplus.set(zone, (surplus.get(zone) ?? 0) + 1);
+  for (const zone of own) {
+    surplus.set(zone, (surplus.get(zone) ?? 0) + 1);
+  }
   for (;;) {
     const [[receiver, lack] = ['', 0], ...others] = [...surplus].sort(([, left], [, right]) => left - right);
     const [giver, excess] = others.at(-1) ?? ['', 0];
-    if (Math.min(excess, -lack) < 0.5 || Math.max(excess, -lack) < 1) return zones;
+    if (Math.min(excess, -lack) < 0.5 || Math.max(excess, -lack) < 1) {
+      return zones;
+    }
     zones[zones.indexOf(giver)] = receiver;
     surplus.set(giver, excess - 1).set(receiver, lack + 1);
   }

@@ -22,17 +22,25 @@ export function startEndpoints(context: ControllerContext): void {
   controller.run([services, caches.pods, endpoints], async (key, sync) => {
     const service = services.get(key);
     const existing = endpoints.get(key);
-    if (service === undefined && existing !== undefined) await remove(sync, existing).catch(ignoreErrors(isNotFound));
-    if (service === undefined || !isSelecting(service)) return undefined;
+    if (service === undefined && existing !== undefined) {
+      await remove(sync, existing).catch(ignoreErrors(isNotFound));
+    }
+    if (service === undefined || !isSelecting(service)) {
+      return undefined;
+    }
     const pods = selectedPods(caches, service);
     const next = planEndpoints({ service, pods, existing });
-    if (next === undefined) return undefined;
+    if (next === undefined) {
+      return undefined;
+    }
     const verb = existing === undefined ? 'create' : 'update';
     try {
       await sync[verb](resources.endpoints, next);
       sync.logPlan([service, ...pods], pods.length === 1 ? '1 pod matches' : `${pods.length} pods match`);
     } catch (error) {
-      if (isNamespaceTerminating(error)) return undefined;
+      if (isNamespaceTerminating(error)) {
+        return undefined;
+      }
       const reason = existing === undefined ? 'FailedToCreateEndpoint' : 'FailedToUpdateEndpoint';
       const message = `Failed to ${verb} endpoint ${existing === undefined ? 'for service ' : ''}${key}: ${messageOf(error)}`;
       recorder.event(referenceTo(resources.endpoints, next), 'Warning', reason, message);

@@ -42,7 +42,9 @@ export function planEndpoints({ service, pods, existing }: EndpointsInput): Endp
     canonicalJson(existing.subsets ?? []) === canonicalJson(subsets) &&
     canonicalJson(existing.metadata?.labels ?? {}) === canonicalJson(labels) &&
     overCapacity === wantedCapacity;
-  if (same) return undefined;
+  if (same) {
+    return undefined;
+  }
   const { name, namespace = '' } = service.metadata;
   const { [TRIGGER_TIME]: _, [OVER_CAPACITY]: __, ...annotations } = existing?.metadata?.annotations ?? {};
   const created = existing === undefined ? [parseApiTime(service.metadata.creationTimestamp)] : [];
@@ -81,15 +83,21 @@ function buildSubsets(service: Stored<Service>, pods: readonly Stored<Pod>[]): r
   const backends = pods.flatMap((pod): Backend[] => {
     const ip = podAddresses(pod).find((address) => familyOf(address) === family);
     const terminating = pod.metadata.deletionTimestamp !== undefined && !publishAll;
-    if (ip === undefined || isPodTerminal(pod) || terminating) return [];
+    if (ip === undefined || isPodTerminal(pod) || terminating) {
+      return [];
+    }
     return [{ address: addressOf(service, pod, ip), ready: publishAll || isPodReady(pod), pod }];
   });
   const servicePorts = service.spec?.ports ?? [];
-  if (servicePorts.length === 0) return isHeadless(service) && backends.length > 0 ? [buildSubset(backends, [])] : [];
+  if (servicePorts.length === 0) {
+    return isHeadless(service) && backends.length > 0 ? [buildSubset(backends, [])] : [];
+  }
   const groups = new Map<string, { readonly backends: readonly Backend[]; readonly ports: EndpointPort[] }>();
   for (const servicePort of servicePorts) {
     for (const [port, serving] of Map.groupBy(backends, ({ pod }) => findPort(pod, servicePort))) {
-      if (port === undefined) continue;
+      if (port === undefined) {
+        continue;
+      }
       const key = serving.map(({ address }) => address.targetRef?.name).join();
       const group = groups.get(key) ?? { backends: serving, ports: [] };
       group.ports.push(portOf(servicePort, port));
@@ -115,7 +123,9 @@ function buildSubset(backends: readonly Backend[], ports: readonly EndpointPort[
 }
 
 function compareAddresses(left: EndpointAddress, right: EndpointAddress): number {
-  if (left.ip !== right.ip) return left.ip < right.ip ? -1 : 1;
+  if (left.ip !== right.ip) {
+    return left.ip < right.ip ? -1 : 1;
+  }
   return (left.targetRef?.uid ?? '') < (right.targetRef?.uid ?? '') ? -1 : 1;
 }
 
@@ -146,7 +156,9 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
     (sum, { addresses, notReadyAddresses }) => sum + (addresses?.length ?? 0) + (notReadyAddresses?.length ?? 0),
     0,
   );
-  if (total <= ADDRESSES_MAX) return subsets;
+  if (total <= ADDRESSES_MAX) {
+    return subsets;
+  }
   let remaining = ADDRESSES_MAX;
   type Addresses = readonly EndpointAddress[];
   /** Takes the same share of each list, and subtracts what it took from `remaining`. */
@@ -165,7 +177,9 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
   return subsets.flatMap((subset, index) => {
     const addresses = ready[index] ?? [];
     const notReadyAddresses = notReady[index] ?? [];
-    if (addresses.length + notReadyAddresses.length === 0) return [];
+    if (addresses.length + notReadyAddresses.length === 0) {
+      return [];
+    }
     return [
       {
         ...(addresses.length > 0 && { addresses }),
@@ -180,7 +194,9 @@ function truncate(subsets: readonly EndpointSubset[]): readonly EndpointSubset[]
 function changedPods(pods: readonly Stored<Pod>[], existing: Endpoints | undefined): readonly Stored<Pod>[] {
   const ready = new Set<string>();
   for (const subset of existing?.subsets ?? []) {
-    for (const address of subset.addresses ?? []) ready.add(address.targetRef?.uid ?? '');
+    for (const address of subset.addresses ?? []) {
+      ready.add(address.targetRef?.uid ?? '');
+    }
   }
   return pods.filter((pod) => isPodReady(pod) !== ready.has(pod.metadata.uid));
 }

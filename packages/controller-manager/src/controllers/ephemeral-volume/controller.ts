@@ -22,11 +22,15 @@ export function startEphemeralVolumes(context: ControllerContext): void {
   controller.watch(claims, ({ kind, key }) => (kind === 'deleted' ? pods.byIndex(BY_CLAIM, key).map(objectKey) : []));
   controller.run([pods, claims], async (key, sync) => {
     const cached = pods.get(key);
-    if (cached === undefined || !hasEphemeralVolumes(cached)) return undefined;
+    if (cached === undefined || !hasEphemeralVolumes(cached)) {
+      return undefined;
+    }
     const { namespace = '', uid } = cached.metadata;
     // The pod cache drops volumeClaimTemplate, so read the whole pod.
     const pod = await sync.get(resources.pods, key).catch(ignoreErrors(isNotFound));
-    if (pod?.metadata.uid !== uid) return undefined;
+    if (pod?.metadata.uid !== uid) {
+      return undefined;
+    }
     const regarding = referenceTo(resources.pods, pod);
     for (const plan of planEphemeralVolumes(pod, (claim) => claims.get(`${namespace}/${claim}`))) {
       const warn = (problem: string) =>
@@ -41,10 +45,16 @@ export function startEphemeralVolumes(context: ControllerContext): void {
         sync.logPlan([pod], `ephemeral volume ${plan.volume} needs a claim`);
       } catch (error) {
         failures.inc();
-        if (isAlreadyExists(error)) return { requeueAfterMs: 1_000 };
-        if (isNamespaceTerminating(error)) return undefined;
+        if (isAlreadyExists(error)) {
+          return { requeueAfterMs: 1_000 };
+        }
+        if (isNamespaceTerminating(error)) {
+          return undefined;
+        }
         warn(`create PVC ${plan.claim.metadata?.name}: ${messageOf(error)}`);
-        if (isNotFound(error)) return undefined;
+        if (isNotFound(error)) {
+          return undefined;
+        }
         throw error;
       }
     }

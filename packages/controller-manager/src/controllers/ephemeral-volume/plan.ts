@@ -16,14 +16,20 @@ export function planEphemeralVolumes(
   pod: Stored<Pod>,
   claimOf: (name: string) => PersistentVolumeClaim | undefined,
 ): readonly EphemeralPlan[] {
-  if (!hasEphemeralVolumes(pod)) return [];
+  if (!hasEphemeralVolumes(pod)) {
+    return [];
+  }
   return (pod.spec?.volumes ?? []).flatMap((volume): EphemeralPlan[] => {
     const name = claimNameOf(pod, volume);
-    if (volume.ephemeral === undefined || name === undefined) return [];
+    if (volume.ephemeral === undefined || name === undefined) {
+      return [];
+    }
     const present = claimOf(name);
     if (present === undefined) {
       const template = volume.ephemeral.volumeClaimTemplate;
-      if (template === undefined) return [];
+      if (template === undefined) {
+        return [];
+      }
       const claim = { ...template, metadata: { ...template.metadata, ...ownedBy(pod), name } };
       return [{ kind: 'create', volume: volume.name, claim }];
     }

@@ -11,7 +11,9 @@ export class AbsentOwners {
   add(identity: ObjectIdentity): void {
     if (this.#known.size >= ABSENT_MAX) {
       const [oldest] = this.#known;
-      if (oldest !== undefined) this.#known.delete(oldest);
+      if (oldest !== undefined) {
+        this.#known.delete(oldest);
+      }
     }
     this.#known.add(keyOf(identity));
   }

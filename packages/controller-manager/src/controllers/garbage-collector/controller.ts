@@ -80,7 +80,9 @@ class GarbageCollector {
 
   #describe(uid: string): string {
     const identity = this.#graph.get(uid)?.identity;
-    if (identity === undefined) return uid;
+    if (identity === undefined) {
+      return uid;
+    }
     const { apiVersion, kind, namespace, name } = identity;
     return `[${apiVersion}/${kind}, namespace: ${namespace}, name: ${name}, uid: ${uid}]`;
   }
@@ -91,18 +93,26 @@ class GarbageCollector {
 
   #forget({ metadata: { uid } }: Stored): Affected {
     const node = this.#graph.get(uid);
-    if (node !== undefined && node.dependents.size > 0) this.#absent.add(node.identity);
+    if (node !== undefined && node.dependents.size > 0) {
+      this.#absent.add(node.identity);
+    }
     return this.#graph.remove(uid);
   }
 
   #enqueue({ toDelete, toOrphan }: Affected, changed?: ApiObject): void {
-    for (const uid of toDelete) this.#deleteController.enqueue(uid, changed);
-    for (const uid of toOrphan) this.#orphanController.queue.add(uid);
+    for (const uid of toDelete) {
+      this.#deleteController.enqueue(uid, changed);
+    }
+    for (const uid of toOrphan) {
+      this.#orphanController.queue.add(uid);
+    }
   }
 
   async #attemptToDelete(uid: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const node = this.#graph.get(uid);
-    if (node === undefined) return undefined;
+    if (node === undefined) {
+      return undefined;
+    }
     if (!node.observed) {
       await this.#verify(node, signal);
       return undefined;
@@ -123,7 +133,9 @@ class GarbageCollector {
       case 'keep':
         return undefined;
       case 'await-dependents':
-        for (const dependent of plan.toDelete) this.#deleteController.queue.add(dependent);
+        for (const dependent of plan.toDelete) {
+          this.#deleteController.queue.add(dependent);
+        }
         return undefined;
       case 'drop-owners':
         await this.#dropOwners(node, plan.uids, 'drop-owners', plan.why, signal);
@@ -134,7 +146,9 @@ class GarbageCollector {
       case 'delete': {
         // Watch events change the graph's node in place, so the requests work on a copy of what was classified.
         const classified = { ...node };
-        if (plan.unblock) await this.#unblock(classified, signal);
+        if (plan.unblock) {
+          await this.#unblock(classified, signal);
+        }
         await this.#delete(classified, plan.policy, plan.why, signal);
         return undefined;
       }
@@ -152,7 +166,9 @@ class GarbageCollector {
       }
       this.#absent.add(identity);
     }
-    for (const dependent of node.dependents) this.#deleteController.queue.add(dependent.uid);
+    for (const dependent of node.dependents) {
+      this.#deleteController.queue.add(dependent.uid);
+    }
   }
 
   /** Until its kind is discovered, upstream reads an owner again and again, with the back-off of a failure. */
@@ -166,11 +182,15 @@ class GarbageCollector {
 
   async #stateOf(reference: OwnerReference, dependent: GraphNode, signal: AbortSignal): Promise<OwnerState> {
     const identity = ownerIdentity(reference, dependent);
-    if (this.#absent.has(identity)) return 'absent';
+    if (this.#absent.has(identity)) {
+      return 'absent';
+    }
     const owner = this.#graph.get(reference.uid);
     if (owner?.observed === true) {
       const { namespace } = owner.identity;
-      if (namespace !== '' && namespace !== identity.namespace) this.#warnWrongReference(reference, dependent);
+      if (namespace !== '' && namespace !== identity.namespace) {
+        this.#warnWrongReference(reference, dependent);
+      }
     }
     return this.#fetchOwnerState(identity, signal);
   }
@@ -185,7 +205,9 @@ class GarbageCollector {
       throw notFound({ group: identity.apiVersion, resource: identity.kind }, identity.name);
     }
     // A cluster-scoped object cannot have a namespaced owner. The reference cannot be resolved, so keep the object.
-    if (resource.namespaced && identity.namespace === '') return 'solid';
+    if (resource.namespaced && identity.namespace === '') {
+      return 'solid';
+    }
     const options = { signal, ...(resource.namespaced && { namespace: identity.namespace }) };
     const found = await this.#context.client.get(resource, identity.name, options).catch(ignoreErrors(isObjectGone));
     if (found?.metadata.uid === identity.uid) {
@@ -215,17 +237,25 @@ class GarbageCollector {
   ): Promise<void> {
     const { resourceVersion, uid } = node;
     const resource = this.#resourceOf(node);
-    if (resource === undefined) return;
+    if (resource === undefined) {
+      return;
+    }
     const { name, namespace } = node.identity;
     const preconditions = { uid, ...(resourceVersion !== undefined && { resourceVersion }) };
     const options = { propagationPolicy: policy, signal, ...(namespace !== '' && { namespace }) };
     try {
       await this.#context.client.delete(resource, name, { ...options, preconditions });
     } catch (error) {
-      if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(uid));
-      if (!isConflict(error)) throw error;
+      if (isObjectGone(error)) {
+        return this.#enqueue(this.#graph.remove(uid));
+      }
+      if (!isConflict(error)) {
+        throw error;
+      }
       // The object changed. Only its owners matter, so delete it anyway if they are the same.
-      if (!(await this.#ownersUnchanged(node, signal))) throw error;
+      if (!(await this.#ownersUnchanged(node, signal))) {
+        throw error;
+      }
       const retry = { ...options, preconditions: { uid } };
       await this.#context.client.delete(resource, name, retry).catch(ignoreErrors(isObjectGone, isConflict));
     }
@@ -244,7 +274,9 @@ class GarbageCollector {
   async #ownersUnchanged(node: GraphNode, signal: AbortSignal): Promise<boolean> {
     const { uid } = node;
     const latest = await this.#read(node, signal);
-    if (latest === undefined) return true;
+    if (latest === undefined) {
+      return true;
+    }
     const uids = (owners: readonly OwnerReference[] = []) => owners.map((owner) => owner.uid).join();
     return latest.metadata.uid === uid && uids(latest.metadata.ownerReferences) === uids(node.owners);
   }
@@ -262,7 +294,9 @@ class GarbageCollector {
     signal: AbortSignal,
   ): Promise<void> {
     const ownerReferences = node.owners.filter((owner) => !uids.includes(owner.uid));
-    if (ownerReferences.length < node.owners.length) await this.#patch(node, { ownerReferences }, verb, why, signal);
+    if (ownerReferences.length < node.owners.length) {
+      await this.#patch(node, { ownerReferences }, verb, why, signal);
+    }
   }
 
   async #removeFinalizer(node: GraphNode, finalizer: string, why: string, signal: AbortSignal): Promise<void> {
@@ -277,7 +311,9 @@ class GarbageCollector {
   async #patch(node: GraphNode, metadata: object, verb: string, why: string, signal: AbortSignal): Promise<void> {
     const { uid, resourceVersion } = node;
     const resource = this.#resourceOf(node);
-    if (resource === undefined) return;
+    if (resource === undefined) {
+      return;
+    }
     const patch = { metadata: { ...metadata, uid, resourceVersion } };
     const { name, namespace } = node.identity;
     try {
@@ -286,7 +322,9 @@ class GarbageCollector {
       const action = { verb, key: keyOf(node), resourceVersion: written.metadata.resourceVersion };
       this.#logPlan(node, resourceVersion, why, action);
     } catch (error) {
-      if (isObjectGone(error)) return this.#enqueue(this.#graph.remove(node.uid));
+      if (isObjectGone(error)) {
+        return this.#enqueue(this.#graph.remove(node.uid));
+      }
       throw error;
     }
   }
@@ -294,7 +332,9 @@ class GarbageCollector {
   /** Removes the owner from its dependents' references, then removes its orphan finalizer. */
   async #attemptToOrphan(uid: string, signal: AbortSignal): Promise<Outcome | undefined> {
     const node = this.#graph.get(uid);
-    if (node === undefined || !node.finalizers.includes(ORPHAN_FINALIZER)) return undefined;
+    if (node === undefined || !node.finalizers.includes(ORPHAN_FINALIZER)) {
+      return undefined;
+    }
     const dependents = [...node.dependents];
     await forEachConcurrently(dependents, (dependent) =>
       this.#dropOwners(dependent, [uid], 'orphan', 'the owner is deleted with the orphan policy', signal),

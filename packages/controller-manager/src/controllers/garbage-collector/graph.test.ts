@@ -56,7 +56,9 @@ describe('OwnerGraph', () => {
   it('queues a waiting owner when a dependent is deleted, drops its reference or unblocks it', () => {
     const graph = new OwnerGraph();
     graph.upsert(sets, objectOf('rs', { deleting: true, finalizers: ['foregroundDeletion'] }));
-    for (const uid of ['a', 'b', 'c']) graph.upsert(pods, objectOf(uid, { owners: [refOf('rs')] }));
+    for (const uid of ['a', 'b', 'c']) {
+      graph.upsert(pods, objectOf(uid, { owners: [refOf('rs')] }));
+    }
     expect([...graph.remove('a').toDelete]).toEqual(['rs']);
     expect([...graph.upsert(pods, objectOf('b')).toDelete]).toEqual(['rs']);
     const unblocked = objectOf('c', { owners: [refOf('rs', { blockOwnerDeletion: false })] });
@@ -96,7 +98,9 @@ describe('planCollection', () => {
       graph.upsert(pods, objectOf(`d${at}`, { owners: [refOf('n')], ...dependent }));
     }
     const node = graph.get('n');
-    if (node === undefined) throw new Error('no node');
+    if (node === undefined) {
+      throw new Error('no node');
+    }
     return node;
   };
   const two = [refOf('o1'), refOf('o2')];

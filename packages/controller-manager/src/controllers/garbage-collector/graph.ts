@@ -75,7 +75,9 @@ export class OwnerGraph {
     const apiVersion = resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
     const identity: ObjectIdentity = { apiVersion, kind: resource.kind, namespace, name, uid };
     const node: GraphNode = known ?? virtualNode(identity);
-    if (known !== undefined && !known.observed) this.#queueInvalidReferences(known, identity, toDelete);
+    if (known !== undefined && !known.observed) {
+      this.#queueInvalidReferences(known, identity, toDelete);
+    }
     const oldOwners = node.owners;
     Object.assign(node, {
       identity,
@@ -90,9 +92,13 @@ export class OwnerGraph {
     this.#relink(node, oldOwners, toDelete);
     if (waitsForDependents(node) && before?.waits !== true) {
       toDelete.add(uid);
-      for (const dependent of node.dependents) toDelete.add(dependent.uid);
+      for (const dependent of node.dependents) {
+        toDelete.add(dependent.uid);
+      }
     }
-    if (orphansDependents(node) && before?.orphans !== true) toOrphan.add(uid);
+    if (orphansDependents(node) && before?.orphans !== true) {
+      toOrphan.add(uid);
+    }
     return { toDelete, toOrphan };
   }
 
@@ -110,19 +116,29 @@ export class OwnerGraph {
   remove(uid: string): Affected {
     const toDelete = new Set<string>();
     const node = this.#nodes.get(uid);
-    if (node === undefined) return { toDelete, toOrphan: new Set() };
+    if (node === undefined) {
+      return { toDelete, toOrphan: new Set() };
+    }
     this.#nodes.delete(uid);
-    for (const owner of node.owners) this.#unlink(node, owner, toDelete);
-    for (const dependent of node.dependents) toDelete.add(dependent.uid);
+    for (const owner of node.owners) {
+      this.#unlink(node, owner, toDelete);
+    }
+    for (const dependent of node.dependents) {
+      toDelete.add(dependent.uid);
+    }
     // Dependents still refer to the uid. Keep their links in case the object is observed after all.
-    if (node.dependents.size > 0) this.#keepVirtualNode(node);
+    if (node.dependents.size > 0) {
+      this.#keepVirtualNode(node);
+    }
     return { toDelete, toOrphan: new Set() };
   }
 
   /** Leaves a virtual node, so that the dependents can still be found by the owner's uid. */
   #keepVirtualNode(node: GraphNode): void {
     const virtual = virtualNode(node.identity);
-    for (const dependent of node.dependents) dependentsOf(virtual).add(dependent);
+    for (const dependent of node.dependents) {
+      dependentsOf(virtual).add(dependent);
+    }
     this.#nodes.set(node.uid, virtual);
   }
 
@@ -130,13 +146,19 @@ export class OwnerGraph {
   #queueInvalidReferences(virtual: GraphNode, actual: ObjectIdentity, toDelete: Set<string>): void {
     for (const dependent of virtual.dependents) {
       const reference = dependent.owners.find((owner) => owner.uid === virtual.uid);
-      if (reference !== undefined && !pointsAt(reference, dependent, actual)) toDelete.add(dependent.uid);
+      if (reference !== undefined && !pointsAt(reference, dependent, actual)) {
+        toDelete.add(dependent.uid);
+      }
     }
   }
 
   #relink(node: GraphNode, oldOwners: readonly OwnerReference[], toDelete: Set<string>): void {
     const wanted = new Set(node.owners.map((owner) => owner.uid));
-    for (const old of oldOwners) if (!wanted.has(old.uid)) this.#unlink(node, old, toDelete);
+    for (const old of oldOwners) {
+      if (!wanted.has(old.uid)) {
+        this.#unlink(node, old, toDelete);
+      }
+    }
     for (const reference of node.owners) {
       const owner = this.#nodes.get(reference.uid);
       if (owner === undefined) {
@@ -148,20 +170,32 @@ export class OwnerGraph {
       }
       const isNew = !owner.dependents.has(node);
       dependentsOf(owner).add(node);
-      if (!owner.observed && isNew) toDelete.add(reference.uid);
-      if (isNew && (waitsForDependents(owner) || !agreesWith(reference, node, owner))) toDelete.add(node.uid);
+      if (!owner.observed && isNew) {
+        toDelete.add(reference.uid);
+      }
+      if (isNew && (waitsForDependents(owner) || !agreesWith(reference, node, owner))) {
+        toDelete.add(node.uid);
+      }
       const before = oldOwners.find((old) => old.uid === reference.uid);
       const unblocked = before?.blockOwnerDeletion === true && reference.blockOwnerDeletion !== true;
-      if (unblocked && waitsForDependents(owner)) toDelete.add(owner.uid);
+      if (unblocked && waitsForDependents(owner)) {
+        toDelete.add(owner.uid);
+      }
     }
   }
 
   #unlink(node: GraphNode, reference: OwnerReference, toDelete: Set<string>): void {
     const owner = this.#nodes.get(reference.uid);
-    if (owner === undefined) return;
+    if (owner === undefined) {
+      return;
+    }
     dependentsOf(owner).delete(node);
-    if (waitsForDependents(owner)) toDelete.add(owner.uid);
-    if (!owner.observed && owner.dependents.size === 0) this.#nodes.delete(owner.uid);
+    if (waitsForDependents(owner)) {
+      toDelete.add(owner.uid);
+    }
+    if (!owner.observed && owner.dependents.size === 0) {
+      this.#nodes.delete(owner.uid);
+    }
   }
 }
 
@@ -181,7 +215,9 @@ function virtualNode(identity: ObjectIdentity): GraphNode {
 
 /** The node's own set of dependents, to change it. */
 function dependentsOf(node: GraphNode): Set<GraphNode> {
-  if (node.dependents === NO_DEPENDENTS) node.dependents = new Set();
+  if (node.dependents === NO_DEPENDENTS) {
+    node.dependents = new Set();
+  }
   return node.dependents as Set<GraphNode>;
 }
 

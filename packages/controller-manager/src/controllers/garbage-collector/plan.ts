@@ -20,8 +20,12 @@ export type CollectionPlan =
  * propagation policy that its own finalizers imply.
  */
 export function planCollection(node: GraphNode, stateOf: (owner: OwnerReference) => OwnerState): CollectionPlan {
-  if (waitsForDependents(node)) return planForegroundDeletion(node);
-  if (node.beingDeleted || node.owners.length === 0) return { kind: 'keep' };
+  if (waitsForDependents(node)) {
+    return planForegroundDeletion(node);
+  }
+  if (node.beingDeleted || node.owners.length === 0) {
+    return { kind: 'keep' };
+  }
   const states = node.owners.map((owner) => [owner.uid, stateOf(owner)] as const);
   const gone = states.filter(([, state]) => state !== 'solid').map(([uid]) => uid);
   if (gone.length < states.length) {
@@ -49,6 +53,8 @@ function planForegroundDeletion(node: GraphNode): CollectionPlan {
 }
 
 function policyOf(node: GraphNode): PropagationPolicy {
-  if (node.finalizers.includes(ORPHAN_FINALIZER)) return 'Orphan';
+  if (node.finalizers.includes(ORPHAN_FINALIZER)) {
+    return 'Orphan';
+  }
   return node.finalizers.includes(FOREGROUND_FINALIZER) ? 'Foreground' : 'Background';
 }

@@ -87,7 +87,9 @@ class HorizontalPodAutoscalerReconciler {
     try {
       end(await this.#autoscale(key, autoscaler, signal));
     } catch (error) {
-      if (signal.aborted) throw error;
+      if (signal.aborted) {
+        throw error;
+      }
       end({ action: 'none', error: 'internal' });
       // No back-off: the next sync period retries.
       this.#controller.logFailure(key, error);
@@ -142,14 +144,18 @@ class HorizontalPodAutoscalerReconciler {
     const done = rescale === undefined ? plan : await this.#rescale(key, target, input, plan, rescale, signal);
     this.#recordEvents(autoscaler, done.events);
     await this.#writeStatus(autoscaler, done.status, signal);
-    if (partialProblem !== undefined) this.#controller.logFailure(key, new Error(partialProblem));
+    if (partialProblem !== undefined) {
+      this.#controller.logFailure(key, new Error(partialProblem));
+    }
     return { action: actionOf(current, rescale?.replicas), error: partialProblem === undefined ? 'none' : 'internal' };
   }
 
   async #getTarget({ metadata, spec }: Stored<HorizontalPodAutoscaler>, signal: AbortSignal): Promise<Target> {
     const { apiVersion = '', kind = '', name = '' } = spec?.scaleTargetRef ?? {};
     const resource = await this.#resolveResource(apiVersion, kind, signal);
-    if (resource === undefined) throw new UnknownKind(noMatches(apiVersion, kind));
+    if (resource === undefined) {
+      throw new UnknownKind(noMatches(apiVersion, kind));
+    }
     const scalable = resource as unknown as Resource<Scale>;
     const namespace = metadata.namespace ?? '';
     const scale = await this.#context.client.get(scalable, name, { namespace, subresource: 'scale', signal });
@@ -164,7 +170,9 @@ class HorizontalPodAutoscalerReconciler {
 
   /** @returns the selected pods, or the error if the selector is missing, invalid or ambiguous */
   #selectPods(key: string, { metadata }: Stored<HorizontalPodAutoscaler>, selector: string): PlanInput['pods'] {
-    if (selector === '') return { reason: 'SelectorRequired', message: 'selector is required' };
+    if (selector === '') {
+      return { reason: 'SelectorRequired', message: 'selector is required' };
+    }
     let filter: LabelFilter;
     try {
       filter = parseLabelSelector(selector);
@@ -180,7 +188,9 @@ class HorizontalPodAutoscalerReconciler {
       ([other, otherFilter]) =>
         other.startsWith(`${namespace}/`) && pods.some((pod) => labelsMatch(otherFilter, pod.metadata.labels)),
     );
-    if (others.length <= 1) return pods;
+    if (others.length <= 1) {
+      return pods;
+    }
     const named = others
       .map(([other]) => other)
       .sort()
@@ -199,7 +209,9 @@ class HorizontalPodAutoscalerReconciler {
     const namespace = metadata.namespace ?? '';
     const { resource, containerResource, pods, object, external } = spec;
     try {
-      if (resource !== undefined) return await this.#resource(namespace, selector, resource.name, '', signal);
+      if (resource !== undefined) {
+        return await this.#resource(namespace, selector, resource.name, '', signal);
+      }
       if (containerResource !== undefined) {
         const { name, container } = containerResource;
         return await this.#resource(namespace, selector, name, container, signal);
@@ -225,15 +237,18 @@ class HorizontalPodAutoscalerReconciler {
         );
         return { kind: 'value', value: found?.value ?? 0 };
       }
-      if (external === undefined)
+      if (external === undefined) {
         return { kind: 'failed', message: `unknown metric source type ${JSON.stringify(spec.type)}` };
+      }
       const { name, selector: chosen } = external.metric;
       const values = await wrapError(`unable to get external metric ${namespace}/${name}/${selectorText(chosen)}`, () =>
         this.#metrics.external(namespace, name, chosen, signal),
       );
       return { kind: 'value', value: values.reduce((sum, value) => sum + value, 0) };
     } catch (error) {
-      if (signal.aborted || !(error instanceof MetricFailure)) throw error;
+      if (signal.aborted || !(error instanceof MetricFailure)) {
+        throw error;
+      }
       return { kind: 'failed', message: error.message };
     }
   }
@@ -253,14 +268,18 @@ class HorizontalPodAutoscalerReconciler {
     for (const { pod, atMs, windowMs, containers } of found) {
       const counted = container === '' ? containers : containers.filter(({ name }) => name === container);
       const usages = counted.map(({ usage }) => ownValue(usage, resource)).filter((usage) => usage !== undefined);
-      if (usages.length === 0 || usages.length < counted.length) continue;
+      if (usages.length === 0 || usages.length < counted.length) {
+        continue;
+      }
       metrics.set(pod, { value: usages.reduce((sum, usage) => sum + milliValue(usage), 0), atMs, windowMs });
     }
     return { kind: 'pods', metrics };
   }
 
   async #objectPath(apiVersion: string, kind: string, name: string, signal: AbortSignal): Promise<string> {
-    if (kind === 'Namespace' && !apiVersion.includes('/')) return '';
+    if (kind === 'Namespace' && !apiVersion.includes('/')) {
+      return '';
+    }
     const resource = await this.#resolveResource(apiVersion, kind, signal);
     if (resource === undefined) {
       const problem = `unable to map kind ${kind} to resource: ${noMatches(apiVersion, kind)}`;
@@ -283,7 +302,9 @@ class HorizontalPodAutoscalerReconciler {
       const { resourceVersion } = written.metadata;
       const actions = [{ verb: 'scale', key: `${resource.resource}/${objectKey(scale)}`, resourceVersion }];
       const hold = endedHold(input, replicas);
-      if (hold !== undefined) logWait(this.#controller.logger, { ...hold, controller: this.#controller.name, key });
+      if (hold !== undefined) {
+        logWait(this.#controller.logger, { ...hold, controller: this.#controller.name, key });
+      }
       this.#controller.logPlan(key, [autoscaler], `${scale.spec?.replicas ?? 0} to ${replicas}: ${reason}`, actions);
     } catch (error) {
       const why = messageOf(error);
@@ -316,7 +337,9 @@ class HorizontalPodAutoscalerReconciler {
     now: string,
     signal: AbortSignal,
   ): Promise<void> {
-    if (signal.aborted) return;
+    if (signal.aborted) {
+      return;
+    }
     const why = messageOf(error);
     this.#recordEvents(autoscaler, [{ type: 'Warning', reason: 'FailedGetScale', message: why }]);
     const unable = {
@@ -335,7 +358,9 @@ class HorizontalPodAutoscalerReconciler {
     signal: AbortSignal,
   ): Promise<void> {
     await this.#writeStatus(autoscaler, status, signal).catch((error: unknown) => {
-      if (!signal.aborted) this.#controller.logFailure(objectKey(autoscaler), error);
+      if (!signal.aborted) {
+        this.#controller.logFailure(objectKey(autoscaler), error);
+      }
     });
   }
 
@@ -344,7 +369,9 @@ class HorizontalPodAutoscalerReconciler {
     status: AutoscalerPlan['status'],
     signal: AbortSignal,
   ): Promise<void> {
-    if (JSON.stringify(status) === JSON.stringify(autoscaler.status)) return;
+    if (JSON.stringify(status) === JSON.stringify(autoscaler.status)) {
+      return;
+    }
     const { client } = this.#context;
     const options = { subresource: 'status', signal };
     try {

@@ -128,11 +128,15 @@ function bound(
   if (stable > current) {
     const rateLimit = Math.max(current, scaleUpLimit(current, history, up, nowMs));
     const [upper, explanation] = bounds.max > rateLimit ? [rateLimit, upLimit] : [bounds.max, tooMany];
-    if (stable > upper) return { replicas: upper, explanation };
+    if (stable > upper) {
+      return { replicas: upper, explanation };
+    }
   } else if (stable < current) {
     const rateLimit = Math.min(current, scaleDownLimit(current, history, down, nowMs));
     const [lower, explanation] = bounds.min < rateLimit ? [rateLimit, downLimit] : [bounds.min, tooFew];
-    if (stable < lower) return { replicas: lower, explanation };
+    if (stable < lower) {
+      return { replicas: lower, explanation };
+    }
   }
   return { replicas: stable, explanation: withinRange };
 }
@@ -144,7 +148,9 @@ function replicasAtPeriodStart(periodSeconds: number, current: number, { ups, do
 }
 
 function scaleUpLimit(current: number, history: History, rules: HPAScalingRules, nowMs: number): number {
-  if (rules.selectPolicy === 'Disabled') return current;
+  if (rules.selectPolicy === 'Disabled') {
+    return current;
+  }
   const proposed = (rules.policies ?? []).map(({ type, value, periodSeconds }) => {
     const before = replicasAtPeriodStart(periodSeconds, current, history, nowMs);
     // Round up, or a small workload could never grow.
@@ -154,7 +160,9 @@ function scaleUpLimit(current: number, history: History, rules: HPAScalingRules,
 }
 
 function scaleDownLimit(current: number, history: History, rules: HPAScalingRules, nowMs: number): number {
-  if (rules.selectPolicy === 'Disabled') return current;
+  if (rules.selectPolicy === 'Disabled') {
+    return current;
+  }
   const proposed = (rules.policies ?? []).map(({ type, value, periodSeconds }) => {
     const before = replicasAtPeriodStart(periodSeconds, current, history, nowMs);
     return type === 'Pods' ? before - value : Math.trunc(before * (1 - value / 100));

@@ -54,7 +54,9 @@ export function failureText({ type, resource, containerResource, object, externa
 
 /** A selector as Go prints it, which upstream's messages contain. */
 export function selectorText(selector: LabelSelector | undefined): string {
-  if (selector === undefined) return 'nil';
+  if (selector === undefined) {
+    return 'nil';
+  }
   const labels = Object.entries(selector.matchLabels ?? {})
     .sort(([a], [b]) => (a < b ? -1 : 1))
     .map(([key, value]) => `${key}: ${value},`);
@@ -71,12 +73,16 @@ const average = (usage: number, resource?: string): MetricValueStatus => ({
 const total = (usage: number): MetricValueStatus => ({ value: quantityOfMilli(usage) });
 
 function podMetrics(reading: Reading): PodMetrics {
-  if (reading.kind === 'pods') return reading.metrics;
+  if (reading.kind === 'pods') {
+    return reading.metrics;
+  }
   throw new MetricFailure(reading.kind === 'failed' ? reading.message : 'no pod metrics returned');
 }
 
 function singleValue(reading: Reading): number {
-  if (reading.kind === 'value') return reading.value;
+  if (reading.kind === 'value') {
+    return reading.value;
+  }
   throw new MetricFailure(reading.kind === 'failed' ? reading.message : 'no metric value returned');
 }
 
@@ -111,7 +117,9 @@ function wrapError<T>(prefix: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    if (error instanceof MetricFailure) throw new MetricFailure(`${prefix}: ${error.message}`, { cause: error });
+    if (error instanceof MetricFailure) {
+      throw new MetricFailure(`${prefix}: ${error.message}`, { cause: error });
+    }
     throw error;
   }
 }
@@ -146,7 +154,9 @@ export function proposeReplicas(
     };
   }
   const source = object ?? external;
-  if (source === undefined) throw new MetricFailure(`unknown metric source type ${JSON.stringify(type)}`);
+  if (source === undefined) {
+    throw new MetricFailure(`unknown metric source type ${JSON.stringify(type)}`);
+  }
   const { metric, target } = source;
   const value = singleValue(reading);
   // Upstream reads the target's type only for an object metric.

@@ -156,7 +156,9 @@ describe('planAutoscaler', () => {
     const found = planOf(replicas, []);
     expect(needsReadings(found.input.autoscaler, found.input.scale)).toBe(false);
     expect(found.plan.rescale).toEqual(rescale);
-    if (replicas === 0) expect(conditionsOf(found)).toContain('ScalingActive False ScalingDisabled');
+    if (replicas === 0) {
+      expect(conditionsOf(found)).toContain('ScalingActive False ScalingDisabled');
+    }
   });
 
   it('records scale events for behavior policies', () => {

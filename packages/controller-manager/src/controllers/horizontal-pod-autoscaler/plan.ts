@@ -124,7 +124,9 @@ export function planAutoscaler(input: PlanInput): AutoscalerPlan {
   if (outside !== undefined) {
     return { ...unchanged, rescale: outside, status: buildStatus(input, conditions, current, outside.replicas, []) };
   }
-  if (!('reason' in input.pods)) return planByMetrics(input, input.pods, history, conditions);
+  if (!('reason' in input.pods)) {
+    return planByMetrics(input, input.pods, history, conditions);
+  }
   const { reason, message } = input.pods;
   const inactive = withCondition(
     conditions,
@@ -182,7 +184,9 @@ function planByMetrics(
       const reading = input.readings[index] ?? { kind: 'failed', message: 'the metric was not read' };
       return proposeReplicas(spec, reading, state, scale.status?.replicas ?? 0);
     } catch (error) {
-      if (!(error instanceof MetricFailure)) throw error;
+      if (!(error instanceof MetricFailure)) {
+        throw error;
+      }
       const { reason, prefix } = failureText(spec);
       failures.push({ reason, message: error.message, detail: `${prefix}: ${error.message}` });
       return undefined;

@@ -38,10 +38,14 @@ function isStarting(
 ): boolean {
   const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready');
   const startedMs = parseApiTime(pod.status?.startTime);
-  if (ready === undefined || startedMs === undefined) return true;
+  if (ready === undefined || startedMs === undefined) {
+    return true;
+  }
   const isUnready = ready.status === 'False';
   const changedMs = parseApiTime(ready.lastTransitionTime) ?? 0;
-  if (startedMs + readiness.cpuInitializationMs > nowMs) return isUnready || atMs < changedMs + windowMs;
+  if (startedMs + readiness.cpuInitializationMs > nowMs) {
+    return isUnready || atMs < changedMs + windowMs;
+  }
   return isUnready && startedMs + readiness.initialReadinessDelayMs > changedMs;
 }
 
@@ -60,11 +64,17 @@ export function groupPods(
   for (const pod of pods) {
     const name = nameOf(pod);
     const metric = metrics.get(name);
-    if (pod.metadata.deletionTimestamp !== undefined || pod.status?.phase === 'Failed') ignored.push(name);
-    else if (pod.status?.phase === 'Pending') unready.push(name);
-    else if (metric === undefined) missing.push(name);
-    else if (resource === 'cpu' && isStarting(pod, metric.atMs, metric.windowMs, readiness, nowMs)) unready.push(name);
-    else ready++;
+    if (pod.metadata.deletionTimestamp !== undefined || pod.status?.phase === 'Failed') {
+      ignored.push(name);
+    } else if (pod.status?.phase === 'Pending') {
+      unready.push(name);
+    } else if (metric === undefined) {
+      missing.push(name);
+    } else if (resource === 'cpu' && isStarting(pod, metric.atMs, metric.windowMs, readiness, nowMs)) {
+      unready.push(name);
+    } else {
+      ready++;
+    }
   }
   return { ready, unready, missing, ignored };
 }
@@ -84,7 +94,9 @@ export function podRequests(
 
 function requestOf(pod: Stored<Pod>, container: string, resource: string): number {
   const podLevel = ownValue(pod.spec?.resources?.requests, resource);
-  if (container === '' && podLevel !== undefined) return milliValue(podLevel);
+  if (container === '' && podLevel !== undefined) {
+    return milliValue(podLevel);
+  }
   const init = new Set(pod.spec?.initContainers ?? []);
   const counted = allContainers(pod.spec).filter(
     (entry) => (!init.has(entry) || isSidecar(entry)) && (container === '' || entry.name === container),

@@ -44,7 +44,9 @@ function utilizationRatio(requests: ReadonlyMap<string, number>, target: number)
     const known = [...metrics].filter(([name]) => requests.has(name));
     const used = known.reduce((sum, [, { value }]) => sum + value, 0);
     const requested = known.reduce((sum, [name]) => sum + (requests.get(name) ?? 0), 0);
-    if (requested === 0) throw new MetricFailure('no metrics returned matched known pods');
+    if (requested === 0) {
+      throw new MetricFailure('no metrics returned matched known pods');
+    }
     const utilization = Math.trunc((used * 100) / requested);
     return { ratio: utilization / target, utilization, usage: Math.trunc(used / known.length) };
   };
@@ -68,7 +70,9 @@ function assumed(value: number): PodMetric {
  */
 function usableMetrics(metrics: PodMetrics, { unready, ignored }: PodGroups): Map<string, PodMetric> {
   const usable = new Map(metrics);
-  for (const name of [...unready, ...ignored]) usable.delete(name);
+  for (const name of [...unready, ...ignored]) {
+    usable.delete(name);
+  }
   if (usable.size === 0) {
     throw new MetricFailure('did not receive metrics for targeted pods (pods might be unready)');
   }
@@ -95,20 +99,31 @@ function replicasByPods(
     return isWithin(tolerances, ratio) ? unchanged : { ...measured, replicas: Math.ceil(ratio * ready) };
   }
   for (const name of missing) {
-    if (ratio < 1) usable.set(name, assumed(fullUse(name)));
-    else if (ratio > 1) usable.set(name, assumed(0));
+    if (ratio < 1) {
+      usable.set(name, assumed(fullUse(name)));
+    } else if (ratio > 1) {
+      usable.set(name, assumed(0));
+    }
   }
-  if (countsUnready) for (const name of unready) usable.set(name, assumed(0));
+  if (countsUnready) {
+    for (const name of unready) {
+      usable.set(name, assumed(0));
+    }
+  }
   const { ratio: newRatio } = measure(usable);
   const reverses = (ratio < 1 && newRatio > 1) || (ratio > 1 && newRatio < 1);
-  if (reverses || isWithin(tolerances, newRatio)) return unchanged;
+  if (reverses || isWithin(tolerances, newRatio)) {
+    return unchanged;
+  }
   const replicas = Math.ceil(newRatio * usable.size);
   const contradicts = (newRatio < 1 && replicas > currentReplicas) || (newRatio > 1 && replicas < currentReplicas);
   return contradicts ? unchanged : { ...measured, replicas };
 }
 
 function requirePods({ pods }: ReplicaInput): void {
-  if (pods.length === 0) throw new MetricFailure('no pods returned by selector while calculating replica count');
+  if (pods.length === 0) {
+    throw new MetricFailure('no pods returned by selector while calculating replica count');
+  }
 }
 
 /**
@@ -152,8 +167,12 @@ export function byValue(state: ReplicaInput, usage: number, target: number): Pro
   const { currentReplicas, tolerances, pods } = state;
   const ratio = usage / target;
   // When scaling from zero there are no ready pods to count.
-  if (currentReplicas === 0) return { replicas: Math.ceil(ratio), usage };
-  if (isWithin(tolerances, ratio)) return { replicas: currentReplicas, usage };
+  if (currentReplicas === 0) {
+    return { replicas: Math.ceil(ratio), usage };
+  }
+  if (isWithin(tolerances, ratio)) {
+    return { replicas: currentReplicas, usage };
+  }
   requirePods(state);
   const ready = pods.filter(
     ({ status }) =>

@@ -81,16 +81,22 @@ export function startJobs(context: ControllerContext): void {
     caches.pods.onChange(({ kind, object, previous }) => {
       const was = awaitsCount(kind === 'deleted' ? (previous ?? object) : previous);
       const is = kind !== 'deleted' && awaitsCount(object);
-      if (was !== is) metrics.trackingChanged(is ? 'add' : 'delete');
+      if (was !== is) {
+        metrics.trackingChanged(is ? 'add' : 'delete');
+      }
     }),
   );
   controller.run([jobs, caches.pods], async (key, sync) => {
     const job = jobs.get(key);
     const live = isLive(job);
     const isManaged = (job?.spec?.managedBy ?? MANAGED_BY) === MANAGED_BY;
-    if (!live || memories.get(key)?.uid !== job?.metadata.uid) memories.delete(key);
+    if (!live || memories.get(key)?.uid !== job?.metadata.uid) {
+      memories.delete(key);
+    }
     await releaseOrphans(sync, live || !isManaged ? job : undefined);
-    if (!hasSpec<Job>(job) || !live || !isManaged) return undefined;
+    if (!hasSpec<Job>(job) || !live || !isManaged) {
+      return undefined;
+    }
     const memory = getOrInsert(memories, key, () => ({
       uid: job.metadata.uid,
       failures: [],
@@ -154,14 +160,20 @@ async function act(workload: Workload<Job>, plan: JobPlan, metrics: JobMetrics, 
   const missing = plan.create.length - created.succeeded;
   const asCreated = (status: JobStatus) =>
     missing === 0 ? status : { ...status, active: (status.active ?? 0) - missing };
-  if (plan.status !== undefined) job = await writeStatus(sync, job, asCreated(plan.status), metrics);
+  if (plan.status !== undefined) {
+    job = await writeStatus(sync, job, asCreated(plan.status), metrics);
+  }
   workload.events(plan.events);
 
   let released = 0;
   await podControl.forEach(sync, plan.release, async (pod) => {
-    if (await removeFinalizer(sync, pod)) released++;
+    if (await removeFinalizer(sync, pod)) {
+      released++;
+    }
     const action = pod.status?.phase === 'Failed' ? matchedAction(job, pod) : undefined;
-    if (action !== undefined) metrics.failureHandled(action);
+    if (action !== undefined) {
+      metrics.failureHandled(action);
+    }
   });
   // A pod that could not be patched is counted when the cache shows what became of it.
   if (plan.counted !== undefined && released === plan.release.length) {
@@ -182,7 +194,9 @@ async function writeStatus(sync: Sync, job: Stored<Job>, status: JobStatus, metr
 
 /** @returns false if the pod is gone */
 async function removeFinalizer(sync: Sync, pod: Stored<Pod>): Promise<boolean> {
-  if (!isTracked(pod)) return true;
+  if (!isTracked(pod)) {
+    return true;
+  }
   const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING_FINALIZER] } };
   return podControl.patch(sync, pod, 'release-finalizer', patch);
 }
@@ -195,11 +209,15 @@ async function releaseOrphans(sync: Sync, job: Stored<Job> | undefined): Promise
   const orphans = sync.context.caches.pods
     .byIndex(BY_TRACKING_JOB, sync.key)
     .filter((pod) => job === undefined || controllerOf(pod.metadata)?.uid !== job.metadata.uid);
-  if (orphans.length === 0) return;
+  if (orphans.length === 0) {
+    return;
+  }
   // The Job cache may lag behind the pod cache, so confirm with the API server.
   if (job === undefined && sync.key.includes('/')) {
     const live = await sync.get(resources.jobs, sync.key).catch(ignoreErrors(isNotFound));
-    if (live !== undefined && !isFinished(live)) return;
+    if (live !== undefined && !isFinished(live)) {
+      return;
+    }
   }
   await forEachConcurrently(orphans, (pod) => removeFinalizer(sync, pod));
   sync.logPlan(orphans, 'the Job of these pods is deleted or finished');

@@ -21,8 +21,12 @@ export function replacesOnlyFailed(job: Job): boolean {
 
 /** A terminating pod counts as failed at once, unless podReplacementPolicy is Failed. */
 export function isPodFailed(job: Job, pod: Pod): boolean {
-  if (pod.status?.phase === 'Failed') return true;
-  if (replacesOnlyFailed(job)) return false;
+  if (pod.status?.phase === 'Failed') {
+    return true;
+  }
+  if (replacesOnlyFailed(job)) {
+    return false;
+  }
   return pod.metadata?.deletionTimestamp !== undefined && pod.status?.phase !== 'Succeeded';
 }
 
@@ -61,7 +65,9 @@ export function backoffLeftMs(failures: readonly Failure[], nowMs: number): numb
 
 /** The remaining back-off of one index under backoffLimitPerIndex, from its last failed pod. */
 export function indexBackoffLeftMs(last: Pod | undefined, nowMs: number): number {
-  if (last === undefined) return 0;
+  if (last === undefined) {
+    return 0;
+  }
   const count = annotatedCount(last, INDEX_FAILURES) + annotatedCount(last, INDEX_IGNORED_FAILURES) + 1;
   return leftMs(count, finishedMs(last) ?? nowMs, nowMs);
 }
@@ -80,7 +86,9 @@ function finishedMs(pod: Pod): number | undefined {
   const sidecarStatuses = initContainerStatuses.filter(({ name }) => sidecars.has(name));
   const statuses = [...containerStatuses, ...sidecarStatuses];
   const ends = statuses.map(({ state }) => parseApiTime(state?.terminated?.finishedAt));
-  if (ends.length > 0 && ends.every((end) => end !== undefined)) return Math.max(...ends);
+  if (ends.length > 0 && ends.every((end) => end !== undefined)) {
+    return Math.max(...ends);
+  }
   const unready = conditions.find(({ type, status }) => type === 'Ready' && status === 'False');
   const { deletionTimestamp, deletionGracePeriodSeconds = 0, creationTimestamp } = pod.metadata ?? {};
   const deleted = parseApiTime(deletionTimestamp);
@@ -96,15 +104,21 @@ export function annotatedCount(pod: Pod, annotation: string): number {
 /** Whether the pod's failure fails its whole index. */
 export function isIndexFailed(job: Job, pod: Pod): boolean {
   const limit = job.spec?.backoffLimitPerIndex;
-  if (limit === undefined || !isPodFailed(job, pod) || completionIndex(pod) === undefined) return false;
+  if (limit === undefined || !isPodFailed(job, pod) || completionIndex(pod) === undefined) {
+    return false;
+  }
   const { action } = matchFailurePolicy(job, pod);
-  if (action === 'FailIndex') return true;
+  if (action === 'FailIndex') {
+    return true;
+  }
   return action !== 'Ignore' && annotatedCount(pod, INDEX_FAILURES) >= limit;
 }
 
 /** The annotations that pass an index's failure counts on to its next pod. */
 export function inheritedFailures(job: Job, last: Pod | undefined): Readonly<Record<string, string>> {
-  if (last === undefined) return { [INDEX_FAILURES]: '0' };
+  if (last === undefined) {
+    return { [INDEX_FAILURES]: '0' };
+  }
   const ignored = matchFailurePolicy(job, last).action === 'Ignore';
   const failures = annotatedCount(last, INDEX_FAILURES) + (ignored ? 0 : 1);
   const ignoredFailures = annotatedCount(last, INDEX_IGNORED_FAILURES) + (ignored ? 1 : 0);
@@ -116,10 +130,14 @@ export function inheritedFailures(job: Job, last: Pod | undefined): Readonly<Rec
 
 /** With restartPolicy OnFailure, container restarts count against backoffLimit. */
 export function restartsBeyondLimit(job: Job, pods: readonly Pod[]): boolean {
-  if (job.spec?.template.spec?.restartPolicy !== 'OnFailure') return false;
+  if (job.spec?.template.spec?.restartPolicy !== 'OnFailure') {
+    return false;
+  }
   let restarts = 0;
   for (const pod of pods) {
-    if (pod.status?.phase !== 'Running' && pod.status?.phase !== 'Pending') continue;
+    if (pod.status?.phase !== 'Running' && pod.status?.phase !== 'Pending') {
+      continue;
+    }
     const statuses = [...(pod.status.initContainerStatuses ?? []), ...(pod.status.containerStatuses ?? [])];
     restarts += statuses.reduce((sum, status) => sum + status.restartCount, 0);
   }

@@ -12,7 +12,9 @@ export function newCondition(type: string, reason: string, message: string, now:
 export function withCondition(conditions: readonly JobCondition[], next: JobCondition): readonly JobCondition[] {
   const index = conditions.findIndex((condition) => condition.type === next.type);
   const current = conditions[index];
-  if (current === undefined) return [...conditions, next];
+  if (current === undefined) {
+    return [...conditions, next];
+  }
   const same = current.status === next.status && current.reason === next.reason && current.message === next.message;
   return same ? conditions : conditions.with(index, next);
 }
@@ -24,12 +26,18 @@ export function withCondition(conditions: readonly JobCondition[], next: JobCond
 export function findFinish(view: JobView, startTime: string | undefined): JobCondition | undefined {
   const { job, now } = view;
   const stored = storedDecision(job, now);
-  if (stored !== undefined) return stored;
+  if (stored !== undefined) {
+    return stored;
+  }
   const fail = (reason: string, message: string) => newCondition('FailureTarget', reason, message, now);
   for (const pod of job.spec?.podFailurePolicy === undefined ? [] : view.pods) {
-    if (!isPodFailed(job, pod)) continue;
+    if (!isPodFailed(job, pod)) {
+      continue;
+    }
     const match = matchFailurePolicy(job, pod);
-    if (match.action === 'FailJob') return fail('PodFailurePolicy', match.message);
+    if (match.action === 'FailJob') {
+      return fail('PodFailurePolicy', match.message);
+    }
   }
   if (view.failed > (job.spec?.backoffLimit ?? 6) || restartsBeyondLimit(job, view.pods)) {
     return fail('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
@@ -62,7 +70,9 @@ function storedDecision(job: Job, now: string): JobCondition | undefined {
   const isTrue = (type: string) =>
     job.status?.conditions?.find((condition) => condition.type === type && condition.status === 'True');
   const success = isTrue('SuccessCriteriaMet');
-  if (success !== undefined) return success;
+  if (success !== undefined) {
+    return success;
+  }
   const failure = isTrue('FailureTarget');
   return failure && newCondition('Failed', failure.reason ?? '', failure.message ?? '', now);
 }
@@ -70,6 +80,8 @@ function storedDecision(job: Job, now: string): JobCondition | undefined {
 function isPastDeadline({ job, nowMs }: JobView, startTime: string | undefined): boolean {
   const seconds = job.spec?.activeDeadlineSeconds;
   const started = parseApiTime(startTime);
-  if (seconds === undefined || started === undefined || job.spec?.suspend === true) return false;
+  if (seconds === undefined || started === undefined || job.spec?.suspend === true) {
+    return false;
+  }
   return nowMs - started >= Number(seconds) * 1000;
 }

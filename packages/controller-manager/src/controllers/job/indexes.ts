@@ -17,10 +17,14 @@ export function parseIndexes(text: string | undefined, limit: number): Set<numbe
   const indexes = new Set<number>();
   for (const part of (text ?? '').split(',')) {
     const match = /^(\d+)(?:-(\d+))?$/.exec(part);
-    if (match === null) continue;
+    if (match === null) {
+      continue;
+    }
     const first = Number(match[1]);
     const last = Math.min(Number(match[2] ?? match[1]), limit - 1);
-    for (let index = first; index <= last; index++) indexes.add(index);
+    for (let index = first; index <= last; index++) {
+      indexes.add(index);
+    }
   }
   return indexes;
 }
@@ -31,11 +35,16 @@ export function formatIndexes(indexes: ReadonlySet<number>): string {
   const parts: string[] = [];
   for (let at = 0; at < sorted.length;) {
     let end = at;
-    while (sorted[end + 1] === (sorted[end] ?? 0) + 1) end++;
+    while (sorted[end + 1] === (sorted[end] ?? 0) + 1) {
+      end++;
+    }
     const first = sorted[at];
     const last = sorted[end];
-    if (end === at) parts.push(String(first));
-    else parts.push(end === at + 1 ? `${first},${last}` : `${first}-${last}`);
+    if (end === at) {
+      parts.push(String(first));
+    } else {
+      parts.push(end === at + 1 ? `${first},${last}` : `${first}-${last}`);
+    }
     at = end + 1;
   }
   return parts.join(',');
@@ -45,7 +54,9 @@ export function formatIndexes(indexes: ReadonlySet<number>): string {
 export function firstFreeIndexes(count: number, completions: number, taken: readonly ReadonlySet<number>[]): number[] {
   const free: number[] = [];
   for (let index = 0; index < completions && free.length < count; index++) {
-    if (!taken.some((set) => set.has(index))) free.push(index);
+    if (!taken.some((set) => set.has(index))) {
+      free.push(index);
+    }
   }
   return free;
 }

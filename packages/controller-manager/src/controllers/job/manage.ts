@@ -23,13 +23,19 @@ const NOTHING: Managed = { create: [], remove: [], requeueAfterMs: undefined };
 export function manage(view: JobView): Managed {
   const { job, active } = view;
   const { parallelism = 1, completions, suspend } = job.spec ?? {};
-  if (suspend === true) return { ...NOTHING, remove: podsToRemove(view, active.length) };
+  if (suspend === true) {
+    return { ...NOTHING, remove: podsToRemove(view, active.length) };
+  }
   let wanted = completions === undefined ? parallelism : Math.min(completions - view.succeeded, parallelism);
   // Without spec.completions, no pods are created after the first success; active ones run to completion.
-  if (completions === undefined && view.succeeded > 0) wanted = active.length;
+  if (completions === undefined && view.succeeded > 0) {
+    wanted = active.length;
+  }
   wanted = Math.max(0, wanted);
   const remove = podsToRemove(view, Math.max(0, active.length - wanted)).slice(0, BURST_PODS_MAX);
-  if (remove.length > 0) return { ...NOTHING, remove };
+  if (remove.length > 0) {
+    return { ...NOTHING, remove };
+  }
   const terminating = replacesOnlyFailed(job) ? view.terminating : 0;
   const missing = wanted - terminating - active.length;
   return missing > 0 ? create(view, Math.min(missing, BURST_PODS_MAX)) : NOTHING;
@@ -39,7 +45,9 @@ function create(view: JobView, count: number): Managed {
   const { job, owner, nowMs } = view;
   const perIndex = job.spec?.backoffLimitPerIndex !== undefined;
   const waitMs = perIndex ? 0 : backoffLeftMs(view.failures, nowMs);
-  if (waitMs > 0) return { ...NOTHING, requeueAfterMs: waitMs };
+  if (waitMs > 0) {
+    return { ...NOTHING, requeueAfterMs: waitMs };
+  }
   if (!view.indexed) {
     const pod = jobPod(job, owner, undefined, undefined);
     return { ...NOTHING, create: Array.from({ length: count }, () => pod) };
@@ -48,7 +56,9 @@ function create(view: JobView, count: number): Managed {
   const occupied = replacesOnlyFailed(job)
     ? view.pods.filter((pod) => pod.status?.phase !== 'Failed' && pod.status?.phase !== 'Succeeded')
     : view.active;
-  for (const pod of occupied) running.add(completionIndex(pod) ?? -1);
+  for (const pod of occupied) {
+    running.add(completionIndex(pod) ?? -1);
+  }
   const taken = [view.succeededIndexes, view.failedIndexes ?? new Set<number>(), running];
   const indexes = firstFreeIndexes(count, job.spec?.completions ?? 0, taken);
   const waits = indexes.map((index) => indexBackoffLeftMs(perIndex ? view.lastFailed.get(index) : undefined, nowMs));
@@ -67,15 +77,18 @@ function create(view: JobView, count: number): Managed {
 /** Pods with an invalid or duplicate index, then further pods up to `atLeast`. */
 function podsToRemove(view: JobView, atLeast: number): Stored<Pod>[] {
   const ranked = view.active.toSorted(compareActivePods);
-  if (!view.indexed) return ranked.slice(0, atLeast);
+  if (!view.indexed) {
+    return ranked.slice(0, atLeast);
+  }
   const remove: Stored<Pod>[] = [];
   const kept: Stored<Pod>[] = [];
   const seen = new Set<number>();
   // Visit the most advanced pod first, so that it is the one kept among duplicates.
   for (const pod of ranked.toReversed()) {
     const index = completionIndex(pod);
-    if (index === undefined || index >= (view.job.spec?.completions ?? 0) || seen.has(index)) remove.push(pod);
-    else {
+    if (index === undefined || index >= (view.job.spec?.completions ?? 0) || seen.has(index)) {
+      remove.push(pod);
+    } else {
       seen.add(index);
       kept.push(pod);
     }

@@ -22,7 +22,9 @@ export function jobPod(job: Job, owner: Owner, index: number | undefined, predec
     ...pod.metadata,
     finalizers: finalizers.includes(TRACKING_FINALIZER) ? finalizers : [...finalizers, TRACKING_FINALIZER],
   };
-  if (index === undefined || pod.spec === undefined) return { ...pod, metadata };
+  if (index === undefined || pod.spec === undefined) {
+    return { ...pod, metadata };
+  }
   const value = String(index);
   const failures = job.spec?.backoffLimitPerIndex === undefined ? {} : inheritedFailures(job, predecessor);
   const { initContainers } = pod.spec;
@@ -51,7 +53,9 @@ function prefixOf(name: string, index: string): string {
 }
 
 function withIndexVariable(container: Container): Container {
-  if (container.env?.some((variable) => variable.name === INDEX_VARIABLE)) return container;
+  if (container.env?.some((variable) => variable.name === INDEX_VARIABLE)) {
+    return container;
+  }
   const fieldPath = `metadata.labels['${COMPLETION_INDEX}']`;
   return {
     ...container,

@@ -118,7 +118,11 @@ function buildView(input: JobInput): JobView {
   const newFailed = tracked.filter((pod) => isPodFailed(job, pod)).filter(notIn(stored.failed));
   const notIgnored = newFailed.filter((pod) => matchFailurePolicy(job, pod).action !== 'Ignore');
   const succeededIndexes = parseIndexes(indexed ? status.completedIndexes : '', completions);
-  if (indexed) for (const pod of newSucceeded) succeededIndexes.add(completionIndex(pod) ?? 0);
+  if (indexed) {
+    for (const pod of newSucceeded) {
+      succeededIndexes.add(completionIndex(pod) ?? 0);
+    }
+  }
   const failedIndexes = job.spec?.backoffLimitPerIndex === undefined ? undefined : findFailedIndexes(input, tracked);
   const active = pods.filter(isPodActive);
   return {
@@ -140,7 +144,11 @@ function buildView(input: JobInput): JobView {
 
 function findFailedIndexes({ job }: JobInput, tracked: readonly Stored<Pod>[]): ReadonlySet<number> {
   const failed = parseIndexes(job.status?.failedIndexes, job.spec?.completions ?? 0);
-  for (const pod of tracked) if (isIndexFailed(job, pod)) failed.add(completionIndex(pod) ?? 0);
+  for (const pod of tracked) {
+    if (isIndexFailed(job, pod)) {
+      failed.add(completionIndex(pod) ?? 0);
+    }
+  }
   return failed;
 }
 
@@ -155,10 +163,16 @@ function findLastFailed(
   const lastFailed = new Map<number, Stored<Pod>>();
   for (const pod of tracked) {
     const index = completionIndex(pod);
-    if (index === undefined || !isPodFailed(job, pod)) continue;
-    if (activeIndexes.has(index) || succeeded.has(index) || failed.has(index)) continue;
+    if (index === undefined || !isPodFailed(job, pod)) {
+      continue;
+    }
+    if (activeIndexes.has(index) || succeeded.has(index) || failed.has(index)) {
+      continue;
+    }
     const known = lastFailed.get(index);
-    if (known === undefined || failuresOf(known) <= failuresOf(pod)) lastFailed.set(index, pod);
+    if (known === undefined || failuresOf(known) <= failuresOf(pod)) {
+      lastFailed.set(index, pod);
+    }
   }
   return lastFailed;
 }
@@ -183,8 +197,12 @@ interface Suspension {
 function suspend({ job, now }: JobInput, startTime: string | undefined): Suspension | undefined {
   const suspended = isSuspended(job);
   const current = job.status?.conditions?.find((condition) => condition.type === 'Suspended');
-  if (suspended === (current?.status === 'True')) return undefined;
-  if (!suspended && current === undefined) return undefined;
+  if (suspended === (current?.status === 'True')) {
+    return undefined;
+  }
+  if (!suspended && current === undefined) {
+    return undefined;
+  }
   const [reason, message] = suspended ? ['JobSuspended', 'Job suspended'] : ['JobResumed', 'Job resumed'];
   const condition = { ...newCondition('Suspended', reason, message, now), status: suspended ? 'True' : 'False' };
   return {
@@ -223,7 +241,9 @@ function buildStatus(
     if (outstanding === 0 && countedIndexes) {
       const type = isSuccess(finished) ? 'Complete' : 'Failed';
       conditions = withCondition(conditions, newCondition(type, finished.reason ?? '', finished.message ?? '', now));
-      if (type === 'Complete') completionTime = now;
+      if (type === 'Complete') {
+        completionTime = now;
+      }
       events.push(...finishedEvents(view, tracking, finished));
     }
   }
@@ -267,7 +287,9 @@ function byIndex(left: Stored<Pod>, right: Stored<Pod>): number {
 function deadlineLeftMs({ job, nowMs }: JobInput, startTime: string | undefined): number | undefined {
   const seconds = job.spec?.activeDeadlineSeconds;
   const started = parseApiTime(startTime);
-  if (seconds === undefined || started === undefined || isSuspended(job)) return undefined;
+  if (seconds === undefined || started === undefined || isSuspended(job)) {
+    return undefined;
+  }
   const left = started + Number(seconds) * 1000 - nowMs;
   return left > 0 ? left : undefined;
 }
@@ -282,13 +304,17 @@ function requeue(
     const ms = Number(spec?.activeDeadlineSeconds) * 1000;
     return { requeueAfterMs: deadlineMs, waitsFor: { ...ACTIVE_DEADLINE, ms } };
   }
-  if (backoffMs === undefined) return { requeueAfterMs: undefined };
+  if (backoffMs === undefined) {
+    return { requeueAfterMs: undefined };
+  }
   const isPerIndex = spec?.backoffLimitPerIndex !== undefined;
   const waitsFor = isPerIndex ? INDEX_BACK_OFF : { ...POD_BACK_OFF, ms: wholeBackoffMs(failures) };
   return { requeueAfterMs: backoffMs, waitsFor };
 }
 
 function actionOf({ create, remove }: ReturnType<typeof manage>): JobPlan['action'] {
-  if (remove.length > 0) return 'pods_deleted';
+  if (remove.length > 0) {
+    return 'pods_deleted';
+  }
   return create.length > 0 ? 'pods_created' : 'tracking';
 }

@@ -11,7 +11,9 @@ export function matchFailurePolicy(job: Job, pod: Pod): FailureAction {
   const rules = job.spec?.podFailurePolicy?.rules ?? [];
   for (const [index, rule] of rules.entries()) {
     const matched = matchRule(rule, pod);
-    if (matched === undefined) continue;
+    if (matched === undefined) {
+      continue;
+    }
     switch (rule.action) {
       case 'FailJob':
         return { action: 'FailJob', message: `${matched} matching FailJob rule at index ${index}` };
@@ -36,7 +38,9 @@ function matchRule(rule: PodFailurePolicyRule, pod: Pod): string | undefined {
   const { namespace, name } = pod.metadata ?? {};
   if (rule.onExitCodes !== undefined) {
     const container = failedContainer(rule.onExitCodes, pod);
-    if (container === undefined) return undefined;
+    if (container === undefined) {
+      return undefined;
+    }
     const exitCode = container.state?.terminated?.exitCode;
     return `Container ${container.name} for pod ${namespace}/${name} failed with exit code ${exitCode}`;
   }
@@ -53,8 +57,12 @@ function failedContainer(
   const statuses = [...(pod.status?.containerStatuses ?? []), ...(pod.status?.initContainerStatuses ?? [])];
   return statuses.find((status) => {
     const exitCode = status.state?.terminated?.exitCode;
-    if (exitCode === undefined || exitCode === 0) return false;
-    if (requirement.containerName !== undefined && requirement.containerName !== status.name) return false;
+    if (exitCode === undefined || exitCode === 0) {
+      return false;
+    }
+    if (requirement.containerName !== undefined && requirement.containerName !== status.name) {
+      return false;
+    }
     return requirement.values.includes(exitCode) === (requirement.operator === 'In');
   });
 }
@@ -66,7 +74,9 @@ export function matchSuccessPolicy(job: Job, succeeded: ReadonlySet<number>): st
     const asked = rule.succeededIndexes === undefined ? undefined : parseIndexes(rule.succeededIndexes, completions);
     const matching = asked === undefined ? succeeded.size : [...asked].filter((entry) => succeeded.has(entry)).length;
     const needed = rule.succeededCount ?? asked?.size ?? Number.POSITIVE_INFINITY;
-    if (matching >= needed && needed > 0) return `Matched rules at index ${index}`;
+    if (matching >= needed && needed > 0) {
+      return `Matched rules at index ${index}`;
+    }
   }
   return undefined;
 }

@@ -49,7 +49,9 @@ export function track(input: TrackingInput): Tracking {
   const release: Stored<Pod>[] = [];
   let more = false;
   for (const pod of pods) {
-    if (!isTracked(pod) || !mayRelease(input, pod)) continue;
+    if (!isTracked(pod) || !mayRelease(input, pod)) {
+      continue;
+    }
     if (newIndexes.size + uncountedSucceeded.size + uncountedFailed.size >= UNCOUNTED_MAX) {
       more = true;
       break;
@@ -59,13 +61,20 @@ export function track(input: TrackingInput): Tracking {
     const index = completionIndex(pod);
     const valid = !indexed || (index !== undefined && index < (job.spec?.completions ?? 0));
     if (pod.status?.phase === 'Succeeded' && !uncountedFailed.has(uid)) {
-      if (!indexed) uncountedSucceeded.add(uid);
-      else if (valid && index !== undefined) newIndexes.add(index);
+      if (!indexed) {
+        uncountedSucceeded.add(uid);
+      } else if (valid && index !== undefined) {
+        newIndexes.add(index);
+      }
       continue;
     }
     const endsWithJob = finished !== undefined && !isSuccess(finished);
-    if (!valid || !(isPodFailed(job, pod) || endsWithJob)) continue;
-    if (matchFailurePolicy(job, pod).action !== 'Ignore') uncountedFailed.add(uid);
+    if (!valid || !(isPodFailed(job, pod) || endsWithJob)) {
+      continue;
+    }
+    if (matchFailurePolicy(job, pod).action !== 'Ignore') {
+      uncountedFailed.add(uid);
+    }
   }
   return {
     succeeded: (status.succeeded ?? 0) + (stored.succeeded ?? []).length - succeededLeft.length,
@@ -92,8 +101,12 @@ export function afterRelease(tracking: Tracking): Tracking {
 }
 
 function mayRelease({ job, finished, lastFailed }: TrackingInput, pod: Stored<Pod>): boolean {
-  if (job.metadata?.deletionTimestamp !== undefined || finished !== undefined) return true;
-  if (pod.status?.phase === 'Succeeded') return true;
+  if (job.metadata?.deletionTimestamp !== undefined || finished !== undefined) {
+    return true;
+  }
+  if (pod.status?.phase === 'Succeeded') {
+    return true;
+  }
   return isPodFailed(job, pod) && !lastFailed.has(pod.metadata.uid);
 }
 

@@ -25,8 +25,12 @@ export function startNamespaces(context: ControllerContext): void {
   controller.logDeletions(namespaces, 'namespace', 'Namespace has been deleted');
   controller.run([namespaces], async (name, sync) => {
     const namespace = namespaces.get(name);
-    if (namespace === undefined || !isBeingDeleted(namespace)) return undefined;
-    if (!namespace.spec?.finalizers?.includes(KUBERNETES_FINALIZER)) return undefined;
+    if (namespace === undefined || !isBeingDeleted(namespace)) {
+      return undefined;
+    }
+    if (!namespace.spec?.finalizers?.includes(KUBERNETES_FINALIZER)) {
+      return undefined;
+    }
     const result = await deleteContent(sync, namespace);
     const step = planNamespace(namespace, result, rfc3339(clock.now()));
     await act(sync, namespace, step).catch(ignoreErrors(isNotFound));
@@ -53,7 +57,9 @@ async function act(sync: Sync, namespace: Stored<Namespace>, { kind, conditions 
   const status = { ...namespace.status, phase: 'Terminating', ...(conditions && { conditions }) };
   const current =
     conditions === undefined ? namespace : await sync.updateStatus(resources.namespaces, { ...namespace, status });
-  if (kind !== 'finalize') return;
+  if (kind !== 'finalize') {
+    return;
+  }
   // The API server deletes a namespace when its last finalizer is removed.
   const finalizers = (current.spec?.finalizers ?? []).filter((finalizer) => finalizer !== KUBERNETES_FINALIZER);
   const finalized = { ...current, spec: { ...current.spec, finalizers } };

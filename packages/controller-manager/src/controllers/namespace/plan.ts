@@ -29,7 +29,9 @@ export function planNamespace(namespace: Namespace, result: DeletionResult, now:
   const conditions = mergeConditions(namespace.status?.conditions ?? [], findings(result), now);
   const failed = result.discoveryFailures.length + result.deletionFailures.length > 0;
   const left = [...result.remaining.values()].reduce((sum, count) => sum + count, 0);
-  if (!failed && left === 0) return { kind: 'finalize', afterMs: 0, conditions, why: 'the namespace is empty' };
+  if (!failed && left === 0) {
+    return { kind: 'finalize', afterMs: 0, conditions, why: 'the namespace is empty' };
+  }
   const estimate = result.graceSeconds > 0 ? result.graceSeconds : ESTIMATE_SECONDS;
   return {
     kind: 'wait',

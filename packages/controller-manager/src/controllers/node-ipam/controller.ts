@@ -14,7 +14,9 @@ const EXHAUSTED = 'CIDR allocation failed; there are no remaining CIDRs left to 
 
 export function startNodeIpam(context: ControllerContext): void {
   const { caches, options, controller } = context;
-  if (!options.allocateNodeCidrs || options.clusterCidr === undefined) return;
+  if (!options.allocateNodeCidrs || options.clusterCidr === undefined) {
+    return;
+  }
   const ranges = parseClusterRanges(options.clusterCidr, options.nodeMaskSizes);
   const reserved = options.serviceCidr === undefined ? [] : options.serviceCidr.split(',');
   const nodes = caches.of(resources.nodes);
@@ -29,7 +31,9 @@ export function startNodeIpam(context: ControllerContext): void {
   const count = nodeRangeMetrics(context.metrics, () => usageOf(ranges, taken()));
   context.scope.onClose(
     nodes.onChange(({ kind, object, previous }) => {
-      if (kind !== 'deleted' && previous !== undefined && hasRange(previous)) return;
+      if (kind !== 'deleted' && previous !== undefined && hasRange(previous)) {
+        return;
+      }
       count(kind === 'deleted' ? 'releases' : 'allocations', usageOf(ranges, podCidrs(object.spec)));
     }),
   );
@@ -48,16 +52,24 @@ export function startNodeIpam(context: ControllerContext): void {
       try {
         // Other controllers write to a new node too, so its version may have changed while earlier nodes were patched.
         const latest = nodes.get(name);
-        if (latest?.metadata.uid !== uid || hasRange(latest)) return;
+        if (latest?.metadata.uid !== uid || hasRange(latest)) {
+          return;
+        }
         const { resourceVersion } = latest.metadata;
         // The resourceVersion makes the patch conflict if another writer has assigned a CIDR.
         const patch = { metadata: { resourceVersion }, spec: { podCIDR: podCIDRs[0], podCIDRs } };
         await sync.patch(resources.nodes, node, 'allocate', patch);
         controller.logger.info({ node: name, podCIDRs }, 'Set node PodCIDR');
       } catch (error) {
-        if (isNotFound(error)) return;
-        if (sync.signal.aborted) throw error;
-        if (!isConflict(error)) throw failure(node, 'CIDRAssignmentFailed', messageOf(error));
+        if (isNotFound(error)) {
+          return;
+        }
+        if (sync.signal.aborted) {
+          throw error;
+        }
+        if (!isConflict(error)) {
+          throw failure(node, 'CIDRAssignmentFailed', messageOf(error));
+        }
         // The node changed; retry once the cache has the new version.
         controller.queue.addRateLimited(key);
       }

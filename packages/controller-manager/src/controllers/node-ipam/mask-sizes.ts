@@ -22,13 +22,22 @@ export function nodeMaskSizes(
   const isDual = clusterCidr.includes(',');
   const isIpv6 = clusterCidr.includes(':');
   if (single !== 0) {
-    if (isDual)
+    if (isDual) {
       return { sizes, problem: `usage of ${flag} is not allowed with dual-stack clusters: use ${flag4} and ${flag6}` };
-    if (IPv4 !== 0 || IPv6 !== 0) return { sizes, problem: `${flag} cannot be given beside ${flag4} or ${flag6}` };
+    }
+    if (IPv4 !== 0 || IPv6 !== 0) {
+      return { sizes, problem: `${flag} cannot be given beside ${flag4} or ${flag6}` };
+    }
     return { sizes: { IPv4: single, IPv6: single } };
   }
-  if (isDual || clusterCidr === '') return { sizes };
-  if (isIpv6 && IPv4 !== 0) return { sizes, problem: `${flag4} is not for a cluster that has IPv6 only` };
-  if (!isIpv6 && IPv6 !== 0) return { sizes, problem: `${flag6} is not for a cluster that has IPv4 only` };
+  if (isDual || clusterCidr === '') {
+    return { sizes };
+  }
+  if (isIpv6 && IPv4 !== 0) {
+    return { sizes, problem: `${flag4} is not for a cluster that has IPv6 only` };
+  }
+  if (!isIpv6 && IPv6 !== 0) {
+    return { sizes, problem: `${flag6} is not for a cluster that has IPv4 only` };
+  }
   return { sizes };
 }

@@ -24,7 +24,9 @@ export interface ClusterRange {
 export function parseClusterRanges(clusterCidr: string, nodeMaskSizes: NodeMaskSizes): readonly ClusterRange[] {
   const ranges = clusterCidr.split(',').map((text): ClusterRange => {
     const block = parseIpBlock(text.trim());
-    if (block === undefined) throw new Error(`Cannot read cluster CIDR: invalid CIDR address: ${text}`);
+    if (block === undefined) {
+      throw new Error(`Cannot read cluster CIDR: invalid CIDR address: ${text}`);
+    }
     const { family, prefixLength, size } = block;
     const nodeMaskSize = nodeMaskSizes[family];
     const rangeBits = nodeMaskSize - prefixLength;
@@ -65,7 +67,9 @@ export function planAllocations(
   const unassigned = nodes.filter(
     (node) => podCidrs(node.spec).length === 0 && node.metadata.deletionTimestamp === undefined,
   );
-  if (unassigned.length === 0) return [];
+  if (unassigned.length === 0) {
+    return [];
+  }
   const taken = [...reserved, ...nodes.flatMap(({ spec }) => podCidrs(spec))];
   const used = ranges.map((range) => new Set(taken.flatMap((cidr) => indexesIn(range, cidr))));
   const next = ranges.map(() => 0n);
@@ -74,9 +78,13 @@ export function planAllocations(
     for (const [at, range] of ranges.entries()) {
       const occupied = used[at] ?? new Set<bigint>();
       let index = next[at] ?? 0n;
-      while (index < range.count && occupied.has(index)) index++;
+      while (index < range.count && occupied.has(index)) {
+        index++;
+      }
       next[at] = index + 1n;
-      if (index >= range.count) return { node, podCIDRs: undefined };
+      if (index >= range.count) {
+        return { node, podCIDRs: undefined };
+      }
       podCIDRs.push(formatRange(range, index));
     }
     return { node, podCIDRs };
@@ -105,7 +113,9 @@ export function foreignCidrProblem(
     if (range === undefined) {
       return `node:${name} has an allocated cidr: ${cidr} at index:${index} that does not exist in cluster cidrs configuration`;
     }
-    if (indexesIn(range, cidr).length > 0) continue;
+    if (indexesIn(range, cidr).length > 0) {
+      continue;
+    }
     const { family, first, prefixLength } = range.block;
     const problem = `cidr ${cidr} is out the range of cluster cidr ${formatIpNumber(family, first)}/${prefixLength}`;
     return `failed to mark cidr[${cidr}] at idx [${index}] as occupied for node: ${name}: ${problem}`;
@@ -116,13 +126,19 @@ export function foreignCidrProblem(
 /** The indexes of the node CIDRs that `cidr` overlaps; it may be larger or smaller than one of them. */
 function indexesIn({ block, nodeSize, count }: ClusterRange, cidr: string): bigint[] {
   const taken = parseIpBlock(cidr);
-  if (taken?.family !== block.family) return [];
+  if (taken?.family !== block.family) {
+    return [];
+  }
   const end = taken.first + taken.size;
-  if (end <= block.first) return [];
+  if (end <= block.first) {
+    return [];
+  }
   const first = taken.first < block.first ? 0n : (taken.first - block.first) / nodeSize;
   const last = (end - 1n - block.first) / nodeSize;
   const indexes: bigint[] = [];
-  for (let index = first; index <= last && index < count; index++) indexes.push(index);
+  for (let index = first; index <= last && index < count; index++) {
+    indexes.push(index);
+  }
   return indexes;
 }
 

@@ -86,7 +86,9 @@ class NodeLifecycle {
   start(): void {
     const { caches, scope } = this.#context;
     this.#controller.watch(this.#nodes, ({ kind, key, object }) => {
-      if (kind === 'added') this.#recordEvent(object, 'RegisteredNode', `Registered Node ${key} in Controller`);
+      if (kind === 'added') {
+        this.#recordEvent(object, 'RegisteredNode', `Registered Node ${key} in Controller`);
+      }
       if (kind === 'deleted') {
         this.#health.delete(key);
         this.#withPodsToMark.delete(key);
@@ -152,8 +154,12 @@ class NodeLifecycle {
       const { probedMs } = this.#observe(node, monotonicMs);
       const isSilent = monotonicMs - probedMs > options.nodeMonitorGracePeriodMs;
       const isReady = isConditionTrue(node.status?.conditions, 'Ready');
-      if (isSilent || !isReady) unready.add(name);
-      if (isReady) this.#waits.monitored(name, this.#cachedLease(name), probedMs);
+      if (isSilent || !isReady) {
+        unready.add(name);
+      }
+      if (isReady) {
+        this.#waits.monitored(name, this.#cachedLease(name), probedMs);
+      }
     }
     const before = this.#zones;
     const wasDown = before.allDown;
@@ -161,20 +167,30 @@ class NodeLifecycle {
     this.#zones = assessZones(nodes, ({ metadata }) => !unready.has(metadata?.name ?? ''), options);
     this.#unready = unready;
     const emptyZones = formerZones.filter((zone) => !this.#zones.counts.has(zone));
-    for (const zone of emptyZones) this.#limiters.delete(zone);
+    for (const zone of emptyZones) {
+      this.#limiters.delete(zone);
+    }
     this.#setRates(monotonicMs);
-    if (emptyZones.length > 0) this.#metrics.removeEmptyZones();
-    for (const zone of this.#zones.counts.keys()) this.#metrics.addEvictions(zone, 0);
+    if (emptyZones.length > 0) {
+      this.#metrics.removeEmptyZones();
+    }
+    for (const zone of this.#zones.counts.keys()) {
+      this.#metrics.addEvictions(zone, 0);
+    }
     this.#logZoneChanges(before);
     // Upstream counts a node only once its status is written, so an outage in which that failed is no disruption.
     const isMarked = (node: Node) => !isConditionTrue(node.status?.conditions, 'Ready');
     if (wasDown && !this.#zones.allDown && nodes.some(isMarked)) {
       // The control plane was probably partitioned from the nodes: give each of them a full grace period.
-      for (const [name, health] of this.#health) this.#health.set(name, { ...health, probedMs: monotonicMs });
+      for (const [name, health] of this.#health) {
+        this.#health.set(name, { ...health, probedMs: monotonicMs });
+      }
     }
     for (const node of nodes) {
       const { name } = node.metadata;
-      if (!unready.has(name) && this.#settled.has(node)) continue;
+      if (!unready.has(name) && this.#settled.has(node)) {
+        continue;
+      }
       this.#queuedByMonitor.add(name);
       this.#controller.queue.add(name);
     }
@@ -229,7 +245,9 @@ class NodeLifecycle {
 
   async #reconcile(name: string, sync: Sync, isByMonitor: boolean): Promise<Outcome | undefined> {
     const node = this.#nodes.get(name);
-    if (node === undefined) return undefined;
+    if (node === undefined) {
+      return undefined;
+    }
     const { clock, options } = this.#context;
     const monotonicMs = clock.monotonicMs();
     const health = this.#observe(node, monotonicMs, false);
@@ -244,9 +262,13 @@ class NodeLifecycle {
       allDown: this.#zones.allDown,
       isBetweenChecks: !isByMonitor,
     });
-    if (plan.eviction === undefined) this.#waits.notEvicting(name);
+    if (plan.eviction === undefined) {
+      this.#waits.notEvicting(name);
+    }
     const isReady = plan.conditions.length === 0 && isConditionTrue(node.status?.conditions, 'Ready');
-    if (isReady) this.#withPodsToMark.delete(name);
+    if (isReady) {
+      this.#withPodsToMark.delete(name);
+    }
     if (isReady && hasTaintsAndLabels(node, plan.taints)) {
       if (!isBeingEvicted(plan.taints)) {
         this.#settled.add(node);
@@ -257,7 +279,9 @@ class NodeLifecycle {
     if (plan.conditions.length > 0) {
       this.#waits.markedUnknown(name, health.probedMs, getCondition(node.status?.conditions, 'Ready') !== undefined);
     }
-    if (plan.becameNotReady) this.#withPodsToMark.add(name);
+    if (plan.becameNotReady) {
+      this.#withPodsToMark.add(name);
+    }
     const pods = this.#withPodsToMark.has(name) ? this.#context.caches.pods.byIndex(BY_NODE, name) : [];
     const marked = pods.filter(isPodReady);
     // Under a request limit many pods take seconds, and the taints do not wait for them.
@@ -266,7 +290,9 @@ class NodeLifecycle {
       () => this.#writeTaintsAndLabels(sync, node, version, this.#rateLimitedTaints(node, plan)),
     ];
     await forEachConcurrently(writes, (write) => write());
-    if (isByMonitor && sync.done.length > 0) this.#waits.monitorWrote(name, monitoredMs, [node, ...marked]);
+    if (isByMonitor && sync.done.length > 0) {
+      this.#waits.monitorWrote(name, monitoredMs, [node, ...marked]);
+    }
     sync.logPlan([node], plan.why);
     return undefined;
   }
@@ -274,7 +300,9 @@ class NodeLifecycle {
   /** @returns the resourceVersion for further writes to the node */
   async #writeConditions(sync: Sync, node: Stored<Node>, plan: NodePlan): Promise<string> {
     const { name, resourceVersion } = node.metadata;
-    if (plan.conditions.length === 0) return resourceVersion;
+    if (plan.conditions.length === 0) {
+      return resourceVersion;
+    }
     // The resourceVersion lets a concurrent status update from the kubelet win.
     const patch = { metadata: { resourceVersion }, status: { conditions: plan.conditions } };
     const options = { subresource: 'status', type: 'strategic' } as const;
@@ -289,9 +317,15 @@ class NodeLifecycle {
   /** A node that gets no token is queued again for the zone's next one. */
   #rateLimitedTaints(node: Stored<Node>, plan: NodePlan): readonly Taint[] {
     const { eviction, taints } = plan;
-    if (eviction === undefined) return taints;
-    if (isBeingEvicted(taints)) return withEviction(taints, eviction);
-    if (!this.#unready.has(node.metadata.name)) return taints;
+    if (eviction === undefined) {
+      return taints;
+    }
+    if (isBeingEvicted(taints)) {
+      return withEviction(taints, eviction);
+    }
+    if (!this.#unready.has(node.metadata.name)) {
+      return taints;
+    }
     const zone = zoneKeyOf(node);
     const monotonicMs = this.#context.clock.monotonicMs();
     const limiter = this.#limiterOf(zone, monotonicMs);
@@ -315,17 +349,24 @@ class NodeLifecycle {
     resourceVersion: string,
     taints: readonly Taint[],
   ): Promise<void> {
-    if (hasTaintsAndLabels(node, taints)) return;
+    if (hasTaintsAndLabels(node, taints)) {
+      return;
+    }
     const labels = betaLabels(node);
     const isLabelled = Object.keys(labels).length === 0;
     try {
       const patch = { metadata: { resourceVersion, ...(!isLabelled && { labels }) }, spec: { taints } };
       await sync.patch(resources.nodes, node, verbOfWrite(node.spec?.taints ?? [], taints), patch);
-      if (isBeingEvicted(taints) && !isBeingEvicted(node.spec?.taints ?? []))
+      if (isBeingEvicted(taints) && !isBeingEvicted(node.spec?.taints ?? [])) {
         this.#metrics.addEvictions(zoneKeyOf(node), 1);
+      }
     } catch (error) {
-      if (isNotFound(error)) return;
-      if (!isConflict(error)) throw error;
+      if (isNotFound(error)) {
+        return;
+      }
+      if (!isConflict(error)) {
+        throw error;
+      }
       this.#controller.queue.addRateLimited(sync.key);
     }
   }

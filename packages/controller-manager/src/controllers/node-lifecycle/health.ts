@@ -51,7 +51,9 @@ export function unknownConditions(node: Node, now: string): readonly NodeConditi
     if (current === undefined) {
       return [{ type, status: 'Unknown', ...NEVER_UPDATED, lastHeartbeatTime: created, lastTransitionTime: now }];
     }
-    if (current.status === 'Unknown') return [];
+    if (current.status === 'Unknown') {
+      return [];
+    }
     return [{ ...current, status: 'Unknown', ...STOPPED, lastTransitionTime: now }];
   });
 }

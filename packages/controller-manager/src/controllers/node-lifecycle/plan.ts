@@ -70,7 +70,9 @@ function merge(conditions: readonly NodeCondition[], changed: readonly NodeCondi
 }
 
 function evictionTaint(ready: string | undefined, now: string): Taint | undefined {
-  if (ready === undefined || ready === 'True') return undefined;
+  if (ready === undefined || ready === 'True') {
+    return undefined;
+  }
   return { key: ready === 'Unknown' ? UNREACHABLE : NOT_READY, effect: 'NoExecute', timeAdded: now };
 }
 
@@ -79,7 +81,9 @@ function evictionTaint(ready: string | undefined, now: string): Taint | undefine
  * Otherwise one is swapped for the other at once, because the node has already passed the zone's rate limit.
  */
 function keepsNoExecute(taint: Taint, ready: string | undefined, allDown: boolean): boolean {
-  if (taint.effect !== 'NoExecute' || (taint.key !== NOT_READY && taint.key !== UNREACHABLE)) return true;
+  if (taint.effect !== 'NoExecute' || (taint.key !== NOT_READY && taint.key !== UNREACHABLE)) {
+    return true;
+  }
   return ready !== 'True' && !allDown;
 }
 
@@ -91,7 +95,9 @@ function withNoSchedule(
 ): readonly Taint[] {
   const wanted = new Set(unschedulable ? [UNSCHEDULABLE] : []);
   for (const [type, status, taint] of NO_SCHEDULE) {
-    if (getCondition(conditions, type)?.status === status) wanted.add(taint);
+    if (getCondition(conditions, type)?.status === status) {
+      wanted.add(taint);
+    }
   }
   const kept = taints.filter(({ effect, key }) => effect !== 'NoSchedule' || !MANAGED.has(key) || wanted.has(key));
   const present = new Set(kept.filter(({ effect }) => effect === 'NoSchedule').map(({ key }) => key));
@@ -118,7 +124,9 @@ export function betaLabels({ metadata }: Node): Readonly<Record<string, string>>
   const labels: Record<string, string> = {};
   for (const key of ['kubernetes.io/os', 'kubernetes.io/arch']) {
     const value = metadata?.labels?.[key];
-    if (value !== undefined && value !== metadata?.labels?.[`beta.${key}`]) labels[`beta.${key}`] = value;
+    if (value !== undefined && value !== metadata?.labels?.[`beta.${key}`]) {
+      labels[`beta.${key}`] = value;
+    }
   }
   return labels;
 }

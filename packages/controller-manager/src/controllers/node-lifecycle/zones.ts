@@ -52,12 +52,16 @@ export function assessZones(nodes: readonly Node[], isReady: (node: Node) => boo
 }
 
 function stateOf(ready: number, size: number, threshold: number): ZoneState {
-  if (ready === 0) return 'full';
+  if (ready === 0) {
+    return 'full';
+  }
   const unready = size - ready;
   return unready > UNREADY_MIN && unready / size >= threshold ? 'partial' : 'normal';
 }
 
 function rateOf(state: ZoneState, size: number, limits: ZoneLimits): number {
-  if (state !== 'partial') return limits.nodeEvictionRate;
+  if (state !== 'partial') {
+    return limits.nodeEvictionRate;
+  }
   return size > limits.largeClusterSizeThreshold ? limits.secondaryNodeEvictionRate : 0;
 }

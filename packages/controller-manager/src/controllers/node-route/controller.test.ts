@@ -10,7 +10,9 @@ it('routes are removed with their node, and the CIDR can be reused', async () =>
   const commands: string[] = [];
   let shown = '[]';
   world.hostCommand = (_program, _args, input) => {
-    if (input === undefined) return shown;
+    if (input === undefined) {
+      return shown;
+    }
     commands.push(input.trim());
     const [, destination, via] = /replace (\S+) via (\S+)/.exec(input) ?? [];
     shown = JSON.stringify(via === undefined ? [] : [{ dst: destination, gateway: via }]);

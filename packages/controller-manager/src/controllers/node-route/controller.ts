@@ -19,7 +19,9 @@ const CHECK_MS = 30_000;
  */
 export function startNodeRoutes(context: ControllerContext): void {
   const { caches, options, runHostCommand, logger, controller } = context;
-  if (!options.configureCloudRoutes) return;
+  if (!options.configureCloudRoutes) {
+    return;
+  }
   const nodes = caches.of(resources.nodes);
   let lastConflicts = '';
   /** Addresses of deleted or changed nodes, kept until their routes are removed. */
@@ -29,9 +31,13 @@ export function startNodeRoutes(context: ControllerContext): void {
   controller.watch(
     nodes,
     ({ kind, object, previous }) => {
-      if (kind !== 'deleted' && routingKey(object) === routingKey(previous)) return [];
+      if (kind !== 'deleted' && routingKey(object) === routingKey(previous)) {
+        return [];
+      }
       for (const node of [object, previous]) {
-        for (const { address } of node?.status?.addresses ?? []) former.add(address);
+        for (const { address } of node?.status?.addresses ?? []) {
+          former.add(address);
+        }
       }
       return [ALL_ROUTES];
     },
@@ -40,7 +46,9 @@ export function startNodeRoutes(context: ControllerContext): void {
   controller.queue.add(ALL_ROUTES);
   controller.run([nodes], async () => {
     const ranges = nodes.list().flatMap(({ spec }) => podCidrs(spec));
-    for (const range of ranges) families.add(familyOf(range));
+    for (const range of ranges) {
+      families.add(familyOf(range));
+    }
     const present = await presentRoutes(runHostCommand, families);
     const left = new Set(former);
     const { own, wanted, taken } = planNodeRoutes(nodes.list(), present, left);
@@ -48,7 +56,9 @@ export function startNodeRoutes(context: ControllerContext): void {
     if (await changeRoutes(runHostCommand, commands)) {
       logger.info({ commands: commands.split('\n') }, 'routes to pods changed');
     }
-    for (const address of left) former.delete(address);
+    for (const address of left) {
+      former.delete(address);
+    }
     if (taken.join() !== lastConflicts && taken.length > 0) {
       logger.warn({ networks: taken }, 'this host cannot reach these pods: another cluster on it has the same network');
     }

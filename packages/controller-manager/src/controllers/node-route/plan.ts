@@ -22,10 +22,14 @@ export function planNodeRoutes(
 ): NodeRoutes {
   const addresses = new Map<string, string>();
   for (const { spec, status, metadata } of nodes) {
-    if (metadata?.deletionTimestamp !== undefined) continue;
+    if (metadata?.deletionTimestamp !== undefined) {
+      continue;
+    }
     for (const cidr of podCidrs(spec)) {
       const address = nodeAddress(status, familyOf(cidr));
-      if (address !== undefined) addresses.set(cidr, address);
+      if (address !== undefined) {
+        addresses.set(cidr, address);
+      }
     }
   }
   const gateways = new Set([...addresses.values(), ...former]);

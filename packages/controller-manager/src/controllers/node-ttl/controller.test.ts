@@ -9,7 +9,9 @@ test('when the cluster grows, a node gets the longer TTL with its next update', 
   const ttls = () => world.api.list(resources.nodes).map(({ metadata }) => metadata.annotations[TTL_ANNOTATION]);
   for (let index = 0; index <= 100; index++) {
     await world.addNode(`n${index}`);
-    if (index >= 99) await world.run(3_000);
+    if (index >= 99) {
+      await world.run(3_000);
+    }
   }
   expect(ttls().filter((ttl) => ttl === '15')).toHaveLength(1);
   await world.client.patch(resources.nodes, 'n0', { metadata: { labels: { a: 'b' } } });

@@ -11,8 +11,12 @@ export function startNodeTtl(context: ControllerContext): void {
   let count = 0;
   let step = 0;
   controller.watch(nodes, ({ kind, key }) => {
-    if (kind === 'added') count++;
-    if (kind === 'deleted') count--;
+    if (kind === 'added') {
+      count++;
+    }
+    if (kind === 'deleted') {
+      count--;
+    }
     step = ttlStep(count, step);
     // As upstream, the other nodes follow with their next status report.
     return [key];
@@ -20,7 +24,9 @@ export function startNodeTtl(context: ControllerContext): void {
   controller.run([nodes], async (name, sync) => {
     const node = nodes.get(name);
     const ttl = ttlOf(step);
-    if (node === undefined || node.metadata.annotations?.[TTL_ANNOTATION] === ttl) return undefined;
+    if (node === undefined || node.metadata.annotations?.[TTL_ANNOTATION] === ttl) {
+      return undefined;
+    }
     const patch = { metadata: { annotations: { [TTL_ANNOTATION]: ttl } } };
     await sync.patch(resources.nodes, node, 'annotate', patch).catch(ignoreErrors(isNotFound));
     sync.logPlan([node], `the cluster has ${counted(count, 'node')}`);

@@ -13,8 +13,12 @@ const STEPS = [
 /** @param step the current step; 0 at first */
 export function ttlStep(nodes: number, step: number): number {
   let next = step;
-  while (nodes > (STEPS[next]?.nodesMax ?? 0)) next++;
-  while (nodes < (STEPS[next]?.nodesMin ?? 0)) next--;
+  while (nodes > (STEPS[next]?.nodesMax ?? 0)) {
+    next++;
+  }
+  while (nodes < (STEPS[next]?.nodesMin ?? 0)) {
+    next--;
+  }
   return next;
 }
 

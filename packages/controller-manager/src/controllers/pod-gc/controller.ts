@@ -43,14 +43,18 @@ export function startPodGc(context: ControllerContext): void {
         const known = new Map<string, Stored<Node>>(nodes.list().map((node) => [node.metadata.name, node]));
         const terminatedMax = context.options.terminatedPodGcThreshold;
         const actions = planPodGc({ pods: caches.pods.list(), nodes: known, goneNodes, terminatedMax });
-        for (const { pod } of actions) logWaits(context, pod, known, missing);
+        for (const { pod } of actions) {
+          logWaits(context, pod, known, missing);
+        }
         const numPods = actions.filter(({ reason }) => reason === 'terminated').length;
         if (numPods > 0) {
           context.controller.logger.info({ numPods }, 'Garbage collecting pods');
         }
         await forEachConcurrently(actions, (action) => collect(action, signal));
       } catch (error) {
-        if (signal.aborted) return;
+        if (signal.aborted) {
+          return;
+        }
         context.controller.logFailure('nodes', error);
       }
     } while (await pause(clock, NEXT_CHECK.ms + CHECK_MS, signal));
@@ -85,13 +89,17 @@ function podCollector(context: ControllerContext): (action: PodGcAction, signal:
   return async (action, signal) => {
     const { pod, reason } = action;
     const { namespace = '' } = pod.metadata;
-    if (namespaces.size < COUNTED_NAMESPACES_MAX) namespaces.add(namespace);
+    if (namespaces.size < COUNTED_NAMESPACES_MAX) {
+      namespaces.add(namespace);
+    }
     const labels = { namespace: namespaces.has(namespace) ? namespace : '', reason };
     attempts.inc(labels);
     try {
       await remove(context, action, signal);
     } catch (error) {
-      if (signal.aborted || isNotFound(error) || isConflict(error)) return;
+      if (signal.aborted || isNotFound(error) || isConflict(error)) {
+        return;
+      }
       errors.inc(labels);
       controller.logFailure(`${reason} ${objectKey(pod)}`, error);
     }
@@ -108,14 +116,27 @@ async function findGoneNodes(
   const nowMs = clock.monotonicMs();
   const named = new Set(caches.pods.list().map((pod) => pod.spec?.nodeName ?? ''));
   named.delete('');
-  for (const name of missing.keys()) if (!named.has(name) || nodes.get(name) !== undefined) missing.delete(name);
-  for (const name of named) if (nodes.get(name) === undefined && !missing.has(name)) missing.set(name, nowMs);
+  for (const name of missing.keys()) {
+    if (!named.has(name) || nodes.get(name) !== undefined) {
+      missing.delete(name);
+    }
+  }
+  for (const name of named) {
+    if (nodes.get(name) === undefined && !missing.has(name)) {
+      missing.set(name, nowMs);
+    }
+  }
   const gone = new Set<string>();
   for (const [name, sinceMs] of missing) {
-    if (nowMs - sinceMs < QUARANTINE.ms) continue;
+    if (nowMs - sinceMs < QUARANTINE.ms) {
+      continue;
+    }
     const live = await client.get(resources.nodes, name, { signal }).catch(ignoreErrors(isNotFound));
-    if (live === undefined) gone.add(name);
-    else missing.delete(name);
+    if (live === undefined) {
+      gone.add(name);
+    } else {
+      missing.delete(name);
+    }
   }
   return gone;
 }

@@ -25,7 +25,9 @@ export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
   const actions = new Map<string, PodGcAction>();
   const add = (action: PodGcAction) => {
     const uid = action.pod.metadata.uid;
-    if (!actions.has(uid)) actions.set(uid, action);
+    if (!actions.has(uid)) {
+      actions.set(uid, action);
+    }
   };
   for (const pod of input.pods) {
     const node = pod.spec?.nodeName ?? '';
@@ -39,16 +41,21 @@ export function planPodGc(input: PodGcInput): readonly PodGcAction[] {
       add({ pod, disruption: undefined, reason: 'unscheduled', why: 'deleted before it was scheduled' });
     }
   }
-  for (const pod of surplus(input))
+  for (const pod of surplus(input)) {
     add({ pod, disruption: undefined, reason: 'terminated', why: `more than ${input.terminatedMax} terminated pods` });
+  }
   return [...actions.values()];
 }
 
 /** Evicted pods first, then the oldest. */
 function surplus({ pods, terminatedMax }: PodGcInput): readonly Stored<Pod>[] {
-  if (terminatedMax <= 0) return [];
+  if (terminatedMax <= 0) {
+    return [];
+  }
   const terminated = pods.filter((pod) => !['Pending', 'Running', 'Unknown', undefined].includes(pod.status?.phase));
-  if (terminated.length <= terminatedMax) return [];
+  if (terminated.length <= terminatedMax) {
+    return [];
+  }
   const isEvicted = (pod: Stored<Pod>) => Number(pod.status?.phase === 'Failed' && pod.status.reason === 'Evicted');
   const createdMs = (pod: Stored<Pod>) => parseApiTime(pod.metadata.creationTimestamp) ?? 0;
   terminated.sort((left, right) => isEvicted(right) - isEvicted(left) || createdMs(left) - createdMs(right));
@@ -56,6 +63,8 @@ function surplus({ pods, terminatedMax }: PodGcInput): readonly Stored<Pod>[] {
 }
 
 function isOutOfService(node: Node | undefined): boolean {
-  if (node === undefined || isConditionTrue(node.status?.conditions, 'Ready')) return false;
+  if (node === undefined || isConditionTrue(node.status?.conditions, 'Ready')) {
+    return false;
+  }
   return node.spec?.taints?.some((taint) => taint.key === OUT_OF_SERVICE_TAINT) ?? false;
 }

@@ -45,7 +45,9 @@ const normal = (reason: string, message: string): PlannedEvent => ({ type: 'Norm
 
 export function planClaim(input: ClaimInput): ClaimPlan {
   const { claim } = input;
-  if (claim.metadata?.annotations?.[BIND_COMPLETED] !== undefined) return planBound(input);
+  if (claim.metadata?.annotations?.[BIND_COMPLETED] !== undefined) {
+    return planBound(input);
+  }
   return claim.spec?.volumeName ? planRequested(input, claim.spec.volumeName) : planUnbound(input);
 }
 
@@ -63,22 +65,32 @@ function planBound({ claim, volume: find }: ClaimInput): ClaimPlan {
   const { deletionTimestamp, finalizers = [] } = volume.metadata;
   // Upstream takes a volume back only at its next resync. By then a deleted one has lost its protection, and is gone.
   const isAboutToGo = deletionTimestamp !== undefined && finalizers.includes(VOLUME_FINALIZER);
-  if (owner === undefined && isAboutToGo) return { kind: 'none' };
-  if (owner === undefined || owner.uid === claim.metadata?.uid) return { kind: 'bind', volume };
+  if (owner === undefined && isAboutToGo) {
+    return { kind: 'none' };
+  }
+  if (owner === undefined || owner.uid === claim.metadata?.uid) {
+    return { kind: 'bind', volume };
+  }
   return lost('ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
 }
 
 /** The claim names its volume in spec.volumeName. */
 function planRequested({ claim, volume: find }: ClaimInput, name: string): ClaimPlan {
   const volume = find(name);
-  if (volume === undefined) return { kind: 'wait' };
+  if (volume === undefined) {
+    return { kind: 'wait' };
+  }
   if (volume.spec?.claimRef === undefined) {
     const mismatch = mismatchOf(volume, claim);
-    if (mismatch === undefined) return { kind: 'bind', volume };
+    if (mismatch === undefined) {
+      return { kind: 'bind', volume };
+    }
     const message = `Cannot bind to requested volume "${name}": ${mismatch}`;
     return { kind: 'wait', event: warning('VolumeMismatch', message) };
   }
-  if (isVolumeOfClaim(volume, claim)) return { kind: 'bind', volume };
+  if (isVolumeOfClaim(volume, claim)) {
+    return { kind: 'bind', volume };
+  }
   const event = warning('FailedBinding', `volume "${name}" already bound to a different claim.`);
   return { kind: 'wait', event };
 }
@@ -89,9 +101,13 @@ function planUnbound(input: ClaimInput): ClaimPlan {
   const storageClass = className === '' ? undefined : input.storageClass(className);
   const late = bindsLate(storageClass);
   const volume = findVolume(claim, volumes, { late, taken });
-  if (volume !== undefined) return { kind: 'bind', volume };
+  if (volume !== undefined) {
+    return { kind: 'bind', volume };
+  }
   const defaultClass = hasClaimClass(claim) ? undefined : input.defaultClass();
-  if (defaultClass !== undefined) return { kind: 'assign-class', storageClass: defaultClass };
+  if (defaultClass !== undefined) {
+    return { kind: 'assign-class', storageClass: defaultClass };
+  }
   if (late && claim.metadata?.annotations?.[SELECTED_NODE] === undefined) {
     return { kind: 'wait', event: waitingForPod(input.waitingPods()) };
   }
@@ -143,7 +159,9 @@ export function provisionerAnnotations(
 export function boundClaim(claim: PersistentVolumeClaim, volumeName: string): PersistentVolumeClaim | undefined {
   const { annotations } = claim.metadata ?? {};
   const isNamed = claim.spec?.volumeName === volumeName;
-  if (isNamed && annotations?.[BIND_COMPLETED] !== undefined) return undefined;
+  if (isNamed && annotations?.[BIND_COMPLETED] !== undefined) {
+    return undefined;
+  }
   return {
     ...claim,
     metadata: {
@@ -167,7 +185,9 @@ export function boundStatus(
   const { status } = claim;
   const accessModes = volume.spec?.accessModes ?? [];
   const isSame = JSON.stringify(status?.accessModes ?? []) === JSON.stringify(accessModes);
-  if (status?.phase === 'Bound' && isSame) return undefined;
+  if (status?.phase === 'Bound' && isSame) {
+    return undefined;
+  }
   const attributes = volume.spec?.volumeAttributesClassName;
   return {
     ...status,

@@ -71,7 +71,9 @@ class PvBinder {
       ...this.#volumes.byIndex(BY_CLAIM, key).map(({ metadata }) => VOLUME + metadata.name),
     ];
     const ofVolume = ({ kind, key, object }: Change<Stored<PersistentVolume>>) => {
-      if (object.spec?.claimRef !== undefined || kind === 'deleted') this.#taken.delete(key);
+      if (object.spec?.claimRef !== undefined || kind === 'deleted') {
+        this.#taken.delete(key);
+      }
       // The bound claim is first, so that it takes back a volume whose claimRef was removed.
       const naming = this.#claims.byIndex(BY_VOLUME, key).map(objectKey);
       return [...naming, VOLUME + key, ...claimRefKeys(object), ...this.#waitingClaims(object)];
@@ -91,15 +93,23 @@ class PvBinder {
     const all = [this.#claims, this.#volumes, classes, caches.pods];
     this.#controller.run(all, async (key, sync) => {
       try {
-        if (key.startsWith(VOLUME)) return await this.#reconcileVolume(key.slice(VOLUME.length), sync);
+        if (key.startsWith(VOLUME)) {
+          return await this.#reconcileVolume(key.slice(VOLUME.length), sync);
+        }
         return await this.#reconcileClaim(key, sync);
       } catch (error) {
         // Another writer changed the object; retry once the cache has caught up.
-        if (isConflict(error)) return { requeueAfterMs: 100 };
-        if (isNotFound(error)) return undefined;
+        if (isConflict(error)) {
+          return { requeueAfterMs: 100 };
+        }
+        if (isNotFound(error)) {
+          return undefined;
+        }
         // The resync comes also while the back-off of a failed sync is longer.
         const { requeueAfterMs } = this.#atResync();
-        if (requeueAfterMs !== undefined) this.#controller.queue.addAfter(key, requeueAfterMs);
+        if (requeueAfterMs !== undefined) {
+          this.#controller.queue.addAfter(key, requeueAfterMs);
+        }
         throw error;
       }
     });
@@ -120,7 +130,9 @@ class PvBinder {
 
   /** The keys of the unbound claims that an available volume may satisfy. */
   #waitingClaims({ status, spec }: Stored<PersistentVolume>): readonly string[] {
-    if (status?.phase !== 'Available' || spec?.claimRef !== undefined) return [];
+    if (status?.phase !== 'Available' || spec?.claimRef !== undefined) {
+      return [];
+    }
     return this.#unbound()
       .filter((claim) => claimClass(claim) === (spec?.storageClassName ?? ''))
       .map(objectKey);
@@ -128,7 +140,9 @@ class PvBinder {
 
   async #reconcileClaim(key: string, sync: Sync) {
     const claim = this.#claims.get(key);
-    if (claim === undefined) return undefined;
+    if (claim === undefined) {
+      return undefined;
+    }
     const { caches } = this.#context;
     const plan = planClaim({
       claim,
@@ -162,7 +176,9 @@ class PvBinder {
       case 'provision': {
         const annotations = provisionerAnnotations(claim, plan.provisioner);
         this.#recordEvent(persistentvolumeclaims, claim, plan.event);
-        if (annotations === undefined) return;
+        if (annotations === undefined) {
+          return;
+        }
         const metadata = { ...claim.metadata, annotations: { ...claim.metadata.annotations, ...annotations } };
         await sync.update(persistentvolumeclaims, { ...claim, metadata }, plan.kind);
         return;
@@ -173,7 +189,9 @@ class PvBinder {
         if (plan.event !== undefined && (plan.kind === 'wait' || status !== undefined)) {
           this.#recordEvent(persistentvolumeclaims, claim, plan.event);
         }
-        if (status !== undefined) await sync.updateStatus(persistentvolumeclaims, { ...claim, status }, plan.kind);
+        if (status !== undefined) {
+          await sync.updateStatus(persistentvolumeclaims, { ...claim, status }, plan.kind);
+        }
       }
     }
   }
@@ -201,21 +219,29 @@ class PvBinder {
     const bound = boundClaim(claim, name);
     const current = bound === undefined ? claim : await sync.update(persistentvolumeclaims, bound, 'bind');
     const status = boundStatus(current, boundVolume);
-    if (status !== undefined) await sync.updateStatus(persistentvolumeclaims, { ...current, status });
+    if (status !== undefined) {
+      await sync.updateStatus(persistentvolumeclaims, { ...current, status });
+    }
   }
 
   async #reconcileVolume(name: string, sync: Sync) {
     const volume = this.#volumes.get(name);
-    if (volume === undefined) return undefined;
+    if (volume === undefined) {
+      return undefined;
+    }
     const claim = await this.#findClaim(sync, volume);
     const plan = planVolume(volume, claim);
     switch (plan.kind) {
       case 'sync-claim':
-        if (claim !== undefined) this.#controller.queue.add(objectKey(claim));
+        if (claim !== undefined) {
+          this.#controller.queue.add(objectKey(claim));
+        }
         return undefined;
       case 'mismatch':
         this.#recordEvent(persistentvolumes, volume, plan.forVolume);
-        if (claim !== undefined) this.#recordEvent(persistentvolumeclaims, claim, plan.forClaim);
+        if (claim !== undefined) {
+          this.#recordEvent(persistentvolumeclaims, claim, plan.forClaim);
+        }
         return this.#atResync();
       case 'unbind':
         await sync.update(persistentvolumes, unclaimedVolume(volume), 'unbind');
@@ -230,10 +256,14 @@ class PvBinder {
   async #setPhase(sync: Sync, volume: PersistentVolume, phase: VolumePhase, event?: PlannedEvent): Promise<void> {
     const now = volume.status?.phase;
     // A Failed volume stays Failed until an administrator intervenes.
-    if (now === phase || (phase === 'Released' && now === 'Failed')) return;
+    if (now === phase || (phase === 'Released' && now === 'Failed')) {
+      return;
+    }
     const status = { ...withoutReason(volume.status), phase, ...(event !== undefined && { message: event.message }) };
     await sync.updateStatus(persistentvolumes, { ...volume, status });
-    if (event !== undefined) this.#recordEvent(persistentvolumes, volume, event);
+    if (event !== undefined) {
+      this.#recordEvent(persistentvolumes, volume, event);
+    }
     sync.logPlan([volume], `the volume is ${phase.toLowerCase()}`);
   }
 
@@ -242,9 +272,13 @@ class PvBinder {
    */
   async #findClaim(sync: Sync, { spec }: PersistentVolume): Promise<Stored<PersistentVolumeClaim> | undefined> {
     const { namespace = '', name = '', uid } = spec?.claimRef ?? {};
-    if (!uid) return undefined;
+    if (!uid) {
+      return undefined;
+    }
     const cached = this.#claims.get(`${namespace}/${name}`);
-    if (cached?.metadata.uid === uid) return cached;
+    if (cached?.metadata.uid === uid) {
+      return cached;
+    }
     const live = await sync.context.client
       .get(persistentvolumeclaims, name, { namespace, signal: sync.signal })
       .catch(ignoreErrors(isNotFound));

@@ -34,12 +34,22 @@ export function planVolume(
   claim: Stored<PersistentVolumeClaim> | undefined,
 ): VolumePlan {
   const owner = volume.spec?.claimRef;
-  if (owner === undefined || !owner.uid) return phase('Available');
-  if (claim === undefined) return planRelease(volume);
+  if (owner === undefined || !owner.uid) {
+    return phase('Available');
+  }
+  if (claim === undefined) {
+    return planRelease(volume);
+  }
   const taken = claim.spec?.volumeName ?? '';
-  if (taken === volume.metadata.name) return phase('Bound');
-  if (taken !== '') return isProvisioned(volume) ? planRelease(volume) : { kind: 'unbind' };
-  if (sameVolumeMode(volume, claim)) return { kind: 'sync-claim' };
+  if (taken === volume.metadata.name) {
+    return phase('Bound');
+  }
+  if (taken !== '') {
+    return isProvisioned(volume) ? planRelease(volume) : { kind: 'unbind' };
+  }
+  if (sameVolumeMode(volume, claim)) {
+    return { kind: 'sync-claim' };
+  }
   const mismatch = (which: string): PlannedEvent => ({
     type: 'Warning',
     reason: 'VolumeMismatch',
@@ -66,7 +76,9 @@ function planRelease(volume: Stored<PersistentVolume>): VolumePlan {
     case 'Delete': {
       const provisioner = volume.metadata.annotations?.[PROVISIONED_BY];
       const isExternal = provisioner === undefined ? volume.spec.csi !== undefined : !isBuiltIn(provisioner);
-      if (isExternal) return phase('Released');
+      if (isExternal) {
+        return phase('Released');
+      }
       return failed(
         'VolumeFailedDelete',
         `error getting deleter volume plugin for volume "${name}": no deletable volume plugin matched`,
@@ -87,7 +99,9 @@ export function claimedVolume(
   claim: Stored<PersistentVolumeClaim>,
 ): PersistentVolume | undefined {
   const { name, namespace, uid, resourceVersion } = claim.metadata;
-  if (volume.spec?.claimRef?.uid === uid && isVolumeOfClaim(volume, claim)) return undefined;
+  if (volume.spec?.claimRef?.uid === uid && isVolumeOfClaim(volume, claim)) {
+    return undefined;
+  }
   const claimRef = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
@@ -105,7 +119,9 @@ export function claimedVolume(
 export function unclaimedVolume(volume: Stored<PersistentVolume>): PersistentVolume {
   const { claimRef, ...spec } = volume.spec ?? {};
   const { [BOUND_BY_CONTROLLER]: boundByController, ...annotations } = volume.metadata.annotations ?? {};
-  if (boundByController !== undefined) return { ...volume, metadata: { ...volume.metadata, annotations }, spec };
+  if (boundByController !== undefined) {
+    return { ...volume, metadata: { ...volume.metadata, annotations }, spec };
+  }
   const { uid: _, ...kept } = claimRef ?? {};
   return { ...volume, spec: { ...spec, claimRef: kept } };
 }

@@ -19,7 +19,9 @@ export function startPvExpander(context: ControllerContext): void {
       const name = claim.spec?.volumeName;
       throw new Error(`failed to get PV "${name}": persistentvolumes "${name}" not found`);
     }
-    if (claim === undefined || volume === undefined || !needsExpansion(claim, volume)) return undefined;
+    if (claim === undefined || volume === undefined || !needsExpansion(claim, volume)) {
+      return undefined;
+    }
     const type = volume.spec?.csi === undefined ? 'Warning' : 'Normal';
     const message = 'waiting for an external controller to expand this PVC';
     recorder.event(referenceTo(resources.persistentvolumeclaims, claim), type, 'ExternalExpanding', message);

@@ -4,6 +4,8 @@ import { compareQuantities, type PersistentVolume, type PersistentVolumeClaim } 
 export function needsExpansion(claim: PersistentVolumeClaim, volume: PersistentVolume): boolean {
   const wanted = claim.spec?.resources?.requests?.['storage'];
   const has = claim.status?.capacity?.['storage'];
-  if (wanted === undefined || has === undefined || volume.spec?.claimRef?.uid !== claim.metadata?.uid) return false;
+  if (wanted === undefined || has === undefined || volume.spec?.claimRef?.uid !== claim.metadata?.uid) {
+    return false;
+  }
   return claim.status?.phase === 'Bound' && compareQuantities(wanted, has) > 0;
 }

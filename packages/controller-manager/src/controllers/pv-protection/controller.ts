@@ -13,7 +13,9 @@ export function startPvProtection(context: ControllerContext): void {
   controller.run([volumes], async (key, sync) => {
     const volume = volumes.get(key);
     const plan = volume === undefined ? undefined : planVolume(volume);
-    if (volume === undefined || plan === undefined) return undefined;
+    if (volume === undefined || plan === undefined) {
+      return undefined;
+    }
     await writeProtection(sync, resources.persistentvolumes, volume, plan);
     return undefined;
   });

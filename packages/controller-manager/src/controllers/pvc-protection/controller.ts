@@ -20,7 +20,9 @@ export function startPvcProtection(context: ControllerContext): void {
   );
   controller.run([claims, caches.pods], async (key, sync) => {
     const claim = claims.get(key);
-    if (claim === undefined) return undefined;
+    if (claim === undefined) {
+      return undefined;
+    }
     const plan = planClaim(claim, caches.pods.byIndex(BY_CLAIM, key));
     if (plan === undefined) {
       const now = rfc3339(context.clock.now());
@@ -38,7 +40,9 @@ export function startPvcProtection(context: ControllerContext): void {
     if (plan.kind === 'remove') {
       // The cache may miss a pod that was just scheduled, and removing the finalizer cannot be undone.
       const pods = await live.list(claim.metadata.namespace ?? '');
-      if (pods.some((pod) => usesClaim(pod, claim))) return { requeueAfterMs: 1_000 };
+      if (pods.some((pod) => usesClaim(pod, claim))) {
+        return { requeueAfterMs: 1_000 };
+      }
     }
     await writeProtection(sync, resources.persistentvolumeclaims, claim, plan);
     return undefined;

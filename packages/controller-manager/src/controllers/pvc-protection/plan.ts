@@ -8,9 +8,13 @@ export const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
  * claim is released once the kubelet has shut the pod down, because foreground deletion of the pod waits for the claim.
  */
 export function usesClaim(pod: Pod, claim: PersistentVolumeClaim): boolean {
-  if ((pod.spec?.nodeName ?? '') === '') return false;
+  if ((pod.spec?.nodeName ?? '') === '') {
+    return false;
+  }
   return (pod.spec?.volumes ?? []).some((volume) => {
-    if (claimNameOf(pod, volume) !== claim.metadata?.name) return false;
+    if (claimNameOf(pod, volume) !== claim.metadata?.name) {
+      return false;
+    }
     return volume.ephemeral === undefined || (!isShutDown(pod) && foreignClaimProblem(pod, claim) === undefined);
   });
 }

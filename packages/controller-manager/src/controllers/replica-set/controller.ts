@@ -120,8 +120,12 @@ async function reconcile<T extends Replicated>(workload: Workload<T>, kind: Repl
   try {
     const failed = await act(workload, target, plan);
     const status = replicaStatus(target, plan.counts, replicaFailure(failed), rfc3339(clock.now()));
-    if (status !== undefined) await workload.writeStatus(status).catch(ignoreErrors(isNotFound));
-    if (failed !== undefined && !isNamespaceTerminating(failed.error)) throw failed.error;
+    if (status !== undefined) {
+      await workload.writeStatus(status).catch(ignoreErrors(isNotFound));
+    }
+    if (failed !== undefined && !isNamespaceTerminating(failed.error)) {
+      throw failed.error;
+    }
   } finally {
     sync.logPlan([set, ...plan.adopt, ...plan.release, ...plan.delete], plan.why);
   }
@@ -147,7 +151,9 @@ async function act(workload: Workload, target: ReplicaTarget, plan: ReplicaPlan)
     workload,
     Array.from({ length: plan.create }, () => pod),
   );
-  if (created.failed) return { error: created.failure, reason: 'FailedCreate' };
+  if (created.failed) {
+    return { error: created.failure, reason: 'FailedCreate' };
+  }
   try {
     await podControl.forEach(workload.sync, plan.delete, (surplus) => podControl.delete(workload, surplus));
   } catch (error) {
@@ -157,7 +163,9 @@ async function act(workload: Workload, target: ReplicaTarget, plan: ReplicaPlan)
 }
 
 function replicaFailure(failed: Failed | undefined): ReplicaFailure | undefined {
-  if (failed?.reason === undefined || isNamespaceTerminating(failed.error)) return undefined;
+  if (failed?.reason === undefined || isNamespaceTerminating(failed.error)) {
+    return undefined;
+  }
   const prefix = failed.reason === 'FailedDelete' ? 'unable to delete pods: ' : '';
   return { reason: failed.reason, message: prefix + messageOf(failed.error) };
 }

@@ -149,9 +149,13 @@ function failureConditions(
   now: string,
 ): readonly ReplicaSetCondition[] {
   const others = conditions.filter((condition) => condition.type !== 'ReplicaFailure');
-  if (failure === undefined) return others;
+  if (failure === undefined) {
+    return others;
+  }
   // Keep the first failure, so that lastTransitionTime shows when the failures began.
   const current = conditions.find((condition) => condition.type === 'ReplicaFailure');
-  if (current !== undefined) return conditions;
+  if (current !== undefined) {
+    return conditions;
+  }
   return [...others, { type: 'ReplicaFailure', status: 'True', lastTransitionTime: now, ...failure }];
 }

@@ -47,19 +47,30 @@ export function startResourceClaims(context: ControllerContext): void {
   };
   const podKeys = (index: string, key: string) => pods.byIndex(index, key).map((pod) => POD + objectKey(pod));
   controller.watch(pods, ({ kind, key, object }) => {
-    if (object.spec?.resourceClaims === undefined) return [];
-    if (kind !== 'deleted' && !isPodDone(object)) return [POD + key];
+    if (object.spec?.resourceClaims === undefined) {
+      return [];
+    }
+    if (kind !== 'deleted' && !isPodDone(object)) {
+      return [POD + key];
+    }
     return claimReferences(object).map((reference) => reference.key && CLAIM + reference.key);
   });
   controller.watch(claims, ({ key }) => [CLAIM + key, ...podKeys(BY_RESOURCE_CLAIM, key)]);
   controller.watch(templates, ({ kind, key }) => (kind === 'added' ? podKeys(BY_TEMPLATE, key) : []));
   controller.run([pods, claims, templates], async (key, sync) => {
     try {
-      if (key.startsWith(POD)) await syncPod(key.slice(POD.length), sync, recorder, countCreation);
-      else await syncClaim(key.slice(CLAIM.length), sync);
+      if (key.startsWith(POD)) {
+        await syncPod(key.slice(POD.length), sync, recorder, countCreation);
+      } else {
+        await syncClaim(key.slice(CLAIM.length), sync);
+      }
     } catch (error) {
-      if (isConflict(error)) return { requeueAfterMs: CONFLICT_RETRY_MS };
-      if (!isNotFound(error)) throw error;
+      if (isConflict(error)) {
+        return { requeueAfterMs: CONFLICT_RETRY_MS };
+      }
+      if (!isNotFound(error)) {
+        throw error;
+      }
     }
     return undefined;
   });
@@ -73,7 +84,9 @@ async function syncPod(
 ): Promise<void> {
   const { caches } = sync.context;
   const pod = caches.pods.get(key);
-  if (pod === undefined) return;
+  if (pod === undefined) {
+    return;
+  }
   const { namespace = '', uid } = pod.metadata;
   const claims = caches.of(resources.resourceclaims);
   const steps = planPod(pod, {
@@ -92,8 +105,9 @@ async function syncPod(
       warn(name, step.problem);
       throw new Error(`pod ${key}, PodResourceClaim ${name}: ${step.problem}`);
     }
-    if (step.kind === 'record') statuses.push({ name, resourceClaimName: step.name });
-    else if (step.kind === 'reserve') {
+    if (step.kind === 'record') {
+      statuses.push({ name, resourceClaimName: step.name });
+    } else if (step.kind === 'reserve') {
       await sync.updateStatus(resources.resourceclaims, { ...step.claim, status: statusReservedFor(step.claim, pod) });
       sync.logPlan([pod, step.claim], 'the pod is bound, and the claim was not reserved for it');
     } else {
@@ -104,13 +118,17 @@ async function syncPod(
         sync.logPlan([pod], `resource claim ${name} of the pod names a template`);
       } catch (error) {
         countCreation(step.claim, 'failure');
-        if (isNamespaceTerminating(error) || sync.signal.aborted) return;
+        if (isNamespaceTerminating(error) || sync.signal.aborted) {
+          return;
+        }
         warn(name, `create ResourceClaim : ${messageOf(error)}`);
         throw error;
       }
     }
   }
-  if (statuses.length === 0) return;
+  if (statuses.length === 0) {
+    return;
+  }
   const patch = { metadata: { uid }, status: { resourceClaimStatuses: statuses } };
   await sync.patch(resources.pods, pod, 'update-status', patch, { subresource: 'status', type: 'strategic' });
   sync.logPlan([pod], 'the claims of the pod were generated');
@@ -119,7 +137,9 @@ async function syncPod(
 async function syncClaim(key: string, sync: Sync): Promise<void> {
   const { caches } = sync.context;
   const cached = caches.of(resources.resourceclaims).get(key);
-  if (cached === undefined) return;
+  if (cached === undefined) {
+    return;
+  }
   const podKey = (name: string) => `${cached.metadata.namespace}/${name}`;
   // The cache may not have a pod yet that the scheduler has just reserved the claim for.
   const confirmed = new Map<string, Stored<Pod> | undefined>();
@@ -138,6 +158,8 @@ async function syncClaim(key: string, sync: Sync): Promise<void> {
     const released = { ...claim, metadata: { ...claim.metadata, finalizers } };
     await sync.update(resources.resourceclaims, released, 'remove-finalizer');
   }
-  if (plan.deletes) await sync.delete(resources.resourceclaims, claim);
+  if (plan.deletes) {
+    await sync.delete(resources.resourceclaims, claim);
+  }
   sync.logPlan([cached], plan.why);
 }

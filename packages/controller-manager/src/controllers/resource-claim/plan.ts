@@ -42,7 +42,9 @@ export function isPodDone(pod: Pod): boolean {
 }
 
 export function planPod(pod: Stored<Pod>, listers: ClaimListers): readonly PodStep[] {
-  if (isBeingDeleted(pod) || isPodTerminal(pod)) return [];
+  if (isBeingDeleted(pod) || isPodTerminal(pod)) {
+    return [];
+  }
   const seen = new Set<ResourceClaim>();
   return claimReferences(pod).flatMap(({ entry: reference, key }): PodStep[] => {
     const { name: entry, resourceClaimTemplateName: templateName } = reference;
@@ -52,11 +54,17 @@ export function planPod(pod: Stored<Pod>, listers: ClaimListers): readonly PodSt
       seen.add(claim);
       return pod.spec?.nodeName && isUsable && !isReservedFor(claim, pod) ? [{ kind: 'reserve', entry, claim }] : [];
     }
-    if (templateName === undefined) return [];
+    if (templateName === undefined) {
+      return [];
+    }
     const created = listers.owned.find(({ metadata }) => metadata.annotations?.[ENTRY_ANNOTATION] === entry);
-    if (created !== undefined) return [{ kind: 'record', entry, name: created.metadata.name }];
+    if (created !== undefined) {
+      return [{ kind: 'record', entry, name: created.metadata.name }];
+    }
     const template = listers.template(templateName);
-    if (template !== undefined) return [{ kind: 'create', entry, claim: claimFrom(template, pod, entry) }];
+    if (template !== undefined) {
+      return [{ kind: 'create', entry, claim: claimFrom(template, pod, entry) }];
+    }
     const problem = `resource claim template "${templateName}": resourceclaimtemplate.resource.k8s.io "${templateName}" not found`;
     return [{ kind: 'fail', entry, problem }];
   });

@@ -55,10 +55,14 @@ async function reconcile(sync: Sync, context: ControllerContext): Promise<Outcom
   const unsynced = new Set<Resource>();
   for (const resource of counted) {
     // An aggregated resource, or one with an unreadable object, may never sync; count the others anyway.
-    if (!(await waitForSync(cacheOf(resource), clock, signal))) unsynced.add(resource);
+    if (!(await waitForSync(cacheOf(resource), clock, signal))) {
+      unsynced.add(resource);
+    }
   }
   const quota = quotas.get(key);
-  if (quota === undefined) return undefined;
+  if (quota === undefined) {
+    return undefined;
+  }
   const namespace = quota.metadata.namespace ?? '';
   const objectsOf = (resource: Resource): readonly ApiObject[] | undefined =>
     unsynced.has(resource) ? undefined : objectsIn(namespace, resource, cacheOf(resource));
@@ -69,28 +73,38 @@ async function reconcile(sync: Sync, context: ControllerContext): Promise<Outcom
     const resync = { requeueAfterMs: controller.untilTickMs(ms), waitsFor: { ...RESYNC, ms } };
     return unsynced.size > 0 ? { requeueAfterMs: UNSYNCED_RETRY_MS } : resync;
   };
-  if (status === undefined) return next();
+  if (status === undefined) {
+    return next();
+  }
   try {
     await sync.updateStatus(resources.resourcequotas, { ...quota, status });
     sync.logPlan([quota], 'usage was recalculated');
   } catch (error) {
-    if (isNotFound(error)) return undefined;
+    if (isNotFound(error)) {
+      return undefined;
+    }
     // Admission charged the quota meanwhile; recount after its objects have been created.
-    if (isConflict(error)) return { requeueAfterMs: CONFLICT_RETRY.ms };
+    if (isConflict(error)) {
+      return { requeueAfterMs: CONFLICT_RETRY.ms };
+    }
     throw error;
   }
   return next();
 }
 
 async function waitForSync(informer: Informer<ApiObject>, clock: Clock, signal: AbortSignal): Promise<boolean> {
-  if (informer.hasSynced) return true;
+  if (informer.hasSynced) {
+    return true;
+  }
   const timeout = new AbortController();
   const timer = clock.setTimer(SYNC_WAIT_MS_MAX, () => timeout.abort());
   try {
     await informer.synced(AbortSignal.any([signal, timeout.signal]));
     return true;
   } catch (error) {
-    if (signal.aborted) throw error;
+    if (signal.aborted) {
+      throw error;
+    }
     return false;
   } finally {
     timer.cancel();
@@ -107,8 +121,12 @@ function quotasToReplenish(
   const quotas = neighbours.filter(({ spec }) =>
     Object.keys(spec?.hard ?? {}).some((name) => evaluator.concerns(name)),
   );
-  if (quotas.length === 0 || previous === undefined) return [];
-  if (needsRecount(resource, previous, kind === 'deleted' ? undefined : object, clock.now())) return quotas;
+  if (quotas.length === 0 || previous === undefined) {
+    return [];
+  }
+  if (needsRecount(resource, previous, kind === 'deleted' ? undefined : object, clock.now())) {
+    return quotas;
+  }
   return quotas.filter((quota) => changesScope(quota, resource, previous, object));
 }
 

@@ -64,7 +64,9 @@ export function planQuota(
   let used: QuotaAmounts = maskAmounts(parseAmounts(quota.status?.used), names);
   for (const resource of countedResources(names, custom)) {
     const objects = objectsOf(resource);
-    if (objects !== undefined) used = new Map([...used, ...usageOf(quota, names, resource, objects, nowMs)]);
+    if (objects !== undefined) {
+      used = new Map([...used, ...usageOf(quota, names, resource, objects, nowMs)]);
+    }
   }
   const isUnchanged =
     quota.status?.hard !== undefined &&
@@ -99,13 +101,21 @@ export function needsRecount(
   next: ApiObject | undefined,
   nowMs: number,
 ): boolean {
-  if (next === undefined) return true;
-  if (previous === undefined) return false;
+  if (next === undefined) {
+    return true;
+  }
+  if (previous === undefined) {
+    return false;
+  }
   const evaluator = quotaEvaluatorOf(resource);
   const before = evaluator.usage(previous, nowMs);
   const after = evaluator.usage(next, nowMs);
-  if (before === after) return false;
-  if (resource.kind === 'Pod') return !equalAmounts(before, after);
+  if (before === after) {
+    return false;
+  }
+  if (resource.kind === 'Pod') {
+    return !equalAmounts(before, after);
+  }
   return [...before].some(([name, { nano }]) => (after.get(name)?.nano ?? 0n) < nano);
 }
 

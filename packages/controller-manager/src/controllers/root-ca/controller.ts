@@ -27,7 +27,9 @@ export function startRootCaPublisher(context: ControllerContext): void {
   });
   controller.run([namespaces, configMaps], async (name, sync) => {
     const namespace = namespaces.get(name);
-    if (namespace === undefined) return undefined;
+    if (namespace === undefined) {
+      return undefined;
+    }
     const endSync = startSync();
     const existing = configMaps.get(`${name}/${ROOT_CA_NAME}`);
     const next = planRootCa(namespace, existing, rootCa);

@@ -11,7 +11,9 @@ export function planRootCa(
   existing: ConfigMap | undefined,
   rootCa: string,
 ): ConfigMap | undefined {
-  if (!isActive(namespace)) return undefined;
+  if (!isActive(namespace)) {
+    return undefined;
+  }
   const data = { 'ca.crt': rootCa };
   const annotations = { 'kubernetes.io/description': DESCRIPTION };
   if (existing === undefined) {
@@ -19,7 +21,9 @@ export function planRootCa(
   }
   const described = (existing.metadata?.annotations?.['kubernetes.io/description'] ?? '') !== '';
   const keys = Object.keys(existing.data ?? {});
-  if (described && keys.length === 1 && existing.data?.['ca.crt'] === rootCa) return undefined;
+  if (described && keys.length === 1 && existing.data?.['ca.crt'] === rootCa) {
+    return undefined;
+  }
   return {
     ...existing,
     metadata: { ...existing.metadata, annotations: { ...existing.metadata?.annotations, ...annotations } },

@@ -29,8 +29,12 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   /** Deleted token Secrets, kept until they are removed from their ServiceAccount's `secrets`. */
   const deleted = new Map<string, Stored<Secret>>();
   controller.watch(secrets, (change) => {
-    if (change.object.type !== TOKEN_TYPE) return [];
-    if (change.kind === 'deleted') deleted.set(change.key, change.object);
+    if (change.object.type !== TOKEN_TYPE) {
+      return [];
+    }
+    if (change.kind === 'deleted') {
+      deleted.set(change.key, change.object);
+    }
     return [change.key];
   });
   controller.watch(accounts, (change) =>
@@ -41,9 +45,15 @@ export function startServiceAccountTokens(context: ControllerContext): void {
   controller.run([secrets, accounts], async (key, sync) => {
     const secret = secrets.get(key);
     const gone = deleted.get(key);
-    if (gone !== undefined && secret === undefined) await removeReference(sync, gone);
-    if (deleted.get(key) === gone) deleted.delete(key);
-    if (secret?.type !== TOKEN_TYPE || secret.metadata.deletionTimestamp !== undefined) return undefined;
+    if (gone !== undefined && secret === undefined) {
+      await removeReference(sync, gone);
+    }
+    if (deleted.get(key) === gone) {
+      deleted.delete(key);
+    }
+    if (secret?.type !== TOKEN_TYPE || secret.metadata.deletionTimestamp !== undefined) {
+      return undefined;
+    }
     const account = accounts.get(accountKey(secret)) ?? (await findAccount(sync, secret));
     // If the Secret was deleted or changed, the watch event requeues it.
     const ignoreStale = ignoreErrors(isNotFound, isConflict);
@@ -53,7 +63,9 @@ export function startServiceAccountTokens(context: ControllerContext): void {
       sync.logPlan([secret], 'the ServiceAccount was deleted');
     } else {
       const next = planTokenSecret(secret, account, rootCa, sign);
-      if (next !== undefined) await sync.update(resources.secrets, next).catch(ignoreStale);
+      if (next !== undefined) {
+        await sync.update(resources.secrets, next).catch(ignoreStale);
+      }
       sync.logPlan([secret, account], 'the Secret lacks its token data');
     }
     return undefined;
@@ -66,16 +78,22 @@ async function findAccount(
   secret: Stored<Secret>,
 ): Promise<Stored<ServiceAccount> | undefined> {
   const [namespace = '', name = ''] = accountKey(secret).split('/');
-  if (name === '') return undefined;
+  if (name === '') {
+    return undefined;
+  }
   return context.client.get(resources.serviceaccounts, name, { namespace, signal }).catch(ignoreErrors(isNotFound));
 }
 
 /** Removes a deleted Secret from its ServiceAccount's `secrets`. A conflict is thrown, so that the key is retried. */
 async function removeReference(sync: Sync, secret: Stored<Secret>): Promise<void> {
   const account = await findAccount(sync, secret);
-  if (account?.secrets === undefined || hasStaleAccountUid(secret, account)) return;
+  if (account?.secrets === undefined || hasStaleAccountUid(secret, account)) {
+    return;
+  }
   const others = account.secrets.filter((listed) => listed.name !== secret.metadata.name);
-  if (others.length === account.secrets.length) return;
+  if (others.length === account.secrets.length) {
+    return;
+  }
   await sync.update(resources.serviceaccounts, { ...account, secrets: others });
   sync.logPlan([account], 'the token Secret was deleted');
 }

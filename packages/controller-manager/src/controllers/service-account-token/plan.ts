@@ -51,7 +51,9 @@ export function planTokenSecret(
     ...(secret.data?.['token'] ? {} : { token: encode(sign(claimsOf(secret, account))) }),
   };
   const isComplete = Object.entries(wanted).every(([key, value]) => secret.data?.[key] === value);
-  if (isComplete) return undefined;
+  if (isComplete) {
+    return undefined;
+  }
   return {
     ...secret,
     metadata: { ...secret.metadata, annotations: { ...annotations, [ACCOUNT_UID]: uid } },

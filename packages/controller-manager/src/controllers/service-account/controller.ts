@@ -14,9 +14,13 @@ export function startServiceAccounts(context: ControllerContext): void {
   );
   controller.run([namespaces, accounts], async (name, sync) => {
     const namespace = namespaces.get(name);
-    if (namespace === undefined) return undefined;
+    if (namespace === undefined) {
+      return undefined;
+    }
     const account = planServiceAccount(namespace, accounts.get(`${name}/${DEFAULT_ACCOUNT}`));
-    if (account === undefined) return undefined;
+    if (account === undefined) {
+      return undefined;
+    }
     await sync.create(resources.serviceaccounts, account).catch(ignoreErrors(isAlreadyExists, isNamespaceTerminating));
     sync.logPlan([namespace], 'the namespace has no default account');
     return undefined;

@@ -8,7 +8,9 @@ export function planServiceAccount(
   namespace: Stored<Namespace>,
   existing: ServiceAccount | undefined,
 ): ServiceAccount | undefined {
-  if (existing !== undefined || !isActive(namespace)) return undefined;
+  if (existing !== undefined || !isActive(namespace)) {
+    return undefined;
+  }
   return { metadata: { name: DEFAULT_ACCOUNT, namespace: namespace.metadata.name } };
 }
 

@@ -16,11 +16,17 @@ export function startServiceCidrs(context: ControllerContext): void {
   );
   controller.run([ranges, addresses], async (name, sync) => {
     const range = ranges.get(name);
-    if (range === undefined) return undefined;
+    if (range === undefined) {
+      return undefined;
+    }
     const nowMs = clock.now();
     const plan = planServiceCidr(range, ranges.list(), addresses.list(), nowMs, rfc3339(nowMs));
-    if (plan.kind === 'none') return undefined;
-    if (plan.kind === 'wait') return { requeueAfterMs: plan.afterMs, waitsFor: DELETION_GRACE };
+    if (plan.kind === 'none') {
+      return undefined;
+    }
+    if (plan.kind === 'wait') {
+      return { requeueAfterMs: plan.afterMs, waitsFor: DELETION_GRACE };
+    }
     if (plan.kind === 'report') {
       if (plan.condition.status === 'False') {
         const fields = { IPAddress: blockingAddress(range, ranges.list(), addresses.list()) };

@@ -35,13 +35,21 @@ export function planServiceCidr(
   const isProtected = finalizers.includes(SERVICE_CIDR_FINALIZER);
   const current = range.status?.conditions?.find(({ type }) => type === 'Ready');
   const report = (wanted: typeof READY | typeof TERMINATING): ServiceCidrPlan => {
-    if (current?.status === wanted.status && current.reason === wanted.reason) return { kind: 'none' };
+    if (current?.status === wanted.status && current.reason === wanted.reason) {
+      return { kind: 'none' };
+    }
     const observed = generation === undefined ? {} : { observedGeneration: generation };
     return { kind: 'report', condition: { type: 'Ready', ...wanted, ...observed, lastTransitionTime: now } };
   };
-  if (deletionTimestamp === undefined) return isProtected ? report(READY) : { kind: 'protect' };
-  if (!isProtected) return { kind: 'none' };
-  if (blockingAddress(range, all, addresses) !== undefined) return report(TERMINATING);
+  if (deletionTimestamp === undefined) {
+    return isProtected ? report(READY) : { kind: 'protect' };
+  }
+  if (!isProtected) {
+    return { kind: 'none' };
+  }
+  if (blockingAddress(range, all, addresses) !== undefined) {
+    return report(TERMINATING);
+  }
   const leftMs = Date.parse(deletionTimestamp) + DELETION_GRACE.ms - nowMs;
   return leftMs > 0 ? { kind: 'wait', afterMs: leftMs } : { kind: 'release' };
 }

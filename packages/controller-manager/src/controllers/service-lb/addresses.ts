@@ -4,7 +4,9 @@ import { formatIpNumber, type IpBlock, parseIpBlock, parseIpNumber } from '@wher
 export function parseRanges(cidrs: readonly string[]): readonly IpBlock[] {
   return cidrs.map((cidr) => {
     const block = parseIpBlock(cidr.trim());
-    if (block === undefined) throw new Error(`Cannot give out load balancer addresses of ${cidr}: it is no CIDR`);
+    if (block === undefined) {
+      throw new Error(`Cannot give out load balancer addresses of ${cidr}: it is no CIDR`);
+    }
     return block;
   });
 }
@@ -36,7 +38,9 @@ export function nextAddress(
   for (const { family, from, to } of [...after, ...before]) {
     for (let value = from; value < to; value++) {
       const address = formatIpNumber(family, value);
-      if (!isTaken(address)) return address;
+      if (!isTaken(address)) {
+        return address;
+      }
     }
   }
   return undefined;

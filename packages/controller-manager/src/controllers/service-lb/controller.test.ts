@@ -10,7 +10,9 @@ it('a LoadBalancer gets an address and a route, and releases both before it is d
   const commands: string[] = [];
   let shown = '';
   world.hostCommand = (_program, _args, input) => {
-    if (input === undefined) return shown;
+    if (input === undefined) {
+      return shown;
+    }
     commands.push(input.trim());
     shown = input.includes('replace') ? '[{"dst":"192.0.2.8","gateway":"10.0.0.1"}]' : '[]';
     return '';

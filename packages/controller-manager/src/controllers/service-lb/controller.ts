@@ -41,7 +41,9 @@ interface Allocation {
 export function startServiceLb(context: ControllerContext): void {
   const ranges = parseRanges(context.options.loadBalancerCidrs);
   // Without CIDRs these Services stay pending until another provider handles them, as upstream.
-  if (ranges.length > 0) new ServiceLbReconciler(context, ranges).start();
+  if (ranges.length > 0) {
+    new ServiceLbReconciler(context, ranges).start();
+  }
 }
 
 class ServiceLbReconciler {
@@ -96,7 +98,9 @@ class ServiceLbReconciler {
 
   async #reconcile(key: string, sync: Sync): Promise<Outcome | undefined> {
     const service = this.#services.get(key);
-    if (service === undefined) return undefined;
+    if (service === undefined) {
+      return undefined;
+    }
     const others = this.#services.list().filter((other) => other !== service && isManaged(other));
     this.#allocations = this.#allocations.filter(
       ({ resourceVersion }) => resourceVersion > this.#services.resourceVersion,
@@ -111,7 +115,9 @@ class ServiceLbReconciler {
       isTaken: (address) => taken.has(address),
       lastAllocated: this.#lastAllocated,
     });
-    if (plan === undefined) return undefined;
+    if (plan === undefined) {
+      return undefined;
+    }
     const recordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) =>
       this.#recorder.event(referenceTo(resources.services, service), type, reason, message);
     if (plan.kind === 'refuse') {
@@ -119,19 +125,29 @@ class ServiceLbReconciler {
       return { requeueAfterMs: REFUSED_MS };
     }
     const ensures = plan.kind === 'ensure';
-    if (ensures) recordEvent('Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
-    else recordEvent('Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+    if (ensures) {
+      recordEvent('Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+    } else {
+      recordEvent('Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+    }
     try {
       await this.#write(sync, service, plan);
     } catch (error) {
-      if (isNotFound(error)) return undefined;
+      if (isNotFound(error)) {
+        return undefined;
+      }
       // The Service changed; the watch event requeues it.
-      if (isConflict(error)) return undefined;
+      if (isConflict(error)) {
+        return undefined;
+      }
       recordEvent('Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${messageOf(error)}`);
       throw error;
     }
-    if (ensures) recordEvent('Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
-    else recordEvent('Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+    if (ensures) {
+      recordEvent('Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+    } else {
+      recordEvent('Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+    }
     return undefined;
   }
 
@@ -146,13 +162,18 @@ class ServiceLbReconciler {
     const written = await this.#context.client.patch(resources.services, name, patch, options);
     if (plan.kind === 'ensure') {
       const { addresses } = plan;
-      for (const address of addresses) this.#lastAllocated.set(familyOf(address), address);
+      for (const address of addresses) {
+        this.#lastAllocated.set(familyOf(address), address);
+      }
       const version = BigInt(written.metadata.resourceVersion);
       this.#allocations = [...this.#allocations, { key, addresses, resourceVersion: version }];
     }
     const isGone = service.metadata.deletionTimestamp !== undefined && plan.finalizers.length === 0;
-    if (!isGone) sync.wrote(resources.services, plan.kind, written);
-    else sync.deleted(resources.services, service, { verb: plan.kind, ...pick(written.metadata, 'resourceVersion') });
+    if (!isGone) {
+      sync.wrote(resources.services, plan.kind, written);
+    } else {
+      sync.deleted(resources.services, service, { verb: plan.kind, ...pick(written.metadata, 'resourceVersion') });
+    }
     sync.logPlan([service], plan.kind === 'ensure' ? `allocated ${plan.addresses.join(' and ')}` : plan.why);
   }
 
@@ -173,7 +194,9 @@ class ServiceLbReconciler {
   }
 
   #balanced(service: Stored<Service>): readonly Balanced[] {
-    if (!wantsBalancer(service)) return [];
+    if (!wantsBalancer(service)) {
+      return [];
+    }
     const key = objectKey(service);
     const slices = isLocal(service) ? this.#slices.byIndex(BY_SERVICE, key) : undefined;
     return balancerAddresses(service, this.#ranges).map((address) => {

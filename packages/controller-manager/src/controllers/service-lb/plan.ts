@@ -29,7 +29,9 @@ export function wantsBalancer({ metadata, spec }: Service): boolean {
 
 /** The addresses that this provider has allocated to the Service. */
 export function balancerAddresses(service: Service, ranges: readonly IpBlock[]): readonly string[] {
-  if (service.metadata?.finalizers?.includes(CLEANUP_FINALIZER) !== true) return [];
+  if (service.metadata?.finalizers?.includes(CLEANUP_FINALIZER) !== true) {
+    return [];
+  }
   const points = service.status?.loadBalancer?.ingress ?? [];
   const addresses = points.map(({ ip = '' }) => ip);
   return addresses.every((ip) => isWithin(ranges, ip)) ? addresses : [];
@@ -40,7 +42,9 @@ export function planBalancer(input: BalancerInput): BalancerPlan | undefined {
   const { service, ranges, isTaken } = input;
   const finalizers = service.metadata?.finalizers ?? [];
   if (!wantsBalancer(service)) {
-    if (!finalizers.includes(CLEANUP_FINALIZER)) return undefined;
+    if (!finalizers.includes(CLEANUP_FINALIZER)) {
+      return undefined;
+    }
     const why =
       service.metadata?.deletionTimestamp === undefined
         ? 'the type is no longer LoadBalancer'
@@ -50,11 +54,14 @@ export function planBalancer(input: BalancerInput): BalancerPlan | undefined {
   const has = balancerAddresses(service, ranges);
   const requested = service.spec?.loadBalancerIP ?? '';
   const problem = requested === '' ? undefined : whyUnavailable(requested, ranges, isTaken);
-  if (problem !== undefined) return { kind: 'refuse', why: `loadBalancerIP ${requested} ${problem}` };
+  if (problem !== undefined) {
+    return { kind: 'refuse', why: `loadBalancerIP ${requested} ${problem}` };
+  }
   const { ipFamilies = ['IPv4'] } = service.spec ?? {};
   const families = familiesOf(ranges).filter((family) => ipFamilies.includes(family));
-  if (families.length === 0)
+  if (families.length === 0) {
     return { kind: 'refuse', why: `this provider has no ${ipFamilies.join(' or ')} addresses` };
+  }
   const addresses: string[] = [];
   // Use the order of spec.ipFamilies: clients try the first address.
   for (const family of families.sort((left, right) => ipFamilies.indexOf(left) - ipFamilies.indexOf(right))) {
@@ -62,10 +69,14 @@ export function planBalancer(input: BalancerInput): BalancerPlan | undefined {
     const own = ranges.filter((range) => range.family === family);
     const wanted = requested !== '' && familyOf(requested) === family ? requested : kept;
     const address = wanted ?? nextAddress(own, isTaken, input.lastAllocated.get(family));
-    if (address === undefined) return { kind: 'refuse', why: `all ${family} addresses are in use` };
+    if (address === undefined) {
+      return { kind: 'refuse', why: `all ${family} addresses are in use` };
+    }
     addresses.push(address);
   }
-  if (addresses.join() === has.join()) return undefined;
+  if (addresses.join() === has.join()) {
+    return undefined;
+  }
   const kept = finalizers.includes(CLEANUP_FINALIZER) ? finalizers : [...finalizers, CLEANUP_FINALIZER];
   return { kind: 'ensure', addresses, finalizers: kept };
 }
@@ -75,7 +86,9 @@ function whyUnavailable(
   ranges: readonly IpBlock[],
   isTaken: (address: string) => boolean,
 ): string | undefined {
-  if (!isWithin(ranges, requested)) return "is not one of this provider's";
+  if (!isWithin(ranges, requested)) {
+    return "is not one of this provider's";
+  }
   return isTaken(requested) ? 'belongs to another Service' : undefined;
 }
 

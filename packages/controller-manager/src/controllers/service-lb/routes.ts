@@ -20,7 +20,9 @@ export function balancingNodes(nodes: readonly Stored<Node>[], family: IpFamily)
     const address = nodeAddress(status, family);
     const ready = status?.conditions?.some((condition) => condition.type === 'Ready' && condition.status === 'True');
     const excluded = metadata.labels?.[EXCLUDE_LABEL] !== undefined || metadata.deletionTimestamp !== undefined;
-    if (address !== undefined && ready === true && !excluded) found.set(metadata.name, address);
+    if (address !== undefined && ready === true && !excluded) {
+      found.set(metadata.name, address);
+    }
   }
   return found;
 }
@@ -48,10 +50,13 @@ export function planRoutes(
   return balanced.flatMap(({ key, address, nodes: wanted }) => {
     const eligible = [...nodes].filter(([name]) => wanted === undefined || wanted.has(name));
     const current = before.get(address);
-    if (current !== undefined && eligible.some(([, via]) => via === current))
+    if (current !== undefined && eligible.some(([, via]) => via === current)) {
       return [{ destination: address, via: current }];
+    }
     const [first, ...others] = eligible;
-    if (first === undefined) return [];
+    if (first === undefined) {
+      return [];
+    }
     const weight = ([name]: readonly [string, string]) => rendezvousScore(`${key} ${name}`);
     const [, via] = others.reduce((best, next) => (weight(next) > weight(best) ? next : best), first);
     return [{ destination: address, via }];

@@ -39,10 +39,16 @@ export function planClaimOwners(
     for (const template of claimTemplates(set)) {
       const name = claimName(set, template, ordinal);
       const claim = input.claimOf(name);
-      if (claim === undefined) continue;
+      if (claim === undefined) {
+        continue;
+      }
       const { ownerReferences, isForeign } = claimOwners(claim, [owner, podOwner], wanted);
-      if (isForeign && (withSet || withPod)) conflicts.push(name);
-      if (ownerReferences !== undefined) changes.push({ claim, ownerReferences });
+      if (isForeign && (withSet || withPod)) {
+        conflicts.push(name);
+      }
+      if (ownerReferences !== undefined) {
+        changes.push({ claim, ownerReferences });
+      }
     }
   }
   return { changes, conflicts };
@@ -82,12 +88,16 @@ export function findBlockingClaim({ set, claimOf }: ClaimInput, pod: Pod, ordina
   const deletedWithPod = set.spec?.persistentVolumeClaimRetentionPolicy?.whenScaled === 'Delete';
   for (const template of claimTemplates(set)) {
     const metadata = claimOf(claimName(set, template, ordinal))?.metadata;
-    if (metadata?.deletionTimestamp !== undefined) return { error: `pvc ${metadata.name} is being deleted` };
+    if (metadata?.deletionTimestamp !== undefined) {
+      return { error: `pvc ${metadata.name} is being deleted` };
+    }
     const isStale =
       metadata?.ownerReferences?.some(
         (owner) => owner.apiVersion === 'v1' && owner.kind === 'Pod' && owner.name === name,
       ) ?? false;
-    if (deletedWithPod && isStale) return { error: undefined };
+    if (deletedWithPod && isStale) {
+      return { error: undefined };
+    }
   }
   return undefined;
 }

@@ -44,7 +44,9 @@ export function startStatefulSets(context: ControllerContext): void {
   controller.watch(revisions, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));
   // A pod may be waiting for the deletion of its predecessor's claim.
   controller.watch(claims, ({ kind, object }) => {
-    if (kind !== 'deleted') return [];
+    if (kind !== 'deleted') {
+      return [];
+    }
     const { name, namespace } = object.metadata;
     const waiting = sets.list().filter((set) => set.metadata.namespace === namespace && isClaimOf(set, name));
     return waiting.map(objectKey);
@@ -58,7 +60,9 @@ async function reconcile(workload: Workload<StatefulSet>): Promise<Outcome | und
   const { caches, clock, options } = sync.context;
   const candidates = workload.candidates(resources.pods).filter((pod) => ordinalOf(set, pod) !== undefined);
   const owned = await claimPodsAndRevisions(workload, set.spec.selector, candidates);
-  if (owned === undefined) return undefined;
+  if (owned === undefined) {
+    return undefined;
+  }
   const claimOf = (name: string) => caches.of(resources.persistentvolumeclaims).get(`${owner.namespace}/${name}`);
   const hasMaxUnavailable = options.hasMaxUnavailableStatefulSet;
   const plan = planStatefulSet({ set, owner, ...owned, claimOf, hasMaxUnavailable, nowMs: clock.now() });
@@ -92,7 +96,9 @@ async function act(workload: Workload<StatefulSet>, plan: StatefulSetPlan): Prom
   }
   const created = await createClaimsAndPods(workload, plan);
   await podControl.forEach(sync, plan.delete, (pod) => podControl.delete(workload, pod));
-  if (plan.status !== undefined) await workload.writeStatus(plan.status);
+  if (plan.status !== undefined) {
+    await workload.writeStatus(plan.status);
+  }
   await pruneRevisions(sync, plan.deleteRevisions);
   throwIfFailed(created);
 }
@@ -115,8 +121,12 @@ async function createClaim(workload: Workload, claim: PersistentVolumeClaim): Pr
     await workload.sync.create(resources.persistentvolumeclaims, claim);
     workload.event('Normal', 'SuccessfulCreate', `Create Claim ${name} Pod ${pod} in StatefulSet ${set} success`);
   } catch (error) {
-    if (isAlreadyExists(error)) return;
-    if (isNamespaceTerminating(error)) throw error;
+    if (isAlreadyExists(error)) {
+      return;
+    }
+    if (isNamespaceTerminating(error)) {
+      throw error;
+    }
     const why = messageOf(error);
     workload.event(
       'Warning',

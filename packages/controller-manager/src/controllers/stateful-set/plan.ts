@@ -87,7 +87,9 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
   const byOrdinal = new Map<number, Stored<Pod>>();
   for (const pod of input.pods) {
     const ordinal = ordinalOf(set, pod);
-    if (ordinal !== undefined) byOrdinal.set(ordinal, pod);
+    if (ordinal !== undefined) {
+      byOrdinal.set(ordinal, pod);
+    }
   }
   const view: View = {
     ...input,
@@ -103,7 +105,9 @@ export function planStatefulSet(input: StatefulSetInput): StatefulSetPlan {
   const failures: { readonly pod: string; readonly error: string }[] = [];
   const create = steps.create.filter((pod) => {
     const blocking = findBlockingClaim(view, pod, ordinalOf(set, pod) ?? 0);
-    if (blocking?.error !== undefined) failures.push({ pod: pod.metadata?.name ?? '', error: blocking.error });
+    if (blocking?.error !== undefined) {
+      failures.push({ pod: pod.metadata?.name ?? '', error: blocking.error });
+    }
     return blocking === undefined;
   });
   const needed = new Set(create.map((pod) => ordinalOf(set, pod) ?? 0));
@@ -136,21 +140,29 @@ function decide(view: View): Steps {
   const steps = { create: [] as Pod[], delete: [] as Stored<Pod>[] };
   for (let ordinal = view.first; ordinal < view.first + view.replicas; ordinal++) {
     const waits = ensurePod(view, ordinal, steps);
-    if (waits !== undefined && view.ordered) return { ...steps, why: waits };
+    if (waits !== undefined && view.ordered) {
+      return { ...steps, why: waits };
+    }
   }
   const unhealthy = firstUnhealthy(view);
   for (const [ordinal, pod] of condemned(view)) {
     if (pod.metadata.deletionTimestamp !== undefined) {
-      if (view.ordered) return { ...steps, why: `pod ${ordinal} is terminating` };
+      if (view.ordered) {
+        return { ...steps, why: `pod ${ordinal} is terminating` };
+      }
       continue;
     }
     if (view.ordered && !isAvailable(view, pod) && pod !== unhealthy) {
       return { ...steps, why: `another pod must be available before pod ${ordinal} is deleted` };
     }
     steps.delete.push(pod);
-    if (view.ordered) return { ...steps, why: `pod ${ordinal} is beyond ${counted(view.replicas, 'replica')}` };
+    if (view.ordered) {
+      return { ...steps, why: `pod ${ordinal} is beyond ${counted(view.replicas, 'replica')}` };
+    }
   }
-  if (steps.create.length + steps.delete.length > 0) return { ...steps, why: 'pods must be created or deleted' };
+  if (steps.create.length + steps.delete.length > 0) {
+    return { ...steps, why: 'pods must be created or deleted' };
+  }
   return rollingUpdate(view);
 }
 
@@ -164,10 +176,14 @@ function ensurePod(view: View, ordinal: number, steps: { create: Pod[]; delete: 
   const terminating = pod.metadata.deletionTimestamp !== undefined;
   const { phase } = pod.status ?? {};
   if (phase === 'Failed' || phase === 'Succeeded') {
-    if (!terminating) steps.delete.push(pod);
+    if (!terminating) {
+      steps.delete.push(pod);
+    }
     return `pod ${ordinal} has terminated`;
   }
-  if (terminating) return `pod ${ordinal} is terminating`;
+  if (terminating) {
+    return `pod ${ordinal} is terminating`;
+  }
   return isAvailable(view, pod) ? undefined : `pod ${ordinal} is not available`;
 }
 
@@ -189,8 +205,9 @@ function rollingUpdate(view: View): Steps {
   const { set, update, first } = view;
   const strategy = set.spec?.updateStrategy;
   const steps = { create: [], delete: [] };
-  if ((strategy?.type ?? 'RollingUpdate') !== 'RollingUpdate')
+  if ((strategy?.type ?? 'RollingUpdate') !== 'RollingUpdate') {
     return { ...steps, why: 'pods are updated when deleted' };
+  }
   const members = [...view.byOrdinal]
     .filter(([ordinal]) => !isCondemned(view, ordinal))
     .sort(([left], [right]) => right - left);
@@ -234,7 +251,9 @@ function firstUnhealthy(view: View): Pod | undefined {
 }
 
 function isAvailable(view: View, pod: Stored<Pod>): boolean {
-  if (pod.metadata.deletionTimestamp !== undefined) return false;
+  if (pod.metadata.deletionTimestamp !== undefined) {
+    return false;
+  }
   return pod.status?.phase === 'Running' && isPodAvailable(pod, view.minReadySeconds, view.nowMs);
 }
 
@@ -246,7 +265,9 @@ export function revisionOf(pod: Stored<Pod>): string {
 function missingClaims(view: View, needed: ReadonlySet<number>): readonly PersistentVolumeClaim[] {
   const ordinals = new Set(needed);
   for (const [ordinal, pod] of view.byOrdinal) {
-    if (pod.status?.phase === 'Pending' && !isCondemned(view, ordinal)) ordinals.add(ordinal);
+    if (pod.status?.phase === 'Pending' && !isCondemned(view, ordinal)) {
+      ordinals.add(ordinal);
+    }
   }
   return [...ordinals]
     .flatMap((ordinal) => buildClaims(view.set, ordinal))
@@ -256,7 +277,9 @@ function missingClaims(view: View, needed: ReadonlySet<number>): readonly Persis
 function podsToRelabel(view: View): StatefulSetPlan['relabel'] {
   return [...view.byOrdinal].flatMap(([ordinal, pod]) => {
     const labels = identityLabels(view.set, ordinal);
-    if (isCondemned(view, ordinal) || pod.metadata.deletionTimestamp !== undefined) return [];
+    if (isCondemned(view, ordinal) || pod.metadata.deletionTimestamp !== undefined) {
+      return [];
+    }
     const isLabelled = pod.metadata.labels?.[POD_NAME_LABEL] === pod.metadata.name;
     return isLabelled ? [] : [{ pod, labels }];
   });

@@ -11,9 +11,13 @@ async function migrate(resource: string, answer: (count: number) => number | und
   world = new World('storage-version-migrator-controller');
   const patched: string[] = [];
   world.send = async (request) => {
-    if (request.method !== 'PATCH') return world.api.request(request);
+    if (request.method !== 'PATCH') {
+      return world.api.request(request);
+    }
     const code = answer(patched.push(request.path));
-    if (code === undefined) return world.api.request(request);
+    if (code === undefined) {
+      return world.api.request(request);
+    }
     const body = Buffer.from(
       JSON.stringify({ kind: 'Status', apiVersion: 'v1', status: 'Failure', code, message: 'no' }),
     );

@@ -8,7 +8,9 @@ it('gives an eviction up after five attempts, until the taints change', async ()
   onTestFinished(() => world.close());
   let attempts = 0;
   world.api.fail = (call) => {
-    if (!call.startsWith('DELETE pods')) return undefined;
+    if (!call.startsWith('DELETE pods')) {
+      return undefined;
+    }
     attempts++;
     return internalError('broken');
   };

@@ -20,7 +20,9 @@ export function startTaintEviction(context: ControllerContext): void {
   const scheduled = new Map<string, number>();
   const countdowns = new Countdowns(controller.logger, clock);
   controller.watch(nodes, ({ object, previous }) => {
-    if (jsonEqual(noExecuteTaints(object), noExecuteTaints(previous))) return [];
+    if (jsonEqual(noExecuteTaints(object), noExecuteTaints(previous))) {
+      return [];
+    }
     return pods.byIndex(BY_NODE, object.metadata.name).map(objectKey);
   });
   controller.watch(pods, ({ key, object, previous, kind }) => {
@@ -28,13 +30,17 @@ export function startTaintEviction(context: ControllerContext): void {
       scheduled.delete(key);
       countdowns.stop(key);
     }
-    if (kind === 'updated' && jsonEqual(evictionInputs(object), evictionInputs(previous))) return [];
+    if (kind === 'updated' && jsonEqual(evictionInputs(object), evictionInputs(previous))) {
+      return [];
+    }
     return kind !== 'deleted' && noExecuteTaints(nodes.get(object.spec?.nodeName ?? '')).length > 0 ? [key] : [];
   });
   controller.run([nodes, pods], async (key, sync) => {
     const pod = pods.get(key);
     const node = nodes.get(pod?.spec?.nodeName ?? '');
-    if (pod === undefined || node === undefined) return undefined;
+    if (pod === undefined || node === undefined) {
+      return undefined;
+    }
     const nowMs = clock.monotonicMs();
     const plan = planEviction(pod, node, nowMs, scheduled.get(key));
     const regarding = referenceTo(resources.pods, pod);
@@ -56,7 +62,9 @@ export function startTaintEviction(context: ControllerContext): void {
         await sync.get(resources.pods, key).catch(ignoreErrors(isNotFound));
         await podControl.patch(sync, pod, 'mark-disrupted', disruptionPatch(pod, rfc3339(clock.now())), 'status');
         await sync.delete(resources.pods, pod).catch((error: unknown) => {
-          if (!isNotFound(error)) throw error;
+          if (!isNotFound(error)) {
+            throw error;
+          }
           sync.deleted(resources.pods, pod);
         });
         deletions.inc();

@@ -15,17 +15,27 @@ const STAY: EvictionPlan = { kind: 'stay' };
  * @param scheduledMs the `atMs` of an earlier plan for this pod
  */
 export function planEviction(pod: Pod, node: Node, nowMs: number, scheduledMs: number | undefined): EvictionPlan {
-  if (pod.metadata?.deletionTimestamp !== undefined) return STAY;
+  if (pod.metadata?.deletionTimestamp !== undefined) {
+    return STAY;
+  }
   let shortest: { readonly key: string; readonly seconds: number } | undefined;
   for (const taint of noExecuteTaints(node)) {
     const toleration = pod.spec?.tolerations?.find((candidate) => tolerates(candidate, taint));
-    if (toleration === undefined) return { kind: 'evict', why: `taint ${taint.key} is not tolerated` };
+    if (toleration === undefined) {
+      return { kind: 'evict', why: `taint ${taint.key} is not tolerated` };
+    }
     const seconds = Number(toleration.tolerationSeconds ?? Number.POSITIVE_INFINITY);
-    if (seconds < (shortest?.seconds ?? Number.POSITIVE_INFINITY)) shortest = { key: taint.key, seconds };
+    if (seconds < (shortest?.seconds ?? Number.POSITIVE_INFINITY)) {
+      shortest = { key: taint.key, seconds };
+    }
   }
-  if (shortest === undefined) return STAY;
+  if (shortest === undefined) {
+    return STAY;
+  }
   const atMs = scheduledMs ?? nowMs + shortest.seconds * 1000;
-  if (atMs > nowMs) return { kind: 'later', atMs };
+  if (atMs > nowMs) {
+    return { kind: 'later', atMs };
+  }
   return { kind: 'evict', why: `the toleration of taint ${shortest.key} has expired` };
 }
 

@@ -20,7 +20,9 @@ export function startTtlAfterFinished(context: ControllerContext): void {
     // Upstream reads an expired Job again, so a deletion costs two requests of its limit.
     const job = isExpired ? await sync.get(resources.jobs, key).catch(ignoreErrors(isNotFound)) : cached;
     const leftMs = job === undefined ? undefined : timeToLiveMs(job, clock.now());
-    if (job === undefined || leftMs === undefined) return undefined;
+    if (job === undefined || leftMs === undefined) {
+      return undefined;
+    }
     if (leftMs > (job.spec?.ttlSecondsAfterFinished ?? 0) * 1000) {
       controller.logger.info({ job: key }, FINISHED_IN_FUTURE);
     }
@@ -32,8 +34,12 @@ export function startTtlAfterFinished(context: ControllerContext): void {
       const preconditions = pick(job.metadata, 'uid', 'resourceVersion');
       await sync.delete(resources.jobs, job, { propagationPolicy: 'Foreground', preconditions });
     } catch (error) {
-      if (isNotFound(error)) return undefined;
-      if (!isConflict(error)) throw error;
+      if (isNotFound(error)) {
+        return undefined;
+      }
+      if (!isConflict(error)) {
+        throw error;
+      }
       return { requeueAfterMs: 1_000 };
     }
     sync.logPlan([job], 'ttlSecondsAfterFinished has expired');

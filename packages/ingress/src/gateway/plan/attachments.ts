@@ -30,14 +30,20 @@ export function attach(
     ({ listener }) =>
       (sectionName === undefined || listener.name === sectionName) && (port === undefined || listener.port === port),
   );
-  if (referenced.length === 0) return refused('NoMatchingParent', 'the Gateway has no such listener');
+  if (referenced.length === 0) {
+    return refused('NoMatchingParent', 'the Gateway has no such listener');
+  }
   const allowed = referenced.filter((candidate) => isAllowed(route.metadata?.namespace ?? '', candidate, labelsOf));
-  if (allowed.length === 0) return refused('NotAllowedByListeners', 'no listener allows HTTPRoutes of this namespace');
+  if (allowed.length === 0) {
+    return refused('NotAllowedByListeners', 'no listener allows HTTPRoutes of this namespace');
+  }
   const attachments = allowed.flatMap((listener) => {
     const hosts = commonHosts(route, listener);
     return hosts.length === 0 ? [] : [{ listener, hosts }];
   });
-  if (attachments.length > 0) return { attachments, accepted: yes('Accepted') };
+  if (attachments.length > 0) {
+    return { attachments, accepted: yes('Accepted') };
+  }
   return refused('NoMatchingListenerHostname', 'no listener has one of the hostnames');
 }
 
@@ -46,16 +52,24 @@ function isAllowed(
   { gateway, listener, kinds }: ListenerPlan,
   labelsOf: (namespace: string) => Labels | undefined,
 ): boolean {
-  if (!kinds.some(({ group, kind }) => group === GATEWAY_GROUP && kind === 'HTTPRoute')) return false;
+  if (!kinds.some(({ group, kind }) => group === GATEWAY_GROUP && kind === 'HTTPRoute')) {
+    return false;
+  }
   const { from = 'Same', selector } = listener.allowedRoutes?.namespaces ?? {};
-  if (from === 'All') return true;
-  if (from === 'Same') return namespace === gateway.metadata?.namespace;
+  if (from === 'All') {
+    return true;
+  }
+  if (from === 'Same') {
+    return namespace === gateway.metadata?.namespace;
+  }
   return from === 'Selector' && selector !== undefined && labelSelectorMatches(selector, labelsOf(namespace) ?? {});
 }
 
 function commonHosts({ spec }: HttpRoute, { host }: ListenerPlan): readonly string[] {
   const wanted = spec.hostnames ?? [];
-  if (wanted.length === 0) return [host];
+  if (wanted.length === 0) {
+    return [host];
+  }
   return wanted.flatMap((candidate) => commonHost(host, candidate.toLowerCase()) ?? []);
 }
 

@@ -85,7 +85,9 @@ interface Problem {
 /** The conflict with another listener, if any. Within one Gateway all conflicting listeners are rejected. */
 function conflictOf(gateway: Gateway, listener: Listener, { taken, frontend }: ListenerFacts): Problem | undefined {
   const scheme = ownValue(SCHEMES, listener.protocol);
-  if (scheme === undefined) return undefined;
+  if (scheme === undefined) {
+    return undefined;
+  }
   const samePort = gateway.spec.listeners.filter(
     (other) => other !== listener && other.port === listener.port && ownValue(SCHEMES, other.protocol) !== undefined,
   );
@@ -98,7 +100,9 @@ function conflictOf(gateway: Gateway, listener: Listener, { taken, frontend }: L
   const older =
     listener.port === frontend.ports[scheme] ? taken.get(claimOf({ scheme, host: host.toLowerCase() })) : undefined;
   const owner = same === undefined ? older : `listener ${same.name}`;
-  if (owner === undefined) return undefined;
+  if (owner === undefined) {
+    return undefined;
+  }
   const what = host === '' ? 'no hostname' : host;
   return { reason: 'HostnameConflict', message: `${owner} has ${what} on port ${listener.port}` };
 }
@@ -117,18 +121,30 @@ function unsupportedSetting(
     return { reason: 'PortUnavailable', message: `${protocol} is served on port ${ports[scheme]} alone` };
   }
   const unsupported = (what: string): Problem => ({ reason: 'UnsupportedValue', message: `${what} is not supported` });
-  if (scheme === 'http') return undefined;
-  if ((tls?.mode ?? 'Terminate') !== 'Terminate') return unsupported(`tls.mode ${tls?.mode}`);
-  if ((tls?.certificateRefs?.length ?? 0) > 1) return unsupported('more than one of tls.certificateRefs');
-  if (Object.keys(tls?.options ?? {}).length > 0) return unsupported('tls.options');
-  if (tls?.frontendValidation !== undefined) return unsupported('tls.frontendValidation');
+  if (scheme === 'http') {
+    return undefined;
+  }
+  if ((tls?.mode ?? 'Terminate') !== 'Terminate') {
+    return unsupported(`tls.mode ${tls?.mode}`);
+  }
+  if ((tls?.certificateRefs?.length ?? 0) > 1) {
+    return unsupported('more than one of tls.certificateRefs');
+  }
+  if (Object.keys(tls?.options ?? {}).length > 0) {
+    return unsupported('tls.options');
+  }
+  if (tls?.frontendValidation !== undefined) {
+    return unsupported('tls.frontendValidation');
+  }
   return spec.tls === undefined ? undefined : unsupported('tls of the whole Gateway');
 }
 
 function kindsOf({ allowedRoutes }: Listener, scheme: Scheme | undefined) {
   const supported = scheme === undefined ? [] : [HTTP_ROUTE];
   const asked = allowedRoutes?.kinds ?? [];
-  if (asked.length === 0) return { kinds: supported, wrong: undefined };
+  if (asked.length === 0) {
+    return { kinds: supported, wrong: undefined };
+  }
   const isSupported = ({ group = GATEWAY_GROUP, kind }: RouteKind) =>
     supported.some((route) => route.group === group && route.kind === kind);
   const wrong = asked.filter((route) => !isSupported(route)).map(({ kind }) => kind);
@@ -142,22 +158,30 @@ function kindsOf({ allowedRoutes }: Listener, scheme: Scheme | undefined) {
 function certificateOf(gateway: Gateway, { tls }: Listener, { grants, hasCertificate }: ListenerFacts) {
   const [reference] = tls?.certificateRefs ?? [];
   const invalid = (message: string) => ({ secret: undefined, problem: { reason: 'InvalidCertificateRef', message } });
-  if (reference === undefined) return invalid('tls.certificateRefs names no Secret');
+  if (reference === undefined) {
+    return invalid('tls.certificateRefs names no Secret');
+  }
   const own = gateway.metadata?.namespace ?? '';
   const { group = '', kind = 'Secret', namespace = own, name } = reference;
-  if (group !== '' || kind !== 'Secret') return invalid(`${kind} is not supported, only Secret`);
+  if (group !== '' || kind !== 'Secret') {
+    return invalid(`${kind} is not supported, only Secret`);
+  }
   const secret = `${namespace}/${name}`;
   const from = { group: GATEWAY_GROUP, kind: 'Gateway', namespace: own };
   if (!mayRefer(grants, from, { group, kind, namespace, name })) {
     const message = `no ReferenceGrant lets Gateway ${objectKey(gateway)} use Secret ${secret}`;
     return { secret: undefined, problem: { reason: 'RefNotPermitted', message } };
   }
-  if (hasCertificate(secret)) return { secret, problem: undefined };
+  if (hasCertificate(secret)) {
+    return { secret, problem: undefined };
+  }
   return invalid(`Secret ${secret} of type kubernetes.io/tls with a certificate and its key does not exist`);
 }
 
 function overlap(listener: Listener, other: Listener): boolean {
-  if (other === listener || other.protocol !== 'HTTPS' || other.port !== listener.port) return false;
+  if (other === listener || other.protocol !== 'HTTPS' || other.port !== listener.port) {
+    return false;
+  }
   const left = listener.hostname ?? '';
   const right = other.hostname ?? '';
   return coversHost(left, right) || coversHost(right, left);

@@ -86,7 +86,9 @@ export function planGateways(facts: GatewayFacts): GatewayPlan {
   for (const route of facts.routes) {
     const { attachments, parents } = planRoute(route, own, facts, claims, served);
     const key = objectKey(route);
-    for (const { listener } of attachments) attached.set(listener, (attached.get(listener) ?? new Set()).add(key));
+    for (const { listener } of attachments) {
+      attached.set(listener, (attached.get(listener) ?? new Set()).add(key));
+    }
     const status = desiredStatus(route, (object, now) => routeStatus(object, parents, now));
     routes.set(key, status);
   }
@@ -117,8 +119,11 @@ function planListeners(facts: GatewayFacts, isOurs: (className: string) => boole
     const { problem, addresses } = addressesOf(gateway, frontend);
     const listenerFacts = { frontend, grants, hasCertificate, taken, refusal: problem?.message };
     const listeners = gateway.spec.listeners.map((listener) => planListener(gateway, listener, listenerFacts));
-    for (const item of listeners)
-      if (item.isServed) taken.set(claimOf(item), `the older Gateway ${objectKey(gateway)}`);
+    for (const item of listeners) {
+      if (item.isServed) {
+        taken.set(claimOf(item), `the older Gateway ${objectKey(gateway)}`);
+      }
+    }
     own.set(objectKey(gateway), { gateway, addresses, problem, listeners });
   }
   return own;
@@ -165,21 +170,29 @@ function planRoute(
     const gateway = group === GATEWAY_GROUP && kind === 'Gateway' ? own.get(`${namespace}/${name}`) : undefined;
     return gateway === undefined ? [] : [{ parentRef, gateway }];
   });
-  if (references.length === 0) return { attachments: [], parents: [] };
+  if (references.length === 0) {
+    return { attachments: [], parents: [] };
+  }
   const { routes, dropped, resolvedRefs } = planRules(route, facts);
   const isEmpty = routes.length === 0 && dropped.length > 0;
   const found: Attachment[] = [];
   const parents = references.map(({ parentRef, gateway }): DesiredParentStatus => {
     const { attachments, accepted } = attach(route, parentRef, gateway.listeners, facts.labelsOf);
-    if (accepted.status !== 'True') return { parentRef, desired: [accepted, resolvedRefs] };
+    if (accepted.status !== 'True') {
+      return { parentRef, desired: [accepted, resolvedRefs] };
+    }
     const message = `Dropped ${dropped.join('; ')}`;
-    if (isEmpty) return { parentRef, desired: [no('Accepted', 'UnsupportedValue', message), resolvedRefs] };
+    if (isEmpty) {
+      return { parentRef, desired: [no('Accepted', 'UnsupportedValue', message), resolvedRefs] };
+    }
     found.push(...attachments);
     const partly = dropped.length === 0 ? [] : [yes('PartiallyInvalid', 'UnsupportedValue', message)];
     return { parentRef, desired: [accepted, resolvedRefs, ...partly] };
   });
   for (const { listener, hosts } of found) {
-    if (!listener.isServed || listener.scheme === undefined) continue;
+    if (!listener.isServed || listener.scheme === undefined) {
+      continue;
+    }
     for (const host of hosts.filter((name) => isClosest(listener, name, served))) {
       claims[listener.scheme].push({ host, api: 'gateway', routes, fallback: undefined, age: ageOf(route) });
     }
@@ -238,7 +251,9 @@ const isOwn = ({ controllerName }: RouteParentStatus): boolean => controllerName
 function routeStatus(route: HttpRoute, desired: readonly DesiredParentStatus[], now: string) {
   const present = route.status?.parents ?? [];
   // A route that never referred to a Gateway of this controller is not updated.
-  if (desired.length === 0 && !present.some(isOwn)) return {};
+  if (desired.length === 0 && !present.some(isOwn)) {
+    return {};
+  }
   const keyOf = ({ group, kind, namespace, name, sectionName, port }: ParentReference) =>
     [group, kind, namespace, name, sectionName, port].join('/');
   const parents = desired.map(({ parentRef, desired: conditions }) => {

@@ -12,7 +12,9 @@ export function mayRefer(
   from: ReferenceEnd,
   to: ReferenceEnd & { readonly name: string },
 ): boolean {
-  if (from.namespace === to.namespace) return true;
+  if (from.namespace === to.namespace) {
+    return true;
+  }
   return grants.some(
     ({ metadata, spec }) =>
       spec !== undefined &&

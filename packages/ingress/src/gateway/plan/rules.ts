@@ -39,19 +39,25 @@ export function planRules(route: HttpRoute, facts: RuleFacts): RulesPlan {
       const extension = stated.filters?.find(({ type }) => type === 'ExtensionRef');
       // Requests must neither skip an unknown filter nor fall through to another rule, so they get an error.
       const rule = extension === undefined ? stated : { ...stated, filters: [], backendRefs: [] };
-      if (extension !== undefined) unresolved.push(no('ResolvedRefs', 'InvalidKind', 'no ExtensionRef is supported'));
+      if (extension !== undefined) {
+        unresolved.push(no('ResolvedRefs', 'InvalidKind', 'no ExtensionRef is supported'));
+      }
       checkRule(rule);
       const shares = (rule.backendRefs ?? []).map((reference): Share => {
         const { namespace = route.metadata?.namespace ?? '', name: service, port = 0, weight = 1 } = reference;
         const invalid = checkBackendRef(route, { ...reference, namespace }, facts);
-        if (invalid !== undefined) unresolved.push(invalid);
+        if (invalid !== undefined) {
+          unresolved.push(invalid);
+        }
         const backend = { namespace, service, port, ingress: `HTTPRoute/${objectKey(route)}` };
         return { weight, backend: invalid === undefined ? backend : undefined };
       });
       const matches = rule.matches === undefined || rule.matches.length === 0 ? [{}] : rule.matches;
       routes.push(...matches.map((match) => routeOf(match, rule, shares)));
     } catch (error) {
-      if (!(error instanceof Unsupported)) throw error;
+      if (!(error instanceof Unsupported)) {
+        throw error;
+      }
       dropped.push(`Rule ${index}: ${error.message} is not supported`);
     }
   }
@@ -60,13 +66,19 @@ export function planRules(route: HttpRoute, facts: RuleFacts): RulesPlan {
 
 function checkRule(rule: RouteRule): void {
   checkFilters(rule);
-  if (rule.retry !== undefined) throw new Unsupported('retry');
-  if (rule.sessionPersistence !== undefined) throw new Unsupported('sessionPersistence');
+  if (rule.retry !== undefined) {
+    throw new Unsupported('retry');
+  }
+  if (rule.sessionPersistence !== undefined) {
+    throw new Unsupported('sessionPersistence');
+  }
 }
 
 function routeOf(match: RouteMatch, rule: RouteRule, all: readonly Share[]): PathRoute {
   const { type = 'PathPrefix', value = '/' } = match.path ?? {};
-  if (!['Exact', 'PathPrefix', 'RegularExpression'].includes(type)) throw new Unsupported(`path match ${type}`);
+  if (!['Exact', 'PathPrefix', 'RegularExpression'].includes(type)) {
+    throw new Unsupported(`path match ${type}`);
+  }
   const pattern = type === 'RegularExpression' ? patternOf(value) : undefined;
   // A backend with weight 0 gets no requests, even when it is the only one.
   const shares = all.filter(({ weight }) => weight > 0);
@@ -82,7 +94,9 @@ function conditionsOf(
   { method, headers = [], queryParams = [] }: RouteMatch,
   pattern: Conditions['pattern'],
 ): Conditions | undefined {
-  if (method === undefined && pattern === undefined && headers.length + queryParams.length === 0) return undefined;
+  if (method === undefined && pattern === undefined && headers.length + queryParams.length === 0) {
+    return undefined;
+  }
   const named = headers.map((entry) => ({ ...entry, name: entry.name.toLowerCase() }));
   return { pattern, method, headers: valueMatchers(named), query: valueMatchers(queryParams) };
 }
@@ -91,8 +105,12 @@ function conditionsOf(
 function valueMatchers(matches: readonly ValueMatch[]): readonly (readonly [string, ValueMatcher])[] {
   const matchers = new Map<string, ValueMatcher>();
   for (const { type = 'Exact', name, value } of matches) {
-    if (type !== 'Exact' && type !== 'RegularExpression') throw new Unsupported(`match ${type}`);
-    if (!matchers.has(name)) matchers.set(name, type === 'Exact' ? value : patternOf(value));
+    if (type !== 'Exact' && type !== 'RegularExpression') {
+      throw new Unsupported(`match ${type}`);
+    }
+    if (!matchers.has(name)) {
+      matchers.set(name, type === 'Exact' ? value : patternOf(value));
+    }
   }
   return [...matchers];
 }
@@ -105,8 +123,12 @@ const patterns = new Map<string, Exclude<ValueMatcher, string>>();
 /** Compiles an RE2 pattern that must match the whole value. RE2 runs in linear time, unlike JavaScript's RegExp. */
 function patternOf(source: string): Exclude<ValueMatcher, string> {
   const known = patterns.get(source);
-  if (known !== undefined) return known;
-  if (patternSize(source) > PATTERN_SIZE_MAX) throw new Unsupported(`regular expression "${source}" (too large)`);
+  if (known !== undefined) {
+    return known;
+  }
+  if (patternSize(source) > PATTERN_SIZE_MAX) {
+    throw new Unsupported(`regular expression "${source}" (too large)`);
+  }
   try {
     const compiled = RE2JS.compile(source);
     const pattern = { source, test: (text: string) => compiled.matches(text) };
@@ -118,7 +140,9 @@ function patternOf(source: string): Exclude<ValueMatcher, string> {
     patterns.set(source, pattern);
     return pattern;
   } catch (error) {
-    if (error instanceof RE2JSException) throw new Unsupported(`regular expression "${source}" (${error.message})`);
+    if (error instanceof RE2JSException) {
+      throw new Unsupported(`regular expression "${source}" (${error.message})`);
+    }
     throw error;
   }
 }
@@ -132,17 +156,27 @@ function checkBackendRef(
   { grants, serviceOf }: RuleFacts,
 ): DesiredCondition | undefined {
   const invalid = (reason: string, message: string) => no('ResolvedRefs', reason, message);
-  if (group !== '' || kind !== 'Service') return invalid('InvalidKind', `${kind} is not supported, only Service`);
+  if (group !== '' || kind !== 'Service') {
+    return invalid('InvalidKind', `${kind} is not supported, only Service`);
+  }
   const key = `${namespace}/${name}`;
   const from = { group: GATEWAY_GROUP, kind: 'HTTPRoute', namespace: route.metadata?.namespace ?? '' };
   if (!mayRefer(grants, from, { group, kind, namespace, name })) {
     return invalid('RefNotPermitted', `no ReferenceGrant lets HTTPRoute ${objectKey(route)} use Service ${key}`);
   }
   const service = serviceOf(key);
-  if (service === undefined) return invalid('BackendNotFound', `Service ${key} does not exist`);
-  if (service.spec?.type === 'ExternalName') return invalid('InvalidKind', `Service ${key} is an ExternalName`);
+  if (service === undefined) {
+    return invalid('BackendNotFound', `Service ${key} does not exist`);
+  }
+  if (service.spec?.type === 'ExternalName') {
+    return invalid('InvalidKind', `Service ${key} is an ExternalName`);
+  }
   const served = service.spec?.ports?.find((entry) => entry.port === port);
-  if (served === undefined) return invalid('BackendNotFound', `Service ${key} has no port ${port}`);
-  if (!UNSUPPORTED_APP_PROTOCOLS.has(served.appProtocol ?? '')) return undefined;
+  if (served === undefined) {
+    return invalid('BackendNotFound', `Service ${key} has no port ${port}`);
+  }
+  if (!UNSUPPORTED_APP_PROTOCOLS.has(served.appProtocol ?? '')) {
+    return undefined;
+  }
   return invalid('UnsupportedProtocol', `${served.appProtocol} of Service ${key} is not supported`);
 }

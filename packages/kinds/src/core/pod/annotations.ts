@@ -28,7 +28,9 @@ export function validatePodAnnotations(
   path: string,
 ): void {
   const annotations = metadata?.annotations;
-  if (annotations === undefined) return;
+  if (annotations === undefined) {
+    return;
+  }
   const mirror = annotations[MIRROR_POD_ANNOTATION];
   if (mirror !== undefined && !spec.nodeName) {
     const detail = 'must set spec.nodeName if mirror pod annotation is set';
@@ -56,7 +58,9 @@ export function validateProfilesAgree(
   path: string,
 ): void {
   const annotations = metadata?.annotations;
-  if (annotations === undefined || !Object.keys(annotations).some(isProfileAnnotation)) return;
+  if (annotations === undefined || !Object.keys(annotations).some(isProfileAnnotation)) {
+    return;
+  }
   validateSeccompAgrees(
     errors,
     annotations[SECCOMP_POD_ANNOTATION],
@@ -68,7 +72,9 @@ export function validateProfilesAgree(
     const profile = container.securityContext?.seccompProfile;
     validateSeccompAgrees(errors, annotation, profile, `${at}.securityContext.seccompProfile`);
   });
-  if (spec.os?.name === 'windows') return;
+  if (spec.os?.name === 'windows') {
+    return;
+  }
   eachContainer(spec, path, (container, at) => {
     const annotation = annotations[`${APP_ARMOR_ANNOTATION_PREFIX}${container.name}`];
     const profile = container.securityContext?.appArmorProfile ?? spec.securityContext?.appArmorProfile;
@@ -82,17 +88,28 @@ export function appArmorOfAnnotation(
   container: AnyContainer,
 ): AppArmorProfile | undefined {
   const text = annotations?.[`${APP_ARMOR_ANNOTATION_PREFIX}${container.name}`];
-  if (text === 'unconfined') return { type: 'Unconfined' };
-  if (text === 'runtime/default') return { type: 'RuntimeDefault' };
+  if (text === 'unconfined') {
+    return { type: 'Unconfined' };
+  }
+  if (text === 'runtime/default') {
+    return { type: 'RuntimeDefault' };
+  }
   const localhostProfile = text?.startsWith('localhost/') === true ? text.slice('localhost/'.length) : '';
-  if (localhostProfile === '' || localhostProfile.trim() !== localhostProfile) return undefined;
+  if (localhostProfile === '' || localhostProfile.trim() !== localhostProfile) {
+    return undefined;
+  }
   return { type: 'Localhost', localhostProfile };
 }
 
 function validateSeccompAnnotation(errors: ErrorList, profile: string, path: string): void {
-  if (profile === 'runtime/default' || profile === 'docker/default' || profile === 'unconfined') return;
-  if (profile.startsWith('localhost/')) validateDescendingPath(errors, profile.slice('localhost/'.length), path);
-  else errors.push(invalid(path, profile, 'must be a valid seccomp profile'));
+  if (profile === 'runtime/default' || profile === 'docker/default' || profile === 'unconfined') {
+    return;
+  }
+  if (profile.startsWith('localhost/')) {
+    validateDescendingPath(errors, profile.slice('localhost/'.length), path);
+  } else {
+    errors.push(invalid(path, profile, 'must be a valid seccomp profile'));
+  }
 }
 
 function validateAppArmorAnnotation(
@@ -103,8 +120,9 @@ function validateAppArmorAnnotation(
   path: string,
 ): void {
   const name = key.slice(APP_ARMOR_ANNOTATION_PREFIX.length);
-  if (!someContainer(spec, (container) => container.name === name))
+  if (!someContainer(spec, (container) => container.name === name)) {
     errors.push(invalid(path, name, 'container not found'));
+  }
   const isKnown = profile === '' || profile === 'runtime/default' || profile === 'unconfined';
   if (!isKnown && !profile.startsWith('localhost/')) {
     errors.push(invalid(path, profile, `invalid AppArmor profile name: "${profile}"`));
@@ -117,7 +135,9 @@ function validateSeccompAgrees(
   profile: SeccompProfile | undefined,
   path: string,
 ): void {
-  if (annotation === undefined || profile === undefined) return;
+  if (annotation === undefined || profile === undefined) {
+    return;
+  }
   const expected = { Unconfined: ['unconfined'], RuntimeDefault: ['runtime/default', 'docker/default'] }[profile.type];
   const agrees =
     expected?.includes(annotation) ?? (profile.type !== 'Localhost' || annotation.startsWith('localhost/'));
@@ -134,7 +154,9 @@ function validateAppArmorAgrees(
   profile: AppArmorProfile | undefined,
   path: string,
 ): void {
-  if (annotation === undefined || profile === undefined) return;
+  if (annotation === undefined || profile === undefined) {
+    return;
+  }
   const expected = { Unconfined: 'unconfined', RuntimeDefault: 'runtime/default' }[profile.type];
   const agrees =
     expected === undefined
@@ -149,7 +171,9 @@ function validateAppArmorAgrees(
 
 /** As Go's ParseInt, but without a leading plus or leading zeros, which upstream also rejects here. */
 function isInt32(text: string): boolean {
-  if (!/^(0|-\d{1,10}|[1-9]\d{0,9})$/.test(text)) return false;
+  if (!/^(0|-\d{1,10}|[1-9]\d{0,9})$/.test(text)) {
+    return false;
+  }
   const value = Number(text);
   return value >= -2_147_483_648 && value <= 2_147_483_647;
 }

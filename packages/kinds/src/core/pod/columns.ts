@@ -84,7 +84,9 @@ function phaseReason(status: PodStatus): string {
   const isGated = (status.conditions ?? []).some(
     ({ type, reason }) => type === 'PodScheduled' && reason === 'SchedulingGated',
   );
-  if (isGated) return 'SchedulingGated';
+  if (isGated) {
+    return 'SchedulingGated';
+  }
   return status.reason || (status.phase ?? '');
 }
 
@@ -102,16 +104,26 @@ function tallyInit(
   for (const [index, status] of (pod.status?.initContainerStatuses ?? []).entries()) {
     const isSidecarContainer = isSidecar(containers.get(status.name));
     countRestarts(all, status);
-    if (isSidecarContainer) countRestarts(sidecars, status);
+    if (isSidecarContainer) {
+      countRestarts(sidecars, status);
+    }
     const { terminated, waiting } = status.state ?? {};
-    if (terminated?.exitCode === 0) continue;
-    if (isSidecarContainer && status.started === true) {
-      if (status.ready) all.ready++;
+    if (terminated?.exitCode === 0) {
       continue;
     }
-    if (terminated !== undefined) all.reason = `Init:${terminationReason(terminated)}`;
-    else if (waiting?.reason && waiting.reason !== 'PodInitializing') all.reason = `Init:${waiting.reason}`;
-    else all.reason = `Init:${index}/${containers.size}`;
+    if (isSidecarContainer && status.started === true) {
+      if (status.ready) {
+        all.ready++;
+      }
+      continue;
+    }
+    if (terminated !== undefined) {
+      all.reason = `Init:${terminationReason(terminated)}`;
+    } else if (waiting?.reason && waiting.reason !== 'PodInitializing') {
+      all.reason = `Init:${waiting.reason}`;
+    } else {
+      all.reason = `Init:${index}/${containers.size}`;
+    }
     return { isInitializing: true, all, sidecars };
   }
   return { isInitializing: false, all, sidecars };
@@ -124,10 +136,13 @@ function tallyContainers(status: PodStatus, start: Tally): Tally {
   for (const container of (status.containerStatuses ?? []).toReversed()) {
     countRestarts(tally, container);
     const { running, terminated, waiting } = container.state ?? {};
-    if (waiting?.reason) tally.reason = waiting.reason;
-    else if (terminated !== undefined) {
+    if (waiting?.reason) {
+      tally.reason = waiting.reason;
+    } else if (terminated !== undefined) {
       tally.reason = terminationReason(terminated);
-      if (terminated.exitCode !== 0) failure = tally.reason;
+      if (terminated.exitCode !== 0) {
+        failure = tally.reason;
+      }
     } else if (container.ready && running !== undefined) {
       hasRunning = true;
       tally.ready++;
@@ -135,16 +150,24 @@ function tallyContainers(status: PodStatus, start: Tally): Tally {
   }
   // A pod is not Completed while another container is running or has failed.
   if (tally.reason === 'Completed') {
-    if (hasRunning && isTrue(status, 'Ready')) tally.reason = 'Running';
-    else if (failure !== '') tally.reason = failure;
-    else if (hasRunning) tally.reason = 'NotReady';
+    if (hasRunning && isTrue(status, 'Ready')) {
+      tally.reason = 'Running';
+    } else if (failure !== '') {
+      tally.reason = failure;
+    } else if (hasRunning) {
+      tally.reason = 'NotReady';
+    }
   }
   return tally;
 }
 
 function deletionReason(pod: Pod): string | undefined {
-  if (pod.metadata?.deletionTimestamp === undefined) return undefined;
-  if (pod.status?.reason === 'NodeLost') return 'Unknown';
+  if (pod.metadata?.deletionTimestamp === undefined) {
+    return undefined;
+  }
+  if (pod.status?.reason === 'NodeLost') {
+    return 'Unknown';
+  }
   const phase = pod.status?.phase;
   return phase === 'Succeeded' || phase === 'Failed' ? undefined : 'Terminating';
 }
@@ -152,9 +175,12 @@ function deletionReason(pod: Pod): string | undefined {
 function countRestarts(tally: Pick<Tally, 'restarts' | 'lastRestart'>, status: ContainerStatus): void {
   tally.restarts += status.restartCount;
   const finishedAt = status.lastState?.terminated?.finishedAt;
-  if (!finishedAt) return;
-  if (tally.lastRestart === undefined || Date.parse(finishedAt) > Date.parse(tally.lastRestart))
+  if (!finishedAt) {
+    return;
+  }
+  if (tally.lastRestart === undefined || Date.parse(finishedAt) > Date.parse(tally.lastRestart)) {
     tally.lastRestart = finishedAt;
+  }
 }
 
 function terminationReason(terminated: {
@@ -162,7 +188,9 @@ function terminationReason(terminated: {
   readonly signal?: number;
   readonly exitCode: number;
 }): string {
-  if (terminated.reason) return terminated.reason;
+  if (terminated.reason) {
+    return terminated.reason;
+  }
   return terminated.signal ? `Signal:${terminated.signal}` : `ExitCode:${terminated.exitCode}`;
 }
 
@@ -172,7 +200,9 @@ function isTrue(status: PodStatus, type: string): boolean {
 
 function readinessGates(pod: Pod): string {
   const gates = pod.spec?.readinessGates ?? [];
-  if (gates.length === 0) return NONE;
+  if (gates.length === 0) {
+    return NONE;
+  }
   const conditions = pod.status?.conditions ?? [];
   const passed = gates.filter(
     (gate) => conditions.find((condition) => condition.type === gate.conditionType)?.status === 'True',

@@ -40,10 +40,14 @@ export function validateContainers(errors: ErrorList, scope: PodScope, path: str
   const names = new Set<string>();
   for (let i = 0; i < containers.length; i++) {
     const container = containers[i];
-    if (container === undefined) continue;
+    if (container === undefined) {
+      continue;
+    }
     const at = `${path}[${i}]`;
     validateContainerCommon(errors, container, scope, at);
-    if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
+    if (names.has(container.name)) {
+      errors.push(duplicate(`${at}.name`, container.name));
+    }
     names.add(container.name);
     validateHooksAndProbes(errors, container, scope, at);
     validateRestartPolicy(errors, container, 'regular', at);
@@ -58,8 +62,11 @@ export function validateInitContainers(errors: ErrorList, scope: PodScope, path:
     const at = `${path}[${index}]`;
     validateContainerCommon(errors, container, scope, at);
     validateRestartPolicy(errors, container, 'init', at);
-    if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
-    else if (container.name !== '') names.add(container.name);
+    if (names.has(container.name)) {
+      errors.push(duplicate(`${at}.name`, container.name));
+    } else if (container.name !== '') {
+      names.add(container.name);
+    }
     // Each init container is validated alone: they run one at a time, so they may reuse a host port.
     validateHostPorts(errors, [container], path);
     if (isSidecar(container)) {
@@ -67,10 +74,14 @@ export function validateInitContainers(errors: ErrorList, scope: PodScope, path:
       continue;
     }
     for (const field of ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
-      if (container[field] !== undefined) errors.push(forbidden(`${at}.${field}`, ONLY_SIDECARS));
+      if (container[field] !== undefined) {
+        errors.push(forbidden(`${at}.${field}`, ONLY_SIDECARS));
+      }
     }
     for (const [place, { restartPolicy }] of (container.resizePolicy ?? []).entries()) {
-      if (restartPolicy !== 'RestartContainer') continue;
+      if (restartPolicy !== 'RestartContainer') {
+        continue;
+      }
       const detail = "must not be set to 'RestartContainer' for non-sidecar initContainers";
       errors.push(invalid(`${at}.resizePolicy[${place}].restartPolicy`, restartPolicy, detail));
     }
@@ -79,7 +90,9 @@ export function validateInitContainers(errors: ErrorList, scope: PodScope, path:
 
 export function validateEphemeralContainers(errors: ErrorList, scope: PodScope, path: string): void {
   const containers = scope.spec.ephemeralContainers ?? [];
-  if (containers.length === 0) return;
+  if (containers.length === 0) {
+    return;
+  }
   const targets = new Set([...scope.spec.containers, ...(scope.spec.initContainers ?? [])].map(({ name }) => name));
   const names = new Set(targets);
   for (const [index, container] of containers.entries()) {
@@ -88,10 +101,14 @@ export function validateEphemeralContainers(errors: ErrorList, scope: PodScope, 
     if (container.image !== undefined && container.image.trim() !== container.image) {
       errors.push(invalid(`${at}.image`, container.image, 'must not have leading or trailing whitespace'));
     }
-    if (names.has(container.name)) errors.push(duplicate(`${at}.name`, container.name));
+    if (names.has(container.name)) {
+      errors.push(duplicate(`${at}.name`, container.name));
+    }
     names.add(container.name);
     const target = container.targetContainerName;
-    if (target && !targets.has(target)) errors.push(notFound(`${at}.targetContainerName`, target));
+    if (target && !targets.has(target)) {
+      errors.push(notFound(`${at}.targetContainerName`, target));
+    }
     validateEphemeralFields(errors, container, at);
   }
 }
@@ -116,20 +133,33 @@ function validateEphemeralFields(errors: ErrorList, container: EphemeralContaine
       field === 'resources'
         ? Object.keys(container.resources ?? {}).length > 0 || holdsSentEmpty(container.resources)
         : wasSent(container, field);
-    if (isSet) errors.push(forbidden(`${path}.${field}`, detail));
+    if (isSet) {
+      errors.push(forbidden(`${path}.${field}`, detail));
+    }
   }
   for (const [index, mount] of (container.volumeMounts ?? []).entries()) {
-    if (mount.subPath) errors.push(forbidden(`${path}.volumeMounts[${index}].subPath`, detail));
-    if (mount.subPathExpr) errors.push(forbidden(`${path}.volumeMounts[${index}].subPathExpr`, detail));
+    if (mount.subPath) {
+      errors.push(forbidden(`${path}.volumeMounts[${index}].subPath`, detail));
+    }
+    if (mount.subPathExpr) {
+      errors.push(forbidden(`${path}.volumeMounts[${index}].subPathExpr`, detail));
+    }
   }
 }
 
 function validateContainerCommon(errors: ErrorList, container: AnyContainer, scope: PodScope, path: string): void {
-  if (container.name === '') errors.push(required(`${path}.name`));
-  else validateDnsLabel(errors, container.name, `${path}.name`);
-  if (!container.image) errors.push(required(`${path}.image`));
+  if (container.name === '') {
+    errors.push(required(`${path}.name`));
+  } else {
+    validateDnsLabel(errors, container.name, `${path}.name`);
+  }
+  if (!container.image) {
+    errors.push(required(`${path}.image`));
+  }
   validateOneOf(errors, container.terminationMessagePolicy, messagePolicies, `${path}.terminationMessagePolicy`);
-  if (container.ports !== undefined) validatePorts(errors, container.ports, `${path}.ports`);
+  if (container.ports !== undefined) {
+    validatePorts(errors, container.ports, `${path}.ports`);
+  }
   validateEnvironment(errors, container.env, `${path}.env`);
   validateEnvironmentFrom(errors, container.envFrom, `${path}.envFrom`);
   validateVolumeMounts(errors, container, scope.volumes, `${path}.volumeMounts`);
@@ -157,15 +187,24 @@ function validatePorts(errors: ErrorList, ports: readonly ContainerPort[], path:
   const names = new Set<string>();
   for (let i = 0; i < ports.length; i++) {
     const port = ports[i];
-    if (port === undefined) continue;
+    if (port === undefined) {
+      continue;
+    }
     const at = `${path}[${i}]`;
     if (port.name && validateWith(errors, portName, port.name, `${at}.name`)) {
-      if (names.has(port.name)) errors.push(duplicate(`${at}.name`, port.name));
+      if (names.has(port.name)) {
+        errors.push(duplicate(`${at}.name`, port.name));
+      }
       names.add(port.name);
     }
-    if (!port.containerPort) errors.push(required(`${at}.containerPort`));
-    else validatePortNumber(errors, port.containerPort, `${at}.containerPort`);
-    if (port.hostPort) validatePortNumber(errors, port.hostPort, `${at}.hostPort`);
+    if (!port.containerPort) {
+      errors.push(required(`${at}.containerPort`));
+    } else {
+      validatePortNumber(errors, port.containerPort, `${at}.containerPort`);
+    }
+    if (port.hostPort) {
+      validatePortNumber(errors, port.hostPort, `${at}.hostPort`);
+    }
     validateOneOf(errors, port.protocol, protocols, `${at}.protocol`);
   }
 }
@@ -174,9 +213,13 @@ function validateHostPorts(errors: ErrorList, containers: readonly Container[], 
   const taken = new Set<string>();
   for (const [index, container] of containers.entries()) {
     for (const [position, port] of (container.ports ?? []).entries()) {
-      if (!port.hostPort) continue;
+      if (!port.hostPort) {
+        continue;
+      }
       const key = `${port.protocol ?? ''}/${port.hostIP ?? ''}/${port.hostPort}`;
-      if (taken.has(key)) errors.push(duplicate(`${path}[${index}].ports[${position}].hostPort`, key));
+      if (taken.has(key)) {
+        errors.push(duplicate(`${path}[${index}].ports[${position}].hostPort`, key));
+      }
       taken.add(key);
     }
   }

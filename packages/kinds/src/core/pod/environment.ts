@@ -12,10 +12,14 @@ const NO_SOURCE =
 const SEVERAL_SOURCES = 'may not have more than one field specified at a time';
 
 export function validateEnvironment(errors: ErrorList, variables: readonly EnvVar[] | undefined, path: string): void {
-  if (variables === undefined) return;
+  if (variables === undefined) {
+    return;
+  }
   for (let i = 0; i < variables.length; i++) {
     const variable = variables[i];
-    if (variable === undefined) continue;
+    if (variable === undefined) {
+      continue;
+    }
     // Most variables are valid plain values, so the path is built only when it is needed.
     const messages = envVarName(variable.name);
     if (messages.length > 0 && validateRequired(errors, variable.name, `${path}[${i}].name`)) {
@@ -32,14 +36,20 @@ export function validateEnvironmentFrom(
   sources: readonly EnvFromSource[] | undefined,
   path: string,
 ): void {
-  if (sources === undefined) return;
+  if (sources === undefined) {
+    return;
+  }
   for (const [index, source] of sources.entries()) {
     const at = `${path}[${index}]`;
-    if (source.prefix) validateWith(errors, envVarName, source.prefix, `${at}.prefix`);
+    if (source.prefix) {
+      validateWith(errors, envVarName, source.prefix, `${at}.prefix`);
+    }
     let count = 0;
     for (const field of ['configMapRef', 'secretRef'] as const) {
       const reference = source[field];
-      if (reference === undefined) continue;
+      if (reference === undefined) {
+        continue;
+      }
       count++;
       const name = reference.name ?? '';
       if (validateRequired(errors, name, `${at}.${field}.name`)) {
@@ -47,8 +57,11 @@ export function validateEnvironmentFrom(
         validateDnsSubdomain(errors, name.replace(/-$/, 'a'), `${at}.${field}.name`);
       }
     }
-    if (count === 0) errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'));
-    else if (count > 1) errors.push(invalid(path, '', SEVERAL_SOURCES));
+    if (count === 0) {
+      errors.push(invalid(path, '', 'must specify one of: `configMapRef` or `secretRef`'));
+    } else if (count > 1) {
+      errors.push(invalid(path, '', SEVERAL_SOURCES));
+    }
   }
 }
 
@@ -74,25 +87,36 @@ function validateSource(errors: ErrorList, source: EnvVarSource, value: string, 
     count++;
     validateFileKey(errors, source.fileKeyRef, `${path}.fileKeyRef`);
   }
-  if (count === 0) errors.push(invalid(path, '', NO_SOURCE));
-  else if (value !== '') errors.push(invalid(path, '', 'may not be specified when `value` is not empty'));
-  else if (count > 1) errors.push(invalid(path, '', SEVERAL_SOURCES));
+  if (count === 0) {
+    errors.push(invalid(path, '', NO_SOURCE));
+  } else if (value !== '') {
+    errors.push(invalid(path, '', 'may not be specified when `value` is not empty'));
+  } else if (count > 1) {
+    errors.push(invalid(path, '', SEVERAL_SOURCES));
+  }
 }
 
 /** A `fileKeyRef` must refer to an emptyDir volume of the pod. */
 export function validateFileKeyVolumes(errors: ErrorList, spec: PodSpec, path: string): void {
   const readsFiles = ({ env }: AnyContainer): boolean =>
     env?.some(({ valueFrom }) => valueFrom?.fileKeyRef !== undefined) === true;
-  if (!someContainer(spec, readsFiles)) return;
+  if (!someContainer(spec, readsFiles)) {
+    return;
+  }
   eachContainer(spec, path, (container, at) => {
-    if (container.env === undefined) return;
+    if (container.env === undefined) {
+      return;
+    }
     for (let i = 0; i < container.env.length; i++) {
       const name = container.env[i]?.valueFrom?.fileKeyRef?.volumeName;
-      if (name === undefined) continue;
+      if (name === undefined) {
+        continue;
+      }
       const volume = spec.volumes?.find((other) => other.name === name);
       const field = `${at}.env[${i}].valueFrom.fileKeyRef.volumeName`;
-      if (volume === undefined) errors.push(notFound(field, name));
-      else if (volume.emptyDir === undefined) {
+      if (volume === undefined) {
+        errors.push(notFound(field, name));
+      } else if (volume.emptyDir === undefined) {
         errors.push(invalid(field, name, 'referenced volume must be of type emptyDir'));
       }
     }

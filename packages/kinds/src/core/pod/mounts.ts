@@ -17,17 +17,25 @@ export function validateVolumeMounts(
   path: string,
 ): void {
   const mounts = container.volumeMounts;
-  if (mounts === undefined) return;
+  if (mounts === undefined) {
+    return;
+  }
   const devices = container.volumeDevices ?? [];
   const seen = new Set<string>();
   for (let i = 0; i < mounts.length; i++) {
     const mount = mounts[i];
-    if (mount === undefined) continue;
+    if (mount === undefined) {
+      continue;
+    }
     const at = `${path}[${i}]`;
     validateRequired(errors, mount.name, `${at}.name`);
-    if (!volumes.has(mount.name)) errors.push(notFound(`${at}.name`, mount.name));
+    if (!volumes.has(mount.name)) {
+      errors.push(notFound(`${at}.name`, mount.name));
+    }
     validateRequired(errors, mount.mountPath, `${at}.mountPath`);
-    if (seen.has(mount.mountPath)) errors.push(invalid(`${at}.mountPath`, mount.mountPath, 'must be unique'));
+    if (seen.has(mount.mountPath)) {
+      errors.push(invalid(`${at}.mountPath`, mount.mountPath, 'must be unique'));
+    }
     seen.add(mount.mountPath);
     if (devices.some((device) => device.name === mount.name)) {
       errors.push(invalid(`${at}.name`, mount.name, 'must not already exist in volumeDevices'));
@@ -36,8 +44,12 @@ export function validateVolumeMounts(
       errors.push(invalid(`${at}.mountPath`, mount.mountPath, 'must not already exist as a path in volumeDevices'));
     }
     // Upstream omits the index from these four paths.
-    if (mount.subPath) validateDescendingPath(errors, mount.subPath, `${path}.subPath`);
-    if (mount.subPathExpr) validateSubPathExpression(errors, mount, at, path);
+    if (mount.subPath) {
+      validateDescendingPath(errors, mount.subPath, `${path}.subPath`);
+    }
+    if (mount.subPathExpr) {
+      validateSubPathExpression(errors, mount, at, path);
+    }
     validatePropagation(errors, mount, container, `${path}.mountPropagation`);
     validateRecursiveReadOnly(errors, mount, `${path}.recursiveReadOnly`);
   }
@@ -50,7 +62,9 @@ export function validateVolumeDevices(
   path: string,
 ): void {
   const devices = container.volumeDevices;
-  if (devices === undefined) return;
+  if (devices === undefined) {
+    return;
+  }
   const mounts = container.volumeMounts ?? [];
   const names = new Set<string>();
   const paths = new Set<string>();
@@ -84,7 +98,9 @@ function validateDeviceName(
 ): void {
   const volume = volumes.get(device.name);
   validateRequired(errors, device.name, path);
-  if (names.has(device.name)) errors.push(invalid(path, device.name, 'must be unique'));
+  if (names.has(device.name)) {
+    errors.push(invalid(path, device.name, 'must be unique'));
+  }
   if (volume === undefined) {
     errors.push(notFound(path, device.name));
   } else if (volume.persistentVolumeClaim === undefined && volume.ephemeral === undefined) {
@@ -96,7 +112,9 @@ function validateDeviceName(
       ),
     );
   }
-  if (device.name !== '') names.add(device.name);
+  if (device.name !== '') {
+    names.add(device.name);
+  }
 }
 
 function validateSubPathExpression(errors: ErrorList, mount: VolumeMount, at: string, path: string): void {
@@ -109,7 +127,9 @@ function validateSubPathExpression(errors: ErrorList, mount: VolumeMount, at: st
 
 function validatePropagation(errors: ErrorList, mount: VolumeMount, container: AnyContainer, path: string): void {
   const mode = mount.mountPropagation;
-  if (mode === undefined || !validateSupported(errors, mode, propagations, path)) return;
+  if (mode === undefined || !validateSupported(errors, mode, propagations, path)) {
+    return;
+  }
   if (mode === 'Bidirectional' && container.securityContext?.privileged !== true) {
     errors.push(forbidden(path, 'Bidirectional mount propagation is available only to privileged containers'));
   }
@@ -117,8 +137,12 @@ function validatePropagation(errors: ErrorList, mount: VolumeMount, container: A
 
 function validateRecursiveReadOnly(errors: ErrorList, mount: VolumeMount, path: string): void {
   const mode = mount.recursiveReadOnly;
-  if (mode === undefined || !validateSupported(errors, mode, recursiveReadOnlyModes, path)) return;
-  if (mode === 'Disabled') return;
+  if (mode === undefined || !validateSupported(errors, mode, recursiveReadOnlyModes, path)) {
+    return;
+  }
+  if (mode === 'Disabled') {
+    return;
+  }
   if (mount.readOnly !== true) {
     errors.push(forbidden(path, 'may only be specified when readOnly is true'));
   }

@@ -26,15 +26,21 @@ export function validateDns(errors: ErrorList, spec: PodSpec, path: string): voi
       return;
     }
   }
-  if (config === undefined) return;
+  if (config === undefined) {
+    return;
+  }
   if (nameservers.length > NAMESERVERS_MAX) {
     const detail = `must not have more than ${NAMESERVERS_MAX} nameservers`;
     errors.push(invalid(`${path}.nameservers`, nameservers, detail));
   }
-  for (const [index, server] of nameservers.entries()) validateIp(errors, server, `${path}.nameservers[${index}]`);
+  for (const [index, server] of nameservers.entries()) {
+    validateIp(errors, server, `${path}.nameservers[${index}]`);
+  }
   validateSearches(errors, config.searches ?? [], `${path}.searches`);
   for (const [index, option] of (config.options ?? []).entries()) {
-    if (!option.name) errors.push(required(`${path}.options[${index}]`, 'must not be empty'));
+    if (!option.name) {
+      errors.push(required(`${path}.options[${index}]`, 'must not be empty'));
+    }
   }
 }
 
@@ -48,14 +54,22 @@ function validateSearches(errors: ErrorList, searches: readonly string[], path: 
   }
   for (const [index, search] of searches.entries()) {
     // A single dot is the root domain, which is valid.
-    if (search !== '.') validateWith(errors, searchDomain, search.replace(/\.$/, ''), `${path}[${index}]`);
+    if (search !== '.') {
+      validateWith(errors, searchDomain, search.replace(/\.$/, ''), `${path}[${index}]`);
+    }
   }
 }
 
 export function validateNames(errors: ErrorList, spec: PodSpec, path: string): void {
-  if (spec.hostname) validateDnsLabel(errors, spec.hostname, `${path}.hostname`);
-  if (spec.subdomain) validateDnsLabel(errors, spec.subdomain, `${path}.subdomain`);
-  if (spec.hostnameOverride !== undefined) validateHostnameOverride(errors, spec, spec.hostnameOverride, path);
+  if (spec.hostname) {
+    validateDnsLabel(errors, spec.hostname, `${path}.hostname`);
+  }
+  if (spec.subdomain) {
+    validateDnsLabel(errors, spec.subdomain, `${path}.subdomain`);
+  }
+  if (spec.hostnameOverride !== undefined) {
+    validateHostnameOverride(errors, spec, spec.hostnameOverride, path);
+  }
 }
 
 function validateHostnameOverride(errors: ErrorList, spec: PodSpec, name: string, path: string): void {
@@ -63,8 +77,12 @@ function validateHostnameOverride(errors: ErrorList, spec: PodSpec, name: string
   if (spec.setHostnameAsFQDN === true) {
     errors.push(forbidden(at, 'may not be specified when setHostnameAsFQDN is true'));
   }
-  if (spec.hostNetwork === true) errors.push(forbidden(at, 'may not be specified when hostNetwork is true'));
-  if (name.length > HOSTNAME_LENGTH_MAX) errors.push(tooLong(at, HOSTNAME_LENGTH_MAX));
+  if (spec.hostNetwork === true) {
+    errors.push(forbidden(at, 'may not be specified when hostNetwork is true'));
+  }
+  if (name.length > HOSTNAME_LENGTH_MAX) {
+    errors.push(tooLong(at, HOSTNAME_LENGTH_MAX));
+  }
   validateDnsSubdomain(errors, name, at);
 }
 
@@ -82,7 +100,9 @@ export function validateHostNetworkPorts(errors: ErrorList, spec: PodSpec, path:
   for (const [index, container] of spec.containers.entries()) {
     for (const [position, port] of (container.ports ?? []).entries()) {
       const hostPort = port.hostPort ?? 0;
-      if ((!isPod && hostPort === 0) || hostPort === port.containerPort) continue;
+      if ((!isPod && hostPort === 0) || hostPort === port.containerPort) {
+        continue;
+      }
       const at = `${path}.containers[${index}].ports[${position}].hostPort`;
       errors.push(invalid(at, hostPort, 'must match `containerPort` when `hostNetwork` is true'));
     }

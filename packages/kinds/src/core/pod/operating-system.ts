@@ -21,10 +21,16 @@ const netBiosDomain = /^[^\\/:*?"<>|.][^\\/:*?"<>|]{0,14}$/;
 
 export function validateOperatingSystem(errors: ErrorList, spec: PodSpec, path: string): void {
   const name = spec.os?.name ?? '';
-  if (!validateRequired(errors, name, `${path}.os.name`)) return;
-  if (name === 'linux') validateLinux(errors, spec, path);
-  else if (name === 'windows') validateWindows(errors, spec, path);
-  else errors.push(notSupported(`${path}.os`, name, systems));
+  if (!validateRequired(errors, name, `${path}.os.name`)) {
+    return;
+  }
+  if (name === 'linux') {
+    validateLinux(errors, spec, path);
+  } else if (name === 'windows') {
+    validateWindows(errors, spec, path);
+  } else {
+    errors.push(notSupported(`${path}.os`, name, systems));
+  }
 }
 
 /** Either all containers of a pod are Windows HostProcess containers, or none is. */
@@ -32,7 +38,9 @@ export function validateHostProcesses(errors: ErrorList, spec: PodSpec, path: st
   const podValue = spec.securityContext?.windowsOptions?.hostProcess;
   const hasWindowsOptions = (container: AnyContainer): boolean =>
     container.securityContext?.windowsOptions !== undefined;
-  if (podValue === undefined && !someContainer(spec, hasWindowsOptions)) return;
+  if (podValue === undefined && !someContainer(spec, hasWindowsOptions)) {
+    return;
+  }
   let count = 0;
   let hostProcesses = 0;
   const visit = (options: WindowsOptions | undefined, at: string): void => {
@@ -42,10 +50,14 @@ export function validateHostProcesses(errors: ErrorList, spec: PodSpec, path: st
       const detail = `pod hostProcess value must be identical if both are specified, was ${podValue}`;
       errors.push(invalid(`${at}.securityContext.windowsOptions.hostProcess`, containerValue, detail));
     }
-    if (containerValue ?? podValue ?? false) hostProcesses++;
+    if (containerValue ?? podValue ?? false) {
+      hostProcesses++;
+    }
   };
   eachContainer(spec, path, (container, at) => visit(container.securityContext?.windowsOptions, at));
-  if (hostProcesses === 0) return;
+  if (hostProcesses === 0) {
+    return;
+  }
   if (hostProcesses !== count) {
     const detail = 'If pod contains any hostProcess containers then all containers must be HostProcess containers';
     errors.push(invalid(path, '', detail));
@@ -57,7 +69,9 @@ export function validateHostProcesses(errors: ErrorList, spec: PodSpec, path: st
 }
 
 export function validateWindowsOptions(errors: ErrorList, options: WindowsOptions | undefined, path: string): void {
-  if (options === undefined) return;
+  if (options === undefined) {
+    return;
+  }
   const { gmsaCredentialSpec, gmsaCredentialSpecName, runAsUserName } = options;
   if (gmsaCredentialSpecName !== undefined) {
     validateDnsSubdomain(errors, gmsaCredentialSpecName, `${path}.gmsaCredentialSpecName`);
@@ -69,7 +83,9 @@ export function validateWindowsOptions(errors: ErrorList, options: WindowsOption
     const detail = `gmsaCredentialSpec size must be under ${CREDENTIAL_SPEC_KIB_MAX} KiB`;
     errors.push(invalid(`${path}.gmsaCredentialSpec`, gmsaCredentialSpec, detail));
   }
-  if (runAsUserName === undefined) return;
+  if (runAsUserName === undefined) {
+    return;
+  }
   for (const problem of userNameProblems(runAsUserName)) {
     errors.push(invalid(`${path}.runAsUserName`, runAsUserName, `runAsUserName${problem}`));
   }
@@ -77,10 +93,16 @@ export function validateWindowsOptions(errors: ErrorList, options: WindowsOption
 
 /** `DOMAIN\user` or `user`, by the rules of Active Directory. */
 function userNameProblems(name: string): readonly string[] {
-  if (name === '') return [' cannot be an empty string'];
-  if (/\p{Cc}/u.test(name)) return [' cannot contain control characters'];
+  if (name === '') {
+    return [' cannot be an empty string'];
+  }
+  if (/\p{Cc}/u.test(name)) {
+    return [' cannot contain control characters'];
+  }
   const parts = name.split('\\');
-  if (parts.length > 2) return [' cannot contain more than one backslash'];
+  if (parts.length > 2) {
+    return [' cannot contain more than one backslash'];
+  }
   const [user = '', domain] = parts.toReversed();
   const problems: string[] = [];
   if (domain !== undefined) {
@@ -91,11 +113,14 @@ function userNameProblems(name: string): readonly string[] {
       problems.push("'s Domain doesn't match the NetBios nor the DNS format");
     }
   }
-  if (user === '') problems.push("'s User cannot be empty");
-  else if (user.length > USER_LENGTH_MAX) {
+  if (user === '') {
+    problems.push("'s User cannot be empty");
+  } else if (user.length > USER_LENGTH_MAX) {
     problems.push(`'s User length must not be longer than ${USER_LENGTH_MAX} characters`);
   }
-  if (/^[. ]+$/.test(user)) problems.push("'s User cannot contain only periods or spaces");
+  if (/^[. ]+$/.test(user)) {
+    problems.push("'s User cannot contain only periods or spaces");
+  }
   if (/["/\\:;|=,+*?<>@[\]]/.test(user)) {
     problems.push(`'s User cannot contain the following characters: "/\\:;|=,+*?<>@[]`);
   }
@@ -108,7 +133,9 @@ function validateLinux(errors: ErrorList, spec: PodSpec, path: string): void {
     errors.push(forbidden(`${path}.securityContext.windowsOptions`, detail));
   }
   eachContainer(spec, path, (container, at) => {
-    if (container.securityContext?.windowsOptions === undefined) return;
+    if (container.securityContext?.windowsOptions === undefined) {
+      return;
+    }
     errors.push(forbidden(`${at}.securityContext.windowsOptions`, detail));
   });
 }
@@ -147,11 +174,15 @@ function validateWindows(errors: ErrorList, spec: PodSpec, path: string): void {
     ['securityContext.seLinuxChangePolicy', context.seLinuxChangePolicy],
   ];
   for (const [field, value] of linuxOnly) {
-    if (value !== undefined) errors.push(forbidden(`${path}.${field}`, WINDOWS_POD));
+    if (value !== undefined) {
+      errors.push(forbidden(`${path}.${field}`, WINDOWS_POD));
+    }
   }
   eachContainer(spec, path, (container, at) => {
     for (const field of linuxOnlyContainerFields) {
-      if (container.securityContext?.[field] === undefined) continue;
+      if (container.securityContext?.[field] === undefined) {
+        continue;
+      }
       errors.push(forbidden(`${at}.securityContext.${field}`, WINDOWS_POD));
     }
   });

@@ -16,7 +16,9 @@ export function validatePodLevelResources(
   path: string,
 ): void {
   const { resources } = spec;
-  if (resources === undefined) return;
+  if (resources === undefined) {
+    return;
+  }
   if (spec.os?.name === 'windows') {
     errors.push(forbidden(path, 'may not be set for a windows pod'));
     return;
@@ -29,7 +31,9 @@ export function validatePodLevelResources(
 }
 
 function validatePodResourceName(errors: ErrorList, name: string, path: string): void {
-  if (!validateResourceName(errors, name, path)) return;
+  if (!validateResourceName(errors, name, path)) {
+    return;
+  }
   if (!isPodLevelResource(name)) {
     errors.push(notSupported(path, name, podLevelResources));
   }
@@ -41,8 +45,12 @@ function validateContainersFit(errors: ErrorList, spec: PodSpec, path: string): 
   for (const field of ['requests', 'limits'] as const) {
     for (const [name, sum] of Object.entries(containerTotals(spec, field))) {
       const podAmount = ownValue(resources[field], name);
-      if (podAmount === undefined || (field === 'limits' && !isHugePages(name))) continue;
-      if (compareQuantities(sum, podAmount) <= 0) continue;
+      if (podAmount === undefined || (field === 'limits' && !isHugePages(name))) {
+        continue;
+      }
+      if (compareQuantities(sum, podAmount) <= 0) {
+        continue;
+      }
       const detail = `must be greater than or equal to aggregate container ${field} of ${sum}`;
       errors.push(invalid(`${path}.${field}[${name}]`, podAmount, detail));
     }
@@ -51,7 +59,9 @@ function validateContainersFit(errors: ErrorList, spec: PodSpec, path: string): 
     for (const name in container.resources?.limits) {
       const limit = container.resources.limits[name] ?? '';
       const podLimit = ownValue(resources.limits, name);
-      if (podLimit === undefined || compareQuantities(limit, podLimit) <= 0) continue;
+      if (podLimit === undefined || compareQuantities(limit, podLimit) <= 0) {
+        continue;
+      }
       const at = `${path}.containers[${index}][${name}].limits`;
       errors.push(invalid(at, limit, `must be less than or equal to pod limits of ${podLimit}`));
     }
@@ -66,16 +76,24 @@ export function isPodLevelResource(name: string): boolean {
 export function withPodLevelDefaults(spec: PodSpec): PodSpec {
   const requests = { ...spec.resources?.requests };
   const limits = { ...spec.resources?.limits };
-  if (Object.keys({ ...requests, ...limits }).length === 0) return spec;
+  if (Object.keys({ ...requests, ...limits }).length === 0) {
+    return spec;
+  }
   const containerLimits = containerTotals(spec, 'limits');
   for (const [name, sum] of Object.entries(containerLimits)) {
-    if (isHugePages(name) && requests[name] === undefined) limits[name] ??= sum;
+    if (isHugePages(name) && requests[name] === undefined) {
+      limits[name] ??= sum;
+    }
   }
   for (const [name, sum] of Object.entries(containerTotals(spec, 'requests'))) {
-    if (name === 'cpu' || name === 'memory') requests[name] ??= sum;
+    if (name === 'cpu' || name === 'memory') {
+      requests[name] ??= sum;
+    }
   }
   for (const [name, limit] of Object.entries(limits)) {
-    if (isPodLevelResource(name)) requests[name] ??= limit;
+    if (isPodLevelResource(name)) {
+      requests[name] ??= limit;
+    }
   }
   // The pod gets a limit only where each of its containers has one.
   const containers = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];

@@ -32,7 +32,9 @@ type Handler = Pick<Probe, 'exec' | 'httpGet' | 'tcpSocket' | 'grpc'> & Pick<Lif
 
 export function validateProbes(errors: ErrorList, container: Probes, path: string): void {
   const { livenessProbe, readinessProbe, startupProbe } = container;
-  if (livenessProbe !== undefined) validateLivenessOrStartupProbe(errors, livenessProbe, `${path}.livenessProbe`);
+  if (livenessProbe !== undefined) {
+    validateLivenessOrStartupProbe(errors, livenessProbe, `${path}.livenessProbe`);
+  }
   if (readinessProbe !== undefined) {
     validateProbe(errors, readinessProbe, `${path}.readinessProbe`);
     if (readinessProbe.terminationGracePeriodSeconds !== undefined) {
@@ -45,7 +47,9 @@ export function validateProbes(errors: ErrorList, container: Probes, path: strin
       );
     }
   }
-  if (startupProbe !== undefined) validateLivenessOrStartupProbe(errors, startupProbe, `${path}.startupProbe`);
+  if (startupProbe !== undefined) {
+    validateLivenessOrStartupProbe(errors, startupProbe, `${path}.startupProbe`);
+  }
 }
 
 export function validateLifecycle(errors: ErrorList, lifecycle: Lifecycle, spec: PodSpec, path: string): void {
@@ -53,7 +57,9 @@ export function validateLifecycle(errors: ErrorList, lifecycle: Lifecycle, spec:
   const graceSeconds = spec.terminationGracePeriodSeconds;
   for (const hook of ['postStart', 'preStop'] as const) {
     const handler = lifecycle[hook];
-    if (handler !== undefined) validateHandler(errors, handler, graceSeconds, `${path}.${hook}`);
+    if (handler !== undefined) {
+      validateHandler(errors, handler, graceSeconds, `${path}.${hook}`);
+    }
   }
   if (lifecycle.stopSignal !== undefined) {
     validateStopSignal(errors, lifecycle.stopSignal, spec.os?.name, `${path}.stopSignal`);
@@ -97,9 +103,13 @@ function validateHandler(
 ): void {
   let count = 0;
   const isFirst = (name: keyof Handler): boolean => {
-    if (handler[name] === undefined) return false;
+    if (handler[name] === undefined) {
+      return false;
+    }
     count++;
-    if (count === 1) return true;
+    if (count === 1) {
+      return true;
+    }
     errors.push(forbidden(`${path}.${name}`, 'may not specify more than 1 handler type'));
     return false;
   };
@@ -109,19 +119,27 @@ function validateHandler(
   if (isFirst('httpGet') && handler.httpGet !== undefined) {
     validateHttpGet(errors, handler.httpGet, `${path}.httpGet`);
   }
-  if (isFirst('tcpSocket')) validatePortNumberOrName(errors, handler.tcpSocket?.port, `${path}.tcpSocket.port`);
-  if (isFirst('grpc')) validatePortNumberOrName(errors, handler.grpc?.port, `${path}.grpc.port`);
+  if (isFirst('tcpSocket')) {
+    validatePortNumberOrName(errors, handler.tcpSocket?.port, `${path}.tcpSocket.port`);
+  }
+  if (isFirst('grpc')) {
+    validatePortNumberOrName(errors, handler.grpc?.port, `${path}.grpc.port`);
+  }
   if (isFirst('sleep') && handler.sleep !== undefined) {
     validateSleep(errors, handler.sleep, graceSeconds, `${path}.sleep`);
   }
-  if (count === 0) errors.push(required(path, 'must specify a handler type'));
+  if (count === 0) {
+    errors.push(required(path, 'must specify a handler type'));
+  }
 }
 
 function validateHttpGet(errors: ErrorList, action: HTTPGetAction, path: string): void {
   validateRequired(errors, action.path, `${path}.path`);
   validatePortNumberOrName(errors, action.port, `${path}.port`);
   const scheme = action.scheme ?? '';
-  if (!schemes.includes(scheme)) errors.push(notSupported(`${path}.scheme`, scheme, schemes));
+  if (!schemes.includes(scheme)) {
+    errors.push(notSupported(`${path}.scheme`, scheme, schemes));
+  }
   for (const header of action.httpHeaders ?? []) {
     validateWith(errors, httpHeaderName, header.name, `${path}.httpHeaders`);
   }
@@ -133,7 +151,9 @@ function validateSleep(
   graceSeconds: number | bigint | undefined,
   path: string,
 ): void {
-  if (graceSeconds === undefined || (sleep.seconds >= 0 && sleep.seconds <= graceSeconds)) return;
+  if (graceSeconds === undefined || (sleep.seconds >= 0 && sleep.seconds <= graceSeconds)) {
+    return;
+  }
   const detail = `must be non-negative and less than terminationGracePeriodSeconds (${graceSeconds})`;
   errors.push(invalid(path, sleep.seconds, detail));
 }

@@ -45,21 +45,31 @@ function validateProjection(
 ): void {
   const { clusterTrustBundle, configMap, downwardAPI, podCertificate, secret, serviceAccountToken } = projection;
   const claimPath = (file: string, owner: string): void => {
-    if (taken.has(file)) errors.push(invalid(volumePath, owner, CONFLICTING_PATHS));
+    if (taken.has(file)) {
+      errors.push(invalid(volumePath, owner, CONFLICTING_PATHS));
+    }
     taken.add(file);
   };
   for (const [field, keys] of [
     ['secret', secret],
     ['configMap', configMap],
   ] as const) {
-    if (keys === undefined) continue;
+    if (keys === undefined) {
+      continue;
+    }
     validateRequired(errors, keys.name, `${path}.${field}.name`);
     validateKeysToPaths(errors, keys.items, `${path}.${field}.items`);
-    for (const item of keys.items ?? []) if (item.path !== '') claimPath(item.path, keys.name ?? '');
+    for (const item of keys.items ?? []) {
+      if (item.path !== '') {
+        claimPath(item.path, keys.name ?? '');
+      }
+    }
   }
   for (const file of downwardAPI?.items ?? []) {
     validateDownwardFile(errors, file, `${path}.downwardAPI`);
-    if (file.path !== '') claimPath(file.path, file.path);
+    if (file.path !== '') {
+      claimPath(file.path, file.path);
+    }
   }
   if (serviceAccountToken !== undefined) {
     validateToken(errors, serviceAccountToken, `${path}.serviceAccountToken`, volumePath);
@@ -68,7 +78,9 @@ function validateProjection(
     validateTrustBundle(errors, clusterTrustBundle, `${path}.clusterTrustBundle`);
     claimPath(clusterTrustBundle.path, clusterTrustBundle.path);
   }
-  if (podCertificate !== undefined) validatePodCertificate(errors, podCertificate, claimPath, `${path}.podCertificate`);
+  if (podCertificate !== undefined) {
+    validatePodCertificate(errors, podCertificate, claimPath, `${path}.podCertificate`);
+  }
   if (Object.values(projection).filter((source) => source !== undefined).length > 1) {
     errors.push(forbidden(path, 'may not specify more than 1 volume type per source'));
   }
@@ -140,7 +152,9 @@ function validatePodCertificate(
   let count = 0;
   for (const field of ['credentialBundlePath', 'keyPath', 'certificateChainPath'] as const) {
     const file = certificate[field];
-    if (!file) continue;
+    if (!file) {
+      continue;
+    }
     count++;
     validateNonReservedPath(errors, file, `${path}.${field}`);
     claimPath(file, file);

@@ -13,7 +13,9 @@ const computeResources = ['cpu', 'memory'] as const;
  */
 export function podQosClass(pod: Pod): QosClass {
   const spec = pod.spec;
-  if (spec === undefined) return 'BestEffort';
+  if (spec === undefined) {
+    return 'BestEffort';
+  }
   let hasResources = false;
   let isGuaranteed = true;
   for (const resources of effectiveResources(spec)) {
@@ -24,13 +26,17 @@ export function podQosClass(pod: Pod): QosClass {
       isGuaranteed &&= limit !== undefined && request !== undefined && compareQuantities(request, limit) === 0;
     }
   }
-  if (!hasResources) return 'BestEffort';
+  if (!hasResources) {
+    return 'BestEffort';
+  }
   return isGuaranteed ? 'Guaranteed' : 'Burstable';
 }
 
 function effectiveResources(spec: PodSpec): readonly (ResourceRequirements | undefined)[] {
   const names = Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits });
-  if (names.some(isPodLevelResource)) return [spec.resources];
+  if (names.some(isPodLevelResource)) {
+    return [spec.resources];
+  }
   return [...spec.containers, ...(spec.initContainers ?? [])].map((container) => container.resources);
 }
 

@@ -26,7 +26,9 @@ export function validateResources(
   path: string,
   validateResource: NameValidator = validateContainerResourceName,
 ): void {
-  if (resources === undefined) return;
+  if (resources === undefined) {
+    return;
+  }
   const limits = resources.limits ?? {};
   const requests = resources.requests ?? {};
   for (const name in limits) {
@@ -43,8 +45,12 @@ export function validateResources(
     validateAgainstLimit(errors, name, quantity, limits, path);
     validateHugePages(errors, name, quantity, at);
   }
-  if (usesHugePagesAlone(limits, requests)) errors.push(forbidden(path, 'HugePages require cpu or memory'));
-  if (resources.claims !== undefined) validateClaimNames(errors, resources.claims, claimNames, `${path}.claims`);
+  if (usesHugePagesAlone(limits, requests)) {
+    errors.push(forbidden(path, 'HugePages require cpu or memory'));
+  }
+  if (resources.claims !== undefined) {
+    validateClaimNames(errors, resources.claims, claimNames, `${path}.claims`);
+  }
 }
 
 export function validateResizePolicy(
@@ -53,10 +59,14 @@ export function validateResizePolicy(
   podRestartPolicy: string | undefined,
   path: string,
 ): void {
-  if (policies === undefined) return;
+  if (policies === undefined) {
+    return;
+  }
   const seen = new Set<string>();
   for (const [index, policy] of policies.entries()) {
-    if (seen.has(policy.resourceName)) errors.push(duplicate(`${path}[${index}]`, policy.resourceName));
+    if (seen.has(policy.resourceName)) {
+      errors.push(duplicate(`${path}[${index}]`, policy.resourceName));
+    }
     seen.add(policy.resourceName);
     validateOneOf(errors, policy.resourceName, resizableResources, path);
     validateOneOf(errors, policy.restartPolicy, restartChoices, path);
@@ -72,14 +82,22 @@ export function validatePodClaims(
   claims: readonly PodResourceClaim[] | undefined,
   path: string,
 ): ReadonlySet<string> {
-  if (claims === undefined || claims.length === 0) return noClaims;
+  if (claims === undefined || claims.length === 0) {
+    return noClaims;
+  }
   const names = new Set<string>();
   for (const [index, claim] of claims.entries()) {
     const at = `${path}[${index}]`;
-    if (claim.name === '') errors.push(required(`${at}.name`));
-    else if (names.has(claim.name)) errors.push(duplicate(`${at}.name`, claim.name));
-    else validateDnsLabel(errors, claim.name, `${at}.name`);
-    if (claim.name !== '') names.add(claim.name);
+    if (claim.name === '') {
+      errors.push(required(`${at}.name`));
+    } else if (names.has(claim.name)) {
+      errors.push(duplicate(`${at}.name`, claim.name));
+    } else {
+      validateDnsLabel(errors, claim.name, `${at}.name`);
+    }
+    if (claim.name !== '') {
+      names.add(claim.name);
+    }
     const { resourceClaimName, resourceClaimTemplateName } = claim;
     if (resourceClaimName !== undefined && resourceClaimTemplateName !== undefined) {
       const detail = 'at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified';
@@ -89,7 +107,9 @@ export function validatePodClaims(
       const detail = 'must specify one of: `resourceClaimName`, `resourceClaimTemplateName`';
       errors.push(invalid(at, claim, detail));
     }
-    if (resourceClaimName !== undefined) validateDnsSubdomain(errors, resourceClaimName, `${at}.resourceClaimName`);
+    if (resourceClaimName !== undefined) {
+      validateDnsSubdomain(errors, resourceClaimName, `${at}.resourceClaimName`);
+    }
     if (resourceClaimTemplateName !== undefined) {
       validateDnsSubdomain(errors, resourceClaimTemplateName, `${at}.resourceClaimTemplateName`);
     }
@@ -99,7 +119,9 @@ export function validatePodClaims(
 
 /** Overhead is validated as limits, so its error paths contain `limits`, as upstream's do. */
 export function validateOverhead(errors: ErrorList, overhead: StringMap | undefined, path: string): void {
-  if (overhead !== undefined) validateResources(errors, { limits: overhead }, noClaims, path);
+  if (overhead !== undefined) {
+    validateResources(errors, { limits: overhead }, noClaims, path);
+  }
 }
 
 const noClaims: ReadonlySet<string> = new Set();
@@ -148,16 +170,29 @@ function validateClaimNames(
       errors.push(required(at));
       continue;
     }
-    if (seen.has(name)) errors.push(duplicate(at, name));
-    else {
-      if (request) validateDnsLabel(errors, request, `${at}.request`);
+    if (seen.has(name)) {
+      errors.push(duplicate(at, name));
+    } else {
+      if (request) {
+        validateDnsLabel(errors, request, `${at}.request`);
+      }
       const key = request ? `${name}/${request}` : name;
-      if (seen.has(key)) errors.push(duplicate(at, key));
+      if (seen.has(key)) {
+        errors.push(duplicate(at, key));
+      }
       // A reference to a whole claim duplicates earlier references to its requests.
-      else if (!request) for (const other of seen) if (other.startsWith(`${name}/`)) errors.push(duplicate(at, name));
+      else if (!request) {
+        for (const other of seen) {
+          if (other.startsWith(`${name}/`)) {
+            errors.push(duplicate(at, name));
+          }
+        }
+      }
       seen.add(key);
     }
-    if (claimNames.has(name)) continue;
+    if (claimNames.has(name)) {
+      continue;
+    }
     const known = claimNames.size === 0 ? ' which is empty' : `: ${[...claimNames].sort().join(', ')}`;
     errors.push(notFound(at, name, `must be one of the names in pod.spec.resourceClaims${known}`));
   }

@@ -16,14 +16,22 @@ export function validateRestartPolicy(
 ): void {
   const { restartPolicy, restartPolicyRules = [] } = container;
   validateSupported(errors, restartPolicy, policies, `${path}.restartPolicy`);
-  if (restartPolicyRules.length === 0) return;
+  if (restartPolicyRules.length === 0) {
+    return;
+  }
   const at = `${path}.restartPolicyRules`;
   if (restartPolicy === undefined) {
     errors.push(required(`${path}.restartPolicy`, 'must specify restartPolicy when restart rules are used'));
-    if (role === 'init') return;
+    if (role === 'init') {
+      return;
+    }
   }
-  if (restartPolicyRules.length > RULES_MAX) errors.push(tooMany(at, restartPolicyRules.length, RULES_MAX));
-  for (const [index, rule] of restartPolicyRules.entries()) validateRule(errors, rule, `${at}[${index}]`);
+  if (restartPolicyRules.length > RULES_MAX) {
+    errors.push(tooMany(at, restartPolicyRules.length, RULES_MAX));
+  }
+  for (const [index, rule] of restartPolicyRules.entries()) {
+    validateRule(errors, rule, `${at}[${index}]`);
+  }
 }
 
 function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: string): void {
@@ -35,5 +43,7 @@ function validateRule(errors: ErrorList, rule: ContainerRestartRule, path: strin
   }
   validateSupported(errors, exitCodes.operator, ['In', 'NotIn'], `${path}.exitCodes.operator`);
   const count = exitCodes.values?.length ?? 0;
-  if (count > EXIT_CODES_MAX) errors.push(tooMany(`${path}.exitCodes.values`, count, EXIT_CODES_MAX));
+  if (count > EXIT_CODES_MAX) {
+    errors.push(tooMany(`${path}.exitCodes.values`, count, EXIT_CODES_MAX));
+  }
 }

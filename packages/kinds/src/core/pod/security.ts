@@ -49,7 +49,9 @@ export function validateContainerSecurity(
   hostUsers: boolean,
   path: string,
 ): void {
-  if (context === undefined) return;
+  if (context === undefined) {
+    return;
+  }
   validateRange(errors, context.runAsUser, 0, ID_MAX, `${path}.runAsUser`);
   validateRange(errors, context.runAsGroup, 0, ID_MAX, `${path}.runAsGroup`);
   if (context.procMount !== undefined) {
@@ -75,7 +77,9 @@ export function validateContainerSecurity(
 }
 
 export function validateSeccomp(errors: ErrorList, profile: SeccompProfile | undefined, path: string): void {
-  if (profile === undefined) return;
+  if (profile === undefined) {
+    return;
+  }
   if (validateRequired(errors, profile.type, `${path}.type`, 'type is required when seccompProfile is set')) {
     validateSupported(errors, profile.type, profileTypes, `${path}.type`);
   }
@@ -92,11 +96,17 @@ export function validateSeccomp(errors: ErrorList, profile: SeccompProfile | und
 }
 
 function validateAppArmor(errors: ErrorList, profile: AppArmorProfile | undefined, path: string): void {
-  if (profile === undefined) return;
+  if (profile === undefined) {
+    return;
+  }
   const at = `${path}.localhostProfile`;
   const { localhostProfile } = profile;
-  if (!validateRequired(errors, profile.type, `${path}.type`, 'type is required when appArmorProfile is set')) return;
-  if (!validateSupported(errors, profile.type, profileTypes, `${path}.type`)) return;
+  if (!validateRequired(errors, profile.type, `${path}.type`, 'type is required when appArmorProfile is set')) {
+    return;
+  }
+  if (!validateSupported(errors, profile.type, profileTypes, `${path}.type`)) {
+    return;
+  }
   if (profile.type !== 'Localhost') {
     if (localhostProfile !== undefined) {
       errors.push(invalid(at, localhostProfile, 'can only be set when AppArmor type is Localhost'));
@@ -114,15 +124,20 @@ function validateAppArmor(errors: ErrorList, profile: AppArmorProfile | undefine
 }
 
 function validateSysctls(errors: ErrorList, sysctls: readonly Sysctl[] | undefined, spec: PodSpec, path: string): void {
-  if (sysctls === undefined) return;
+  if (sysctls === undefined) {
+    return;
+  }
   const seen = new Set<string>();
   for (const [index, { name }] of sysctls.entries()) {
     const at = `${path}[${index}].name`;
-    if (name === '') errors.push(required(at));
-    else if (name.length > SYSCTL_LENGTH_MAX || !sysctlName.test(name)) {
+    if (name === '') {
+      errors.push(required(at));
+    } else if (name.length > SYSCTL_LENGTH_MAX || !sysctlName.test(name)) {
       const detail = `must have at most ${SYSCTL_LENGTH_MAX} characters and match regex ${SYSCTL_PATTERN}`;
       errors.push(invalid(at, name, detail));
-    } else if (seen.has(name)) errors.push(duplicate(at, name));
+    } else if (seen.has(name)) {
+      errors.push(duplicate(at, name));
+    }
     seen.add(name);
     const dotted = name.replaceAll('/', '.');
     if (spec.hostNetwork === true && dotted.startsWith('net.')) {
@@ -136,10 +151,18 @@ function validateSysctls(errors: ErrorList, sysctls: readonly Sysctl[] | undefin
 /** A pod with `hostUsers: false` cannot join the host's other namespaces or use block devices. */
 export function validateUserNamespace(errors: ErrorList, spec: PodSpec, path: string): void {
   const detail = 'when `hostUsers` is false';
-  if (spec.hostNetwork === true) errors.push(forbidden(`${path}.hostNetwork`, detail));
-  if (spec.hostPID === true) errors.push(forbidden(`${path}.HostPID`, detail));
-  if (spec.hostIPC === true) errors.push(forbidden(`${path}.HostIPC`, detail));
+  if (spec.hostNetwork === true) {
+    errors.push(forbidden(`${path}.hostNetwork`, detail));
+  }
+  if (spec.hostPID === true) {
+    errors.push(forbidden(`${path}.HostPID`, detail));
+  }
+  if (spec.hostIPC === true) {
+    errors.push(forbidden(`${path}.HostIPC`, detail));
+  }
   eachContainer(spec, path, ({ volumeDevices = [] }, at) => {
-    if (volumeDevices.length > 0) errors.push(forbidden(`${at}.volumeDevices`, detail));
+    if (volumeDevices.length > 0) {
+      errors.push(forbidden(`${at}.volumeDevices`, detail));
+    }
   });
 }

@@ -57,9 +57,12 @@ export function validatePodStatusUpdate(errors: ErrorList, next: Pod, old: Pod):
     }
   }
   validateObservedGeneration(errors, status.observedGeneration, 'status.observedGeneration');
-  if (oldStatus.qosClass !== undefined)
+  if (oldStatus.qosClass !== undefined) {
     validateImmutable(errors, statusSchema.field('qosClass'), status.qosClass, oldStatus.qosClass, 'status.qosClass');
-  for (const field of statusFields) validateTransitions(errors, status[field], oldStatus[field], spec, field);
+  }
+  for (const field of statusFields) {
+    validateTransitions(errors, status[field], oldStatus[field], spec, field);
+  }
   validateClaimStatuses(errors, status, spec);
   validateExtendedClaimStatus(errors, status, spec);
   validateIps(errors, status.podIPs, 'status.podIPs');
@@ -68,8 +71,12 @@ export function validatePodStatusUpdate(errors: ErrorList, next: Pod, old: Pod):
     errors.push(invalid('status.hostIPs[0].ip', hostIps[0]?.ip, 'must be equal to `hostIP`'));
   }
   validateIps(errors, hostIps, 'status.hostIPs');
-  for (const field of statusFields) validateUsers(errors, status[field], spec.os?.name, `status.${field}`);
-  for (const field of statusFields) validateDeviceHealth(errors, status[field], spec, field);
+  for (const field of statusFields) {
+    validateUsers(errors, status[field], spec.os?.name, `status.${field}`);
+  }
+  for (const field of statusFields) {
+    validateDeviceHealth(errors, status[field], spec, field);
+  }
 }
 
 function validateClaimStatuses(errors: ErrorList, status: PodStatus, spec: PodSpec): void {
@@ -79,7 +86,9 @@ function validateClaimStatuses(errors: ErrorList, status: PodStatus, spec: PodSp
     if (spec.resourceClaims?.some((claim) => claim.name === name) !== true) {
       errors.push(invalid(at, name, 'must match the name of an entry in `spec.resourceClaims`'));
     }
-    if (seen.has(name)) errors.push(duplicate(at, name));
+    if (seen.has(name)) {
+      errors.push(duplicate(at, name));
+    }
     seen.add(name);
     if (resourceClaimName !== undefined) {
       validateDnsSubdomain(errors, resourceClaimName, `status.resourceClaimStatuses[${index}].resourceClaimName`);
@@ -88,7 +97,9 @@ function validateClaimStatuses(errors: ErrorList, status: PodStatus, spec: PodSp
 }
 
 function validateExtendedClaimStatus(errors: ErrorList, status: PodStatus, spec: PodSpec): void {
-  if (status.extendedResourceClaimStatus === undefined) return;
+  if (status.extendedResourceClaimStatus === undefined) {
+    return;
+  }
   const { requestMappings, resourceClaimName } = status.extendedResourceClaimStatus;
   const path = 'status.extendedResourceClaimStatus';
   const mappings = requestMappings ?? [];
@@ -112,7 +123,9 @@ function validateExtendedClaimStatus(errors: ErrorList, status: PodStatus, spec:
     validateWith(errors, dns1123Label, requestName, `${path}.requestName`);
     const key = JSON.stringify([containerName, resourceName, requestName]);
     if (seen.has(key)) {
-      for (const field of mappingFields) errors.push(duplicate(`${at}.${field}`, mapping[field]));
+      for (const field of mappingFields) {
+        errors.push(duplicate(`${at}.${field}`, mapping[field]));
+      }
     }
     seen.add(key);
   }
@@ -122,13 +135,17 @@ function validateExtendedClaimStatus(errors: ErrorList, status: PodStatus, spec:
 }
 
 function validateObservedGeneration(errors: ErrorList, generation: number | undefined, path: string): void {
-  if ((generation ?? 0) < 0) errors.push(invalid(path, generation, 'must be a non-negative integer'));
+  if ((generation ?? 0) < 0) {
+    errors.push(invalid(path, generation, 'must be a non-negative integer'));
+  }
 }
 
 function validateConditions(errors: ErrorList, conditions: readonly PodCondition[] | undefined, path: string): void {
   for (const [index, condition] of (conditions ?? []).entries()) {
     validateObservedGeneration(errors, condition.observedGeneration, `${path}[${index}].observedGeneration`);
-    if (systemConditions.has(condition.type)) continue;
+    if (systemConditions.has(condition.type)) {
+      continue;
+    }
     validateQualifiedName(errors, condition.type, `${path}[${index}].Type`);
   }
 }
@@ -142,12 +159,18 @@ function validateTransitions(
 ): void {
   // The kubelet never restarts ephemeral containers.
   const isEphemeral = field === 'ephemeralContainerStatuses';
-  if (!isEphemeral && allContainersCouldRestart(spec)) return;
+  if (!isEphemeral && allContainersCouldRestart(spec)) {
+    return;
+  }
   const podPolicy = isEphemeral ? 'Never' : spec.restartPolicy;
   for (const [index, before] of (old ?? []).entries()) {
     const terminated = before.state?.terminated;
-    if (terminated === undefined) continue;
-    if (containerShouldRestart(findContainer(spec, field, before.name), podPolicy, terminated.exitCode)) continue;
+    if (terminated === undefined) {
+      continue;
+    }
+    if (containerShouldRestart(findContainer(spec, field, before.name), podPolicy, terminated.exitCode)) {
+      continue;
+    }
     const after = (next ?? []).find((status) => status.name === before.name);
     if (after !== undefined && after.state?.terminated === undefined) {
       const detail = 'may not be transitioned to non-terminated state';
@@ -169,7 +192,9 @@ function validateUsers(
 ): void {
   for (const [index, status] of (statuses ?? []).entries()) {
     const user = status.user?.linux;
-    if (user === undefined) continue;
+    if (user === undefined) {
+      continue;
+    }
     const at = `${path}[${index}].user.linux`;
     if (system === 'windows') {
       errors.push(forbidden(at, 'cannot be set for a windows pod'));
@@ -200,12 +225,16 @@ function validateDeviceHealth(
     const resources = findContainer(spec, field, status.name)?.resources;
     for (const [position, entry] of entries.entries()) {
       const problem = resources === undefined ? undefined : unrequestedResourceMessage(entry.name, resources);
-      if (problem !== undefined) errors.push(invalid(`${path}[${position}].name`, entry.name, problem));
+      if (problem !== undefined) {
+        errors.push(invalid(`${path}[${position}].name`, entry.name, problem));
+      }
       const seen = new Set<string>();
       for (const [device, { health, resourceID }] of (entry.resources ?? []).entries()) {
         const at = `${path}[${position}].resources[${device}]`;
         validateSupported(errors, health, ['Healthy', 'Unhealthy', 'Unknown'], `${at}.health`);
-        if (seen.has(resourceID)) errors.push(duplicate(`${at}.resourceID`, resourceID));
+        if (seen.has(resourceID)) {
+          errors.push(duplicate(`${at}.resourceID`, resourceID));
+        }
         seen.add(resourceID);
       }
     }
@@ -221,7 +250,9 @@ function unrequestedResourceMessage(name: string, resources: ResourceRequirement
   const claimed = (resources.claims ?? []).some((claim) => {
     return name === `claim:${claim.name}${claim.request ? `/${claim.request}` : ''}`;
   });
-  if (claimed) return undefined;
+  if (claimed) {
+    return undefined;
+  }
   return "must match one of the container's resource claims as 'claim:<claimName>/<requestName>' when container.resources.claims[*].request is set or 'claim:<claimName>' when it is empty";
 }
 
@@ -232,9 +263,15 @@ export function podStatusWarnings({ status }: Pod): readonly string[] {
 }
 
 function validateIps(errors: ErrorList, ips: readonly { readonly ip: string }[] | undefined, path: string): void {
-  if (ips === undefined) return;
-  for (const [index, { ip }] of ips.entries()) validateIp(errors, ip, `${path}[${index}]`);
-  if (ips.length < 2) return;
+  if (ips === undefined) {
+    return;
+  }
+  for (const [index, { ip }] of ips.entries()) {
+    validateIp(errors, ip, `${path}[${index}]`);
+  }
+  if (ips.length < 2) {
+    return;
+  }
   const invalidIndex = ips.findIndex(({ ip }) => parseIp(ip) === undefined);
   if (invalidIndex !== -1) {
     const detail = `failed to check for dual stack with error:invalid IP[${invalidIndex}]: ${ips[invalidIndex]?.ip}`;

@@ -63,7 +63,9 @@ export const podStrategy = defineStrategy<Pod>({
 /** The grace period of a deletion: 0 for an unscheduled or finished pod. A negative period becomes 1. */
 export function podGraceSeconds(pod: Pod, requested: number | bigint | undefined): number | bigint {
   const phase = pod.status?.phase;
-  if (!pod.spec?.nodeName || phase === 'Succeeded' || phase === 'Failed') return 0;
+  if (!pod.spec?.nodeName || phase === 'Succeeded' || phase === 'Failed') {
+    return 0;
+  }
   const seconds = requested ?? pod.spec.terminationGracePeriodSeconds ?? 0;
   return seconds < 0 ? 1 : seconds;
 }
@@ -94,7 +96,9 @@ function prepareNewPod(pod: Pod, context: StrategyContext): Pod {
 
 /** A client that does not know pod-level resources leaves them out, and they are kept. */
 function prepareChangedPod(next: Pod, old: Pod): Pod {
-  if (next.spec === undefined) return next;
+  if (next.spec === undefined) {
+    return next;
+  }
   const resources = next.spec.resources ?? old.spec?.resources;
   return { ...next, spec: withPositiveGrace({ ...next.spec, ...(resources && { resources }) }) };
 }
@@ -132,12 +136,16 @@ function withObservedGenerations(next: PodStatus, old: PodStatus): PodStatus {
   const status =
     next.observedGeneration || !old.observedGeneration ? next : { ...next, ...observedGenerationField(old) };
   const hasGenerations = (old.conditions ?? []).some((condition) => condition.observedGeneration);
-  if (!hasGenerations || status.conditions === undefined) return status;
+  if (!hasGenerations || status.conditions === undefined) {
+    return status;
+  }
   // A type may occur several times. Its conditions are paired in order.
   const oldByType = Map.groupBy(old.conditions ?? [], ({ type }) => type);
   const conditions = status.conditions.map((condition) => {
     const before = oldByType.get(condition.type)?.shift();
-    if (condition.observedGeneration || before === undefined) return condition;
+    if (condition.observedGeneration || before === undefined) {
+      return condition;
+    }
     return { ...condition, ...observedGenerationField(before) };
   });
   return { ...status, conditions };
@@ -153,12 +161,16 @@ function observedGenerationField({ observedGeneration }: { readonly observedGene
 function withAppArmor(spec: PodSpec, metadata: ObjectMeta | undefined): PodSpec {
   const { annotations } = metadata ?? {};
   const isUsed = Object.keys(annotations ?? {}).some((key) => key.startsWith(APP_ARMOR_ANNOTATION_PREFIX));
-  if (!isUsed || spec.os?.name === 'windows') return spec;
+  if (!isUsed || spec.os?.name === 'windows') {
+    return spec;
+  }
   const fill = (container: Container): Container => {
     const appArmorProfile = appArmorOfAnnotation(annotations, container);
     const differsFromPod =
       appArmorProfile !== undefined && !profileSchema.equal(appArmorProfile, spec.securityContext?.appArmorProfile);
-    if (!differsFromPod || container.securityContext?.appArmorProfile !== undefined) return container;
+    if (!differsFromPod || container.securityContext?.appArmorProfile !== undefined) {
+      return container;
+    }
     return { ...container, securityContext: { ...container.securityContext, appArmorProfile } };
   };
   const { initContainers } = spec;
@@ -179,7 +191,9 @@ function withMergedLabelKeys(spec: PodSpec, labels: StringMap): PodSpec {
     topologySpreadConstraints?.some((constraint) => constraint.matchLabelKeys !== undefined) === true ||
     affinity?.podAffinity !== undefined ||
     affinity?.podAntiAffinity !== undefined;
-  if (!usesKeys) return spec;
+  if (!usesKeys) {
+    return spec;
+  }
   return {
     ...spec,
     ...(topologySpreadConstraints === undefined
@@ -225,7 +239,9 @@ function mergeKeys<T extends KeyedSelector>(term: T, labels: StringMap): T {
     ...labelRequirements(term.matchLabelKeys, 'In', labels),
     ...labelRequirements(term.mismatchLabelKeys, 'NotIn', labels),
   ];
-  if (term.labelSelector === undefined || requirements.length === 0) return term;
+  if (term.labelSelector === undefined || requirements.length === 0) {
+    return term;
+  }
   const labelSelector: LabelSelector = {
     ...term.labelSelector,
     matchExpressions: [...(term.labelSelector.matchExpressions ?? []), ...requirements],

@@ -47,7 +47,9 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
     const containers = withResourcesOf(old.spec?.containers, next.spec?.containers);
     const initContainers = withResourcesOf(old.spec?.initContainers, next.spec?.initContainers);
     // If containers were added, removed or renamed, validation rejects the pod as it was sent.
-    if (containers === undefined || initContainers === undefined) return next;
+    if (containers === undefined || initContainers === undefined) {
+      return next;
+    }
     return withSpec(next, old, { containers, ...(initContainers.length === 0 ? {} : { initContainers }) });
   },
   validateChange: (errors, next, old) => {
@@ -60,23 +62,37 @@ export const resizeSubresource: SubresourceOptions<Pod> = {
     if (podQosClass(next) !== (old.status?.qosClass ?? podQosClass(old))) {
       errors.push(invalid('spec', next.status?.qosClass, 'Pod QOS Class may not change as a result of resizing'));
     }
-    if (!nodeSupportsResize(old)) errors.push(forbidden('spec', 'Pod running on node without support for resize'));
-    if (!validateSameContainers(errors, next, old)) return;
+    if (!nodeSupportsResize(old)) {
+      errors.push(forbidden('spec', 'Pod running on node without support for resize'));
+    }
+    if (!validateSameContainers(errors, next, old)) {
+      return;
+    }
     validateNothingRemoved(errors, next, old);
     const containers = validateResized(errors, next, old, 'containers');
     const initContainers = validateResized(errors, next, old, 'initContainers');
-    if (errors.length > 0) return;
+    if (errors.length > 0) {
+      return;
+    }
     const rest = { ...next.spec, containers, ...(initContainers.length === 0 ? {} : { initContainers }) };
-    if (!specSchema.equal(rest, old.spec)) errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+    if (!specSchema.equal(rest, old.spec)) {
+      errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+    }
   },
 };
 
 function unresizableMessage(next: Pod, old: Pod): string | undefined {
   const hasPodLevelResources = ({ spec }: Pod): boolean =>
     Object.keys({ ...spec?.resources?.requests, ...spec?.resources?.limits }).length > 0;
-  if (isMirror(old)) return 'static pods cannot be resized';
-  if (old.spec?.os?.name === 'windows') return 'windows pods cannot be resized';
-  if (!hasPodLevelResources(old) && !hasPodLevelResources(next)) return undefined;
+  if (isMirror(old)) {
+    return 'static pods cannot be resized';
+  }
+  if (old.spec?.os?.name === 'windows') {
+    return 'windows pods cannot be resized';
+  }
+  if (!hasPodLevelResources(old) && !hasPodLevelResources(next)) {
+    return undefined;
+  }
   return 'resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature gate is disabled';
 }
 
@@ -97,7 +113,9 @@ function validateSameContainers(errors: ErrorList, next: Pod, old: Pod): boolean
       continue;
     }
     for (const [index, { name }] of before.entries()) {
-      if (after[index]?.name === name) continue;
+      if (after[index]?.name === name) {
+        continue;
+      }
       errors.push(forbidden(`spec.${field}[${index}].name`, `${field} may not be renamed or reordered on resize`));
     }
   }
@@ -112,11 +130,15 @@ function validateResized(errors: ErrorList, next: Pod, old: Pod, field: 'contain
   const before = old.spec?.[field] ?? [];
   return (next.spec?.[field] ?? []).map((container, index) => {
     const previous = before[index];
-    if (previous === undefined) return container;
+    if (previous === undefined) {
+      return container;
+    }
     const rest = withOldComputeResources(container, previous);
     const changesMore = !containerSchema.equal(rest, previous);
     if (field === 'containers') {
-      if (changesMore) errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+      if (changesMore) {
+        errors.push(forbidden('spec', 'only cpu and memory resources are mutable'));
+      }
       return rest;
     }
 
@@ -124,9 +146,13 @@ function validateResized(errors: ErrorList, next: Pod, old: Pod, field: 'contain
     if (changesMore) {
       errors.push(forbidden(at, 'only cpu and memory resources for init or sidecar containers are mutable'));
     }
-    if (isSidecar(container) || containerSchema.equal(container, previous)) return rest;
+    if (isSidecar(container) || containerSchema.equal(container, previous)) {
+      return rest;
+    }
     for (const { restartPolicy } of container.resizePolicy ?? []) {
-      if (restartPolicy !== 'RestartContainer') continue;
+      if (restartPolicy !== 'RestartContainer') {
+        continue;
+      }
       errors.push(
         forbidden(at, 'non-sidecar init containers with a resize policy of RestartContainer cannot be resized'),
       );
@@ -141,7 +167,9 @@ function validateNothingRemoved(errors: ErrorList, next: Pod, old: Pod): void {
       const after = next.spec?.[field]?.[index];
       for (const part of ['requests', 'limits'] as const) {
         const names = Object.keys(before.resources?.[part] ?? {});
-        if (names.every((name) => ownValue(after?.resources?.[part], name) !== undefined)) continue;
+        if (names.every((name) => ownValue(after?.resources?.[part], name) !== undefined)) {
+          continue;
+        }
         errors.push(forbidden(`spec.${field}[${index}].resources.${part}`, `resource ${part} cannot be removed`));
       }
     }
@@ -165,7 +193,9 @@ function withResourcesOf(
   next: readonly Container[] = [],
 ): readonly Container[] | undefined {
   const isSame = old.length === next.length && old.every(({ name }, index) => name === next[index]?.name);
-  if (!isSame) return undefined;
+  if (!isSame) {
+    return undefined;
+  }
   return old.map((container, index) => {
     const { resources: _resources, resizePolicy: _policy, ...rest } = container;
     return { ...rest, ...pick(next[index] ?? container, 'resources', 'resizePolicy') };

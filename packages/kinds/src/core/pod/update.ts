@@ -40,14 +40,24 @@ export function validatePodUpdate(errors: ErrorList, next: Pod, old: Pod): void 
   const oldSpec = old.spec ?? { containers: [] };
   validatePod(errors, next);
   validateAnnotationUpdates(errors, next, old);
-  if (!validateImages(errors, spec.containers, oldSpec.containers, 'spec.containers')) return;
-  if (!validateImages(errors, spec.initContainers, oldSpec.initContainers, 'spec.initContainers')) return;
-  if (!validateDeadline(errors, spec, oldSpec)) return;
+  if (!validateImages(errors, spec.containers, oldSpec.containers, 'spec.containers')) {
+    return;
+  }
+  if (!validateImages(errors, spec.initContainers, oldSpec.initContainers, 'spec.initContainers')) {
+    return;
+  }
+  if (!validateDeadline(errors, spec, oldSpec)) {
+    return;
+  }
   validateOnlyAddedTolerations(errors, spec.tolerations, oldSpec.tolerations);
   validateOnlyRemovedGates(errors, spec, oldSpec);
-  if (specSchema.equal(spec, oldSpec)) return;
+  if (specSchema.equal(spec, oldSpec)) {
+    return;
+  }
   const rest = withMutableFieldsReset(errors, spec, oldSpec);
-  if (specSchema.equal(rest, oldSpec)) return;
+  if (specSchema.equal(rest, oldSpec)) {
+    return;
+  }
   const difference = specSchema.describeDifference(oldSpec, rest);
   errors.push(forbidden('spec', `pod updates may not change fields other than ${updatableFields}\n${difference}`));
 }
@@ -58,16 +68,28 @@ export function validateAnnotationUpdates(errors: ErrorList, next: Pod, old: Pod
   const isMirror = (key: string): boolean => key === MIRROR_POD_ANNOTATION;
   const isAppArmor = (key: string): boolean => key.startsWith(APP_ARMOR_ANNOTATION_PREFIX);
   for (const key in before) {
-    if (before[key] === after[key]) continue;
+    if (before[key] === after[key]) {
+      continue;
+    }
     const at = `metadata.annotations[${key}]`;
-    if (isAppArmor(key)) errors.push(forbidden(at, 'may not remove or update AppArmor annotations'));
-    if (isMirror(key)) errors.push(forbidden(at, 'may not remove or update mirror pod annotation'));
+    if (isAppArmor(key)) {
+      errors.push(forbidden(at, 'may not remove or update AppArmor annotations'));
+    }
+    if (isMirror(key)) {
+      errors.push(forbidden(at, 'may not remove or update mirror pod annotation'));
+    }
   }
   for (const key in after) {
-    if (Object.hasOwn(before, key)) continue;
+    if (Object.hasOwn(before, key)) {
+      continue;
+    }
     const at = `metadata.annotations[${key}]`;
-    if (isAppArmor(key)) errors.push(forbidden(at, 'may not add AppArmor annotations'));
-    if (isMirror(key)) errors.push(forbidden(at, 'may not add mirror pod annotation'));
+    if (isAppArmor(key)) {
+      errors.push(forbidden(at, 'may not add AppArmor annotations'));
+    }
+    if (isMirror(key)) {
+      errors.push(forbidden(at, 'may not add mirror pod annotation'));
+    }
   }
   validatePodAnnotations(errors, next.metadata, next.spec ?? { containers: [] }, 'metadata.annotations');
 }
@@ -84,7 +106,9 @@ function validateImages(
     return false;
   }
   for (const [index, { image = '' }] of next.entries()) {
-    if (image === '') errors.push(required(`${path}[${index}].image`));
+    if (image === '') {
+      errors.push(required(`${path}[${index}].image`));
+    }
     if (image.trim() !== image) {
       errors.push(invalid(`${path}[${index}].image`, image, 'must not have leading or trailing whitespace'));
     }
@@ -133,7 +157,9 @@ function validateOnlyAddedTolerations(
 function validateOnlyRemovedGates(errors: ErrorList, spec: PodSpec, oldSpec: PodSpec): void {
   const old = new Set((oldSpec.schedulingGates ?? []).map((gate) => gate.name));
   for (const [index, gate] of (spec.schedulingGates ?? []).entries()) {
-    if (old.has(gate.name)) continue;
+    if (old.has(gate.name)) {
+      continue;
+    }
     const detail = `only deletion is allowed, but found new scheduling gate '${gate.name}'`;
     errors.push(forbidden(`spec.schedulingGates[${index}].name`, detail));
   }
@@ -174,7 +200,9 @@ function withSchedulingDirectivesReset(errors: ErrorList, spec: PodSpec, old: Po
   }
   const next = spec.affinity?.nodeAffinity;
   const before = old.affinity?.nodeAffinity;
-  if (affinitySchema.equal(next, before)) return rest;
+  if (affinitySchema.equal(next, before)) {
+    return rest;
+  }
   validateNarrowedAffinity(errors, next, before);
   const { nodeAffinity: _affinity, ...affinity } = rest.affinity ?? {};
   const kept = before === undefined ? affinity : { ...affinity, nodeAffinity: before };
@@ -183,7 +211,9 @@ function withSchedulingDirectivesReset(errors: ErrorList, spec: PodSpec, old: Po
 }
 
 function validateNarrowedSelector(errors: ErrorList, next: StringMap = {}, old: StringMap = {}): void {
-  if (Object.entries(old).every(([key, value]) => next[key] === value)) return;
+  if (Object.entries(old).every(([key, value]) => next[key] === value)) {
+    return;
+  }
   const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
   errors.push(invalid('spec.nodeSelector', next, detail));
 }
@@ -196,7 +226,9 @@ function validateNarrowedAffinity(
   const path = 'spec.affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution.nodeSelectorTerms';
   const oldTerms = old?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
   const terms = next?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? [];
-  if (oldTerms.length === 0) return;
+  if (oldTerms.length === 0) {
+    return;
+  }
   if (oldTerms.length !== terms.length) {
     const detail = 'no additions/deletions to non-empty NodeSelectorTerms list are allowed';
     errors.push(invalid(path, terms, detail));
@@ -204,7 +236,9 @@ function validateNarrowedAffinity(
   }
   for (const [index, oldTerm] of oldTerms.entries()) {
     const term = terms[index] ?? {};
-    if (onlyAdds(term, oldTerm)) continue;
+    if (onlyAdds(term, oldTerm)) {
+      continue;
+    }
     errors.push(invalid(`${path}[${index}]`, term, 'only additions are allowed (no mutations or deletions)'));
   }
 }
@@ -215,7 +249,9 @@ function onlyAdds(next: NodeSelectorTerm, old: NodeSelectorTerm): boolean {
   const expressions = next.matchExpressions ?? [];
   const fields = next.matchFields ?? [];
   // An empty term matches no node, so adding to it would widen it.
-  if (oldExpressions.length + oldFields.length === 0) return expressions.length + fields.length === 0;
+  if (oldExpressions.length + oldFields.length === 0) {
+    return expressions.length + fields.length === 0;
+  }
   return (
     termSchema.field('matchExpressions').equal(expressions.slice(0, oldExpressions.length), oldExpressions) &&
     termSchema.field('matchFields').equal(fields.slice(0, oldFields.length), oldFields)

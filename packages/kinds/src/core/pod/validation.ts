@@ -36,7 +36,9 @@ export function validatePod(errors: ErrorList, pod: Pod): void {
   const spec = pod.spec ?? noContainers;
   validatePodAnnotations(errors, pod.metadata, spec, 'metadata.annotations');
   validatePodSpec(errors, spec, 'spec', pod.metadata?.name ?? '');
-  if (!spec.serviceAccountName) validateTokensHaveAccount(errors, spec);
+  if (!spec.serviceAccountName) {
+    validateTokensHaveAccount(errors, spec);
+  }
   if (pod.metadata?.annotations?.[MIRROR_POD_ANNOTATION] !== undefined && (spec.resourceClaims ?? []).length > 0) {
     errors.push(forbidden('', 'static pods do not support resource claims'));
   }
@@ -86,7 +88,9 @@ export function validatePodSpec(errors: ErrorList, spec: PodSpec, path: string, 
   validateInitContainers(errors, scope, `${path}.initContainers`);
   validateEphemeralContainers(errors, scope, `${path}.ephemeralContainers`);
   validatePodLevelResources(errors, spec, claimNames, `${path}.resources`);
-  if (spec.hostNetwork === true) validateHostNetworkPorts(errors, spec, path, isPod);
+  if (spec.hostNetwork === true) {
+    validateHostNetworkPorts(errors, spec, path, isPod);
+  }
   validateOneOf(errors, spec.restartPolicy, restartPolicies, `${path}.restartPolicy`);
   validateOneOf(errors, spec.dnsPolicy, dnsPolicies, `${path}.dnsPolicy`);
   validateLabels(errors, spec.nodeSelector, `${path}.nodeSelector`);
@@ -96,7 +100,9 @@ export function validatePodSpec(errors: ErrorList, spec: PodSpec, path: string, 
   validateGates(errors, spec, path);
   validateTopologySpread(errors, spec.topologySpreadConstraints, `${path}.topologySpreadConstraints`);
   validateHostProcesses(errors, spec, path);
-  if (spec.hostUsers === false) validateUserNamespace(errors, spec, path);
+  if (spec.hostUsers === false) {
+    validateUserNamespace(errors, spec, path);
+  }
   validateRemainingFields(errors, spec, path);
   validateFileKeyVolumes(errors, spec, path);
 }
@@ -104,26 +110,40 @@ export function validatePodSpec(errors: ErrorList, spec: PodSpec, path: string, 
 /** The last part of the spec: references to other objects, hostnames, tolerations, overhead and OS. */
 function validateRemainingFields(errors: ErrorList, spec: PodSpec, path: string): void {
   const { nodeName, priorityClassName, runtimeClassName, serviceAccountName } = spec;
-  if (serviceAccountName) validateDnsSubdomain(errors, serviceAccountName, `${path}.serviceAccountName`);
-  if (nodeName) validateDnsSubdomain(errors, nodeName, `${path}.nodeName`);
+  if (serviceAccountName) {
+    validateDnsSubdomain(errors, serviceAccountName, `${path}.serviceAccountName`);
+  }
+  if (nodeName) {
+    validateDnsSubdomain(errors, nodeName, `${path}.nodeName`);
+  }
   validateRange(errors, spec.activeDeadlineSeconds, 1, INT32_MAX, `${path}.activeDeadlineSeconds`);
   validateNames(errors, spec, path);
   validateTolerations(errors, spec.tolerations, `${path}.tolerations`);
-  if (spec.hostAliases !== undefined) validateHostAliases(errors, spec.hostAliases, `${path}.hostAliases`);
-  if (priorityClassName) validateDnsSubdomain(errors, priorityClassName, `${path}.priorityClassName`);
-  if (runtimeClassName !== undefined) validateDnsSubdomain(errors, runtimeClassName, `${path}.runtimeClassName`);
+  if (spec.hostAliases !== undefined) {
+    validateHostAliases(errors, spec.hostAliases, `${path}.hostAliases`);
+  }
+  if (priorityClassName) {
+    validateDnsSubdomain(errors, priorityClassName, `${path}.priorityClassName`);
+  }
+  if (runtimeClassName !== undefined) {
+    validateDnsSubdomain(errors, runtimeClassName, `${path}.runtimeClassName`);
+  }
   if (spec.preemptionPolicy !== undefined) {
     validateOneOf(errors, spec.preemptionPolicy, preemptionPolicies, `${path}.preemptionPolicy`);
   }
   validateOverhead(errors, spec.overhead, `${path}.overhead`);
-  if (spec.os !== undefined) validateOperatingSystem(errors, spec, path);
+  if (spec.os !== undefined) {
+    validateOperatingSystem(errors, spec, path);
+  }
 }
 
 /** A projected token needs a service account. Admission sets one, so this only affects pods that bypass admission. */
 function validateTokensHaveAccount(errors: ErrorList, spec: PodSpec): void {
   for (const [index, volume] of (spec.volumes ?? []).entries()) {
     for (const [position, source] of (volume.projected?.sources ?? []).entries()) {
-      if (source.serviceAccountToken === undefined) continue;
+      if (source.serviceAccountToken === undefined) {
+        continue;
+      }
       const at = `spec.volumes[${index}].projected.sources[${position}].serviceAccountToken`;
       errors.push(forbidden(at, 'must not be specified when serviceAccountName is not set'));
     }
@@ -132,10 +152,14 @@ function validateTokensHaveAccount(errors: ErrorList, spec: PodSpec): void {
 
 /** Only pods are validated this way, because a template's image may be a placeholder. */
 function validateImageWhitespace(errors: ErrorList, containers: readonly Container[] | undefined, path: string): void {
-  if (containers === undefined) return;
+  if (containers === undefined) {
+    return;
+  }
   for (let i = 0; i < containers.length; i++) {
     const image = containers[i]?.image;
-    if (image === undefined || image.trim() === image) continue;
+    if (image === undefined || image.trim() === image) {
+      continue;
+    }
     errors.push(invalid(`${path}[${i}].image`, image, 'must not have leading or trailing whitespace'));
   }
 }

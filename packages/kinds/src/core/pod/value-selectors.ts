@@ -61,8 +61,12 @@ export function validateObjectField(
   use: 'environment' | 'volume',
   path: string,
 ): void {
-  if (!validateRequired(errors, selector.apiVersion, `${path}.apiVersion`)) return;
-  if (!validateRequired(errors, selector.fieldPath, `${path}.fieldPath`)) return;
+  if (!validateRequired(errors, selector.apiVersion, `${path}.apiVersion`)) {
+    return;
+  }
+  if (!validateRequired(errors, selector.fieldPath, `${path}.fieldPath`)) {
+    return;
+  }
   const { fieldPath } = selector;
   const subscriptStart = fieldPath.endsWith("']") ? fieldPath.indexOf("['") : -1;
   // `spec.host` is a legacy name for `spec.nodeName`.
@@ -80,7 +84,9 @@ export function validateObjectField(
     return;
   }
   const allowed = use === 'environment' ? environmentFields : volumeFields;
-  if (!allowed.includes(field)) errors.push(notSupported(`${path}.fieldPath`, field, allowed));
+  if (!allowed.includes(field)) {
+    errors.push(notSupported(`${path}.fieldPath`, field, allowed));
+  }
 }
 
 export function validateResourceField(
@@ -94,15 +100,21 @@ export function validateResourceField(
     errors.push(required(`${path}.containerName`));
   } else if (validateRequired(errors, resource, `${path}.resource`)) {
     const known = containerResources.includes(resource) || isHugePagesField(resource);
-    if (!known) errors.push(notSupported(`${path}.resource`, resource, containerResources));
+    if (!known) {
+      errors.push(notSupported(`${path}.resource`, resource, containerResources));
+    }
   }
   validateDivisor(errors, resource, selector.divisor, `${path}.divisor`);
 }
 
 /** The caller appends the field path to a message that ends in a colon. */
 function fieldProblem(version: string, field: string, hasSubscript: boolean): string | undefined {
-  if (version !== 'v1') return `unsupported pod version: ${version}`;
-  if (!hasSubscript) return knownFields.has(field) ? undefined : 'field label not supported:';
+  if (version !== 'v1') {
+    return `unsupported pod version: ${version}`;
+  }
+  if (!hasSubscript) {
+    return knownFields.has(field) ? undefined : 'field label not supported:';
+  }
   const isMap = field === 'metadata.labels' || field === 'metadata.annotations';
   return isMap ? undefined : 'field label does not support subscript:';
 }
@@ -112,7 +124,9 @@ function isHugePagesField(resource: string): boolean {
 }
 
 function validateDivisor(errors: ErrorList, resource: string, divisor: string | undefined, path: string): void {
-  if (divisor === undefined || isZeroQuantity(divisor)) return;
+  if (divisor === undefined || isZeroQuantity(divisor)) {
+    return;
+  }
   const kind = resource.slice(resource.indexOf('.') + 1);
   if (kind === 'cpu') {
     if (divisor !== '1m' && divisor !== '1') {

@@ -33,6 +33,10 @@ function visitAll(
   path: string,
   visit: (container: AnyContainer, containerPath: string) => void,
 ): void {
-  if (containers === undefined) return;
-  for (const [index, container] of containers.entries()) visit(container, `${path}[${index}]`);
+  if (containers === undefined) {
+    return;
+  }
+  for (const [index, container] of containers.entries()) {
+    visit(container, `${path}[${index}]`);
+  }
 }

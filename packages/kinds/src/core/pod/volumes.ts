@@ -37,13 +37,17 @@ type Validators = { readonly [F in SourceField]: Validator<F> };
 /** In upstream's order, which decides which of two sources is reported as the extra one. */
 const validators: Validators = {
   emptyDir: (errors, source, path) => {
-    if (source.sizeLimit === undefined || !isNegativeQuantity(source.sizeLimit)) return;
+    if (source.sizeLimit === undefined || !isNegativeQuantity(source.sizeLimit)) {
+      return;
+    }
     errors.push(forbidden(`${path}.sizeLimit`, 'SizeLimit field must be a valid resource quantity'));
   },
   hostPath: validateHostPath,
   gitRepo: (errors, source, path) => {
     validateRequired(errors, source.repository, `${path}.repository`);
-    if (source.directory) validateDescendingPath(errors, source.directory, `${path}.directory`);
+    if (source.directory) {
+      validateDescendingPath(errors, source.directory, `${path}.directory`);
+    }
   },
   gcePersistentDisk: other('gcePersistentDisk'),
   awsElasticBlockStore: other('awsElasticBlockStore'),
@@ -95,17 +99,27 @@ export function validateVolumes(
   podName: string | undefined,
   path: string,
 ): VolumesByName {
-  if (volumes === undefined || volumes.length === 0) return noVolumes;
+  if (volumes === undefined || volumes.length === 0) {
+    return noVolumes;
+  }
   const byName = new Map<string, Volume>();
   for (let i = 0; i < volumes.length; i++) {
     const volume = volumes[i];
-    if (volume === undefined) continue;
+    if (volume === undefined) {
+      continue;
+    }
     const at = `${path}[${i}]`;
     const before = errors.length;
     validateSource(errors, volume, podName, at);
-    if (validateRequired(errors, volume.name, `${at}.name`)) validateDnsLabel(errors, volume.name, `${at}.name`);
-    if (byName.has(volume.name)) errors.push(duplicate(`${at}.name`, volume.name));
-    if (errors.length === before) byName.set(volume.name, volume);
+    if (validateRequired(errors, volume.name, `${at}.name`)) {
+      validateDnsLabel(errors, volume.name, `${at}.name`);
+    }
+    if (byName.has(volume.name)) {
+      errors.push(duplicate(`${at}.name`, volume.name));
+    }
+    if (errors.length === before) {
+      byName.set(volume.name, volume);
+    }
     if (volume.persistentVolumeClaim !== undefined && podName) {
       validateNotEphemeralClaim(errors, volume.persistentVolumeClaim.claimName, volumes, podName, at);
     }
@@ -116,13 +130,19 @@ export function validateVolumes(
 function validateSource(errors: ErrorList, volume: Volume, podName: string | undefined, path: string): void {
   let count = 0;
   for (const field of sourceFields) {
-    if (volume[field] === undefined) continue;
+    if (volume[field] === undefined) {
+      continue;
+    }
     count++;
-    if (count === 1) validateSourceField(errors, volume, field, `${path}.${sourcePaths[field] ?? field}`);
-    else
+    if (count === 1) {
+      validateSourceField(errors, volume, field, `${path}.${sourcePaths[field] ?? field}`);
+    } else {
       errors.push(forbidden(`${path}.${secondSourcePaths[field] ?? field}`, 'may not specify more than 1 volume type'));
+    }
   }
-  if (count === 0) errors.push(required(path, 'must specify a volume type'));
+  if (count === 0) {
+    errors.push(required(path, 'must specify a volume type'));
+  }
   if (volume.image !== undefined && count === 1) {
     validateRequired(errors, volume.image.reference, `${path}.image.reference`);
   }
@@ -142,7 +162,9 @@ function validateSource(errors: ErrorList, volume: Volume, podName: string | und
 
 function validateSourceField<F extends SourceField>(errors: ErrorList, volume: Volume, field: F, path: string): void {
   const source = volume[field];
-  if (source !== undefined) validators[field](errors, source, path);
+  if (source !== undefined) {
+    validators[field](errors, source, path);
+  }
 }
 
 /** A volume may not refer to the claim that is created for a generic ephemeral volume of the same pod. */
@@ -153,7 +175,9 @@ function validateNotEphemeralClaim(
   podName: string,
   path: string,
 ): void {
-  if (!volumes.some(({ ephemeral, name }) => ephemeral !== undefined && claimName === `${podName}-${name}`)) return;
+  if (!volumes.some(({ ephemeral, name }) => ephemeral !== undefined && claimName === `${podName}-${name}`)) {
+    return;
+  }
   const detail = 'must not reference a PVC that gets created for an ephemeral volume';
   errors.push(invalid(`${path}.persistentVolumeClaim.claimName`, claimName, detail));
 }
@@ -173,13 +197,18 @@ function validateConfigMap(errors: ErrorList, source: ConfigMapVolumeSource, pat
 function validateDownwardApi(errors: ErrorList, source: DownwardAPIVolumeSource, path: string): void {
   validateMode(errors, source.defaultMode, `${path}.defaultMode`);
   // Upstream omits the item's index from the path.
-  for (const file of source.items ?? []) validateDownwardFile(errors, file, path);
+  for (const file of source.items ?? []) {
+    validateDownwardFile(errors, file, path);
+  }
 }
 
 function validateEphemeral(errors: ErrorList, source: EphemeralVolumeSource, path: string): void {
   const template = source.volumeClaimTemplate;
-  if (template === undefined) errors.push(required(`${path}.volumeClaimTemplate`));
-  else validateClaimTemplate(errors, template, `${path}.volumeClaimTemplate`);
+  if (template === undefined) {
+    errors.push(required(`${path}.volumeClaimTemplate`));
+  } else {
+    validateClaimTemplate(errors, template, `${path}.volumeClaimTemplate`);
+  }
 }
 
 function validateImageVolume(errors: ErrorList, source: ImageVolumeSource, path: string): void {

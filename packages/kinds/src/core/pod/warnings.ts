@@ -24,7 +24,9 @@ const deprecatedAnnotations: Readonly<Record<string, string>> = {
 
 /** Only on create: pods are rarely updated by users, and constantly by controllers. */
 export function podWarnings(pod: Pod, old: Pod | undefined): readonly string[] {
-  if (old !== undefined || pod.spec === undefined) return none;
+  if (old !== undefined || pod.spec === undefined) {
+    return none;
+  }
   return [...nameWarnings(pod.metadata, "the Pod's hostname"), ...specWarnings(pod.spec, pod.metadata, '')];
 }
 
@@ -39,7 +41,9 @@ export function templateWarnings(
   template: PodTemplateSpec | undefined,
   path: string,
 ): readonly string[] {
-  if (old !== undefined && next.metadata?.generation === old.metadata?.generation) return none;
+  if (old !== undefined && next.metadata?.generation === old.metadata?.generation) {
+    return none;
+  }
   return template?.spec === undefined ? none : specWarnings(template.spec, template.metadata, `${path}.`);
 }
 
@@ -57,7 +61,9 @@ export function workloadWarnings(
 /** The name becomes part of a hostname, so it should be a DNS label. */
 function nameWarnings(metadata: ObjectMeta | undefined, use: string): readonly string[] {
   const messages = dns1123Label(metadata?.name ?? '');
-  if (messages.length === 0) return none;
+  if (messages.length === 0) {
+    return none;
+  }
   const detail = `which can result in surprising behavior; a DNS label is recommended: [${messages.join(' ')}]`;
   return [`metadata.name: this is used in ${use}, ${detail}`];
 }
@@ -76,7 +82,9 @@ function specWarnings(spec: PodSpec, metadata: ObjectMeta | undefined, prefix: s
     }
   }
   if (spec.volumes !== undefined) {
-    for (const warning of volumeWarnings(spec.volumes, `${path}.volumes`)) warnings.push(warning);
+    for (const warning of volumeWarnings(spec.volumes, `${path}.volumes`)) {
+      warnings.push(warning);
+    }
   }
   duplicateWarnings(warnings, spec, path);
   fractionalByteWarnings(warnings, spec.overhead, `${path}.overhead`);
@@ -101,7 +109,9 @@ function specWarnings(spec: PodSpec, metadata: ObjectMeta | undefined, prefix: s
 function placementWarnings(warnings: string[], spec: PodSpec, path: string): void {
   for (const key in spec.nodeSelector) {
     const advice = nodeLabelWarning(key);
-    if (advice !== undefined) warnings.push(`${path}.nodeSelector[${key}]: ${advice}`);
+    if (advice !== undefined) {
+      warnings.push(`${path}.nodeSelector[${key}]: ${advice}`);
+    }
   }
   const affinity = spec.affinity?.nodeAffinity;
   const terms = [
@@ -117,7 +127,9 @@ function placementWarnings(warnings: string[], spec: PodSpec, path: string): voi
     for (const [index, { key, values = [] }] of (term.matchExpressions ?? []).entries()) {
       const expression = `${path}.affinity.nodeAffinity.${at}.matchExpressions[${index}]`;
       const advice = nodeLabelWarning(key);
-      if (advice !== undefined) warnings.push(`${expression}.key: ${key} is ${advice}`);
+      if (advice !== undefined) {
+        warnings.push(`${expression}.key: ${key} is ${advice}`);
+      }
       for (const [position, value] of values.entries()) {
         for (const message of labelValue(value)) {
           warnings.push(`${expression}.values[${position}]: ${value} is invalid, ${message}`);
@@ -128,8 +140,12 @@ function placementWarnings(warnings: string[], spec: PodSpec, path: string): voi
   for (const [index, { labelSelector, topologyKey }] of (spec.topologySpreadConstraints ?? []).entries()) {
     const at = `${path}.topologySpreadConstraints[${index}]`;
     const advice = nodeLabelWarning(topologyKey);
-    if (advice !== undefined) warnings.push(`${at}.topologyKey: ${topologyKey} is ${advice}`);
-    if (labelSelector === undefined) warnings.push(`${at}.labelSelector: ${MATCHES_NOTHING}`);
+    if (advice !== undefined) {
+      warnings.push(`${at}.topologyKey: ${topologyKey} is ${advice}`);
+    }
+    if (labelSelector === undefined) {
+      warnings.push(`${at}.labelSelector: ${MATCHES_NOTHING}`);
+    }
   }
 }
 
@@ -137,13 +153,17 @@ const MATCHES_NOTHING = 'a null labelSelector results in matching no pod';
 
 function affinityWarnings(warnings: string[], affinity: PodAffinity | undefined, path: string): void {
   for (const [index, term] of (affinity?.requiredDuringSchedulingIgnoredDuringExecution ?? []).entries()) {
-    if (term.labelSelector !== undefined) continue;
+    if (term.labelSelector !== undefined) {
+      continue;
+    }
     warnings.push(`${path}.requiredDuringSchedulingIgnoredDuringExecution[${index}].labelSelector: ${MATCHES_NOTHING}`);
   }
   for (const [index, { podAffinityTerm }] of (
     affinity?.preferredDuringSchedulingIgnoredDuringExecution ?? []
   ).entries()) {
-    if (podAffinityTerm.labelSelector !== undefined) continue;
+    if (podAffinityTerm.labelSelector !== undefined) {
+      continue;
+    }
     const at = `${path}.preferredDuringSchedulingIgnoredDuringExecution[${index}]`;
     warnings.push(`${at}.podAffinityTerm.labelSelector: ${MATCHES_NOTHING}`);
   }
@@ -152,17 +172,23 @@ function affinityWarnings(warnings: string[], affinity: PodAffinity | undefined,
 function duplicateWarnings(warnings: string[], spec: PodSpec, path: string): void {
   const ips = new Set<string>();
   for (const [index, { ip }] of (spec.hostAliases ?? []).entries()) {
-    if (ips.has(ip)) warnings.push(`${path}.hostAliases[${index}].ip: duplicate ip "${ip}"`);
+    if (ips.has(ip)) {
+      warnings.push(`${path}.hostAliases[${index}].ip: duplicate ip "${ip}"`);
+    }
     ips.add(ip);
   }
   const secrets = (spec.imagePullSecrets ?? []).map(({ name }) => name ?? '');
   const names = new Set<string>();
   for (const [index, name] of secrets.entries()) {
-    if (names.has(name)) warnings.push(`${path}.imagePullSecrets[${index}].name: duplicate name "${name}"`);
+    if (names.has(name)) {
+      warnings.push(`${path}.imagePullSecrets[${index}].name: duplicate name "${name}"`);
+    }
     names.add(name);
   }
   for (const [index, name] of secrets.entries()) {
-    if (name === '') warnings.push(`${path}.imagePullSecrets[${index}].name: invalid empty name ""`);
+    if (name === '') {
+      warnings.push(`${path}.imagePullSecrets[${index}].name: invalid empty name ""`);
+    }
   }
 }
 
@@ -170,7 +196,9 @@ function duplicateWarnings(warnings: string[], spec: PodSpec, path: string): voi
  * Warns of seccomp and AppArmor annotations. In a pod, the AppArmor field has already been copied from the annotation.
  */
 function profileWarnings(warnings: string[], spec: PodSpec, annotations: StringMap, prefix: string): void {
-  if (!Object.keys(annotations).some(isProfileAnnotation)) return;
+  if (!Object.keys(annotations).some(isProfileAnnotation)) {
+    return;
+  }
   const seccomp = 'non-functional in v1.27+; use the "seccompProfile" field instead';
   if (Object.hasOwn(annotations, SECCOMP_POD_ANNOTATION) && spec.securityContext?.seccompProfile === undefined) {
     warnings.push(`${prefix}metadata.annotations[${SECCOMP_POD_ANNOTATION}]: ${seccomp}`);
@@ -190,10 +218,14 @@ function profileWarnings(warnings: string[], spec: PodSpec, annotations: StringM
 }
 
 function fractionalByteWarnings(warnings: string[], resources: StringMap | undefined, path: string): void {
-  if (resources === undefined) return;
+  if (resources === undefined) {
+    return;
+  }
   for (const name of ['memory', 'ephemeral-storage']) {
     const quantity = resources[name];
-    if (quantity === undefined || isWholeQuantity(quantity)) continue;
+    if (quantity === undefined || isWholeQuantity(quantity)) {
+      continue;
+    }
     warnings.push(`${path}[${name}]: fractional byte value "${quantity}" is invalid, must be an integer`);
   }
 }
@@ -202,7 +234,9 @@ function containerWarnings(warnings: string[], container: AnyContainer, path: st
   fractionalByteWarnings(warnings, container.resources?.limits, `${path}.resources.limits`);
   fractionalByteWarnings(warnings, container.resources?.requests, `${path}.resources.requests`);
   const variables = container.env ?? [];
-  if (variables.length < 2) return;
+  if (variables.length < 2) {
+    return;
+  }
   const seen = new Set<string>();
   for (const [index, variable] of variables.entries()) {
     if (seen.has(variable.name) && !extendsPreviousValue(variable)) {

@@ -14,9 +14,15 @@ import { validateLabelSelector, validateQualifiedName, validateWith } from '../.
 import { dns1123Label, dns1123Subdomain, labelValue } from '../../validation/names.ts';
 
 export function validateAffinity(errors: ErrorList, affinity: Affinity | undefined, path: string): void {
-  if (affinity === undefined) return;
-  if (affinity.nodeAffinity !== undefined) validateNodeAffinity(errors, affinity.nodeAffinity, `${path}.nodeAffinity`);
-  if (affinity.podAffinity !== undefined) validatePodAffinity(errors, affinity.podAffinity, `${path}.podAffinity`);
+  if (affinity === undefined) {
+    return;
+  }
+  if (affinity.nodeAffinity !== undefined) {
+    validateNodeAffinity(errors, affinity.nodeAffinity, `${path}.nodeAffinity`);
+  }
+  if (affinity.podAffinity !== undefined) {
+    validatePodAffinity(errors, affinity.podAffinity, `${path}.podAffinity`);
+  }
   if (affinity.podAntiAffinity !== undefined) {
     validatePodAffinity(errors, affinity.podAntiAffinity, `${path}.podAntiAffinity`);
   }
@@ -25,8 +31,12 @@ export function validateAffinity(errors: ErrorList, affinity: Affinity | undefin
 export function validateNodeSelector(errors: ErrorList, selector: NodeSelector, path: string): void {
   const at = `${path}.nodeSelectorTerms`;
   const terms = selector.nodeSelectorTerms ?? [];
-  if (terms.length === 0) errors.push(required(at, 'must have at least one node selector term'));
-  for (const [index, term] of terms.entries()) validateNodeSelectorTerm(errors, term, true, `${at}[${index}]`);
+  if (terms.length === 0) {
+    errors.push(required(at, 'must have at least one node selector term'));
+  }
+  for (const [index, term] of terms.entries()) {
+    validateNodeSelectorTerm(errors, term, true, `${at}[${index}]`);
+  }
 }
 
 function validateNodeAffinity(errors: ErrorList, affinity: NodeAffinity, path: string): void {
@@ -47,7 +57,9 @@ function validateNodeSelectorTerm(errors: ErrorList, term: NodeSelectorTerm, isR
   for (const [index, requirement] of (term.matchExpressions ?? []).entries()) {
     const at = `${path}.matchExpressions[${index}]`;
     validateNodeRequirement(errors, requirement, at);
-    if (!isRequired) continue;
+    if (!isRequired) {
+      continue;
+    }
     for (const [position, value] of (requirement.values ?? []).entries()) {
       validateWith(errors, labelValue, value, `${at}.values[${position}]`);
     }
@@ -118,9 +130,13 @@ function validatePodAffinity(errors: ErrorList, affinity: PodAffinity, path: str
 function validatePodAffinityTerm(errors: ErrorList, term: PodAffinityTerm, path: string): void {
   validateLabelSelector(errors, term.labelSelector, `${path}.labelSelector`);
   validateLabelSelector(errors, term.namespaceSelector, `${path}.namespaceSelector`);
-  for (const name of term.namespaces ?? []) validateWith(errors, dns1123Label, name, `${path}.namespace`);
+  for (const name of term.namespaces ?? []) {
+    validateWith(errors, dns1123Label, name, `${path}.namespace`);
+  }
   validateLabelKeys(errors, term, path);
-  if (term.topologyKey === '') errors.push(required(`${path}.topologyKey`, 'can not be empty'));
+  if (term.topologyKey === '') {
+    errors.push(required(`${path}.topologyKey`, 'can not be empty'));
+  }
   validateQualifiedName(errors, term.topologyKey, `${path}.topologyKey`);
 }
 
@@ -138,12 +154,16 @@ export function validateLabelKeys(errors: ErrorList, term: KeyedSelector, path: 
     ['matchLabelKeys', match],
     ['mismatchLabelKeys', mismatch],
   ] as const) {
-    if (keys.length === 0) continue;
+    if (keys.length === 0) {
+      continue;
+    }
     if (term.labelSelector === undefined) {
       errors.push(forbidden(`${path}.${name}`, 'must not be specified when labelSelector is not set'));
       continue;
     }
-    for (const [index, key] of keys.entries()) validateQualifiedName(errors, key, `${path}.${name}[${index}]`);
+    for (const [index, key] of keys.entries()) {
+      validateQualifiedName(errors, key, `${path}.${name}[${index}]`);
+    }
   }
   // These keys were merged into the selector on create, so each is expected there once.
   const seen = new Set(Object.keys(term.labelSelector?.matchLabels ?? {}));
@@ -155,12 +175,16 @@ export function validateLabelKeys(errors: ErrorList, term: KeyedSelector, path: 
     seen.add(key);
   }
   for (const [index, key] of match.entries()) {
-    if (!mismatch.includes(key)) continue;
+    if (!mismatch.includes(key)) {
+      continue;
+    }
     const detail = 'exists in both matchLabelKeys and mismatchLabelKeys';
     errors.push(invalid(`${path}.matchLabelKeys[${index}]`, key, detail));
   }
 }
 
 function validateWeight(errors: ErrorList, weight: number, path: string): void {
-  if (weight <= 0 || weight > 100) errors.push(invalid(`${path}.weight`, weight, 'must be in the range 1-100'));
+  if (weight <= 0 || weight > 100) {
+    errors.push(invalid(`${path}.weight`, weight, 'must be in the range 1-100'));
+  }
 }

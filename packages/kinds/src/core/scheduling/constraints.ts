@@ -29,25 +29,38 @@ export function validateTolerations(
   tolerations: readonly Toleration[] | undefined,
   path: string,
 ): void {
-  if (tolerations === undefined) return;
+  if (tolerations === undefined) {
+    return;
+  }
   for (let i = 0; i < tolerations.length; i++) {
     const toleration = tolerations[i];
-    if (toleration !== undefined) validateToleration(errors, toleration, `${path}[${i}]`);
+    if (toleration !== undefined) {
+      validateToleration(errors, toleration, `${path}[${i}]`);
+    }
   }
 }
 
 export function validateTaints(errors: ErrorList, taints: readonly Taint[] | undefined, path: string): void {
-  if (taints === undefined) return;
+  if (taints === undefined) {
+    return;
+  }
   const seen = new Set<string>();
   for (const [index, taint] of taints.entries()) {
     const at = `${path}[${index}]`;
     validateQualifiedName(errors, taint.key, `${at}.key`);
     const messages = labelValue(taint.value ?? '');
-    if (messages.length > 0) errors.push(invalid(`${at}.value`, taint.value, messages.join(';')));
-    if (taint.effect === '') errors.push(required(`${at}.effect`));
-    else validateSupported(errors, taint.effect, taintEffects, `${at}.effect`);
+    if (messages.length > 0) {
+      errors.push(invalid(`${at}.value`, taint.value, messages.join(';')));
+    }
+    if (taint.effect === '') {
+      errors.push(required(`${at}.effect`));
+    } else {
+      validateSupported(errors, taint.effect, taintEffects, `${at}.effect`);
+    }
     const key = `${taint.effect} ${taint.key}`;
-    if (seen.has(key)) errors.push(duplicateBecause(at, taint, 'taints must be unique by key and effect pair'));
+    if (seen.has(key)) {
+      errors.push(duplicateBecause(at, taint, 'taints must be unique by key and effect pair'));
+    }
     seen.add(key);
   }
 }
@@ -57,18 +70,26 @@ export function validateTopologySpread(
   constraints: readonly TopologySpreadConstraint[] | undefined,
   path: string,
 ): void {
-  if (constraints === undefined) return;
+  if (constraints === undefined) {
+    return;
+  }
   for (const [index, constraint] of constraints.entries()) {
     const at = `${path}[${index}]`;
     const { maxSkew, minDomains, topologyKey } = constraint;
-    if (maxSkew <= 0) errors.push(invalid(`${at}.maxSkew`, maxSkew, NOT_POSITIVE));
-    if (topologyKey === '') errors.push(required(`${at}.topologyKey`, 'can not be empty'));
+    if (maxSkew <= 0) {
+      errors.push(invalid(`${at}.maxSkew`, maxSkew, NOT_POSITIVE));
+    }
+    if (topologyKey === '') {
+      errors.push(required(`${at}.topologyKey`, 'can not be empty'));
+    }
     validateSupported(errors, constraint.whenUnsatisfiable, whenUnsatisfiable, `${at}.whenUnsatisfiable`);
     if (constraints.some((other, position) => position > index && isSameSpread(constraint, other))) {
       const pair = `{${topologyKey}, ${constraint.whenUnsatisfiable}}`;
       errors.push(duplicate(`${at}.{topologyKey, whenUnsatisfiable}`, pair));
     }
-    if (minDomains !== undefined) validateMinDomains(errors, minDomains, constraint.whenUnsatisfiable, at);
+    if (minDomains !== undefined) {
+      validateMinDomains(errors, minDomains, constraint.whenUnsatisfiable, at);
+    }
     validateSupported(errors, constraint.nodeAffinityPolicy, inclusionPolicies, `${at}.nodeAffinityPolicy`);
     validateSupported(errors, constraint.nodeTaintsPolicy, inclusionPolicies, `${at}.nodeTaintsPolicy`);
     validateLabelKeys(errors, constraint, at);
@@ -80,7 +101,9 @@ export function validateGates(errors: ErrorList, spec: PodSpec, path: string): v
   for (const [index, gate] of (spec.readinessGates ?? []).entries()) {
     validateQualifiedName(errors, gate.conditionType, `${path}.readinessGates[${index}].conditionType`);
   }
-  if (spec.schedulingGates !== undefined) validateSchedulingGates(errors, spec.schedulingGates, path);
+  if (spec.schedulingGates !== undefined) {
+    validateSchedulingGates(errors, spec.schedulingGates, path);
+  }
 }
 
 function validateSchedulingGates(errors: ErrorList, gates: readonly PodSchedulingGate[], path: string): void {
@@ -88,14 +111,18 @@ function validateSchedulingGates(errors: ErrorList, gates: readonly PodSchedulin
   for (const [index, gate] of gates.entries()) {
     const at = `${path}.schedulingGates[${index}]`;
     validateQualifiedName(errors, gate.name, at);
-    if (seen.has(gate.name)) errors.push(duplicate(at, gate.name));
+    if (seen.has(gate.name)) {
+      errors.push(duplicate(at, gate.name));
+    }
     seen.add(gate.name);
   }
 }
 
 function validateToleration(errors: ErrorList, toleration: Toleration, path: string): void {
   const { effect, key, operator = '', value = '' } = toleration;
-  if (key) validateQualifiedName(errors, key, `${path}.key`);
+  if (key) {
+    validateQualifiedName(errors, key, `${path}.key`);
+  }
   if (!key && operator !== 'Exists') {
     const detail = 'operator must be Exists when `key` is empty, which means "match all values and all keys"';
     errors.push(invalid(`${path}.operator`, operator, detail));
@@ -106,7 +133,9 @@ function validateToleration(errors: ErrorList, toleration: Toleration, path: str
   }
   if (operator === '' || operator === 'Equal') {
     const messages = labelValue(value);
-    if (messages.length > 0) errors.push(invalid(`${path}.operator`, value, messages.join(';')));
+    if (messages.length > 0) {
+      errors.push(invalid(`${path}.operator`, value, messages.join(';')));
+    }
   } else if (operator === 'Exists') {
     if (value !== '') {
       errors.push(invalid(`${path}.operator`, value, "value must be empty when `operator` is 'Exists'"));
@@ -117,7 +146,9 @@ function validateToleration(errors: ErrorList, toleration: Toleration, path: str
   } else {
     errors.push(notSupported(`${path}.operator`, operator, tolerationOperators));
   }
-  if (effect) validateSupported(errors, effect, taintEffects, `${path}.effect`);
+  if (effect) {
+    validateSupported(errors, effect, taintEffects, `${path}.effect`);
+  }
 }
 
 function isSameSpread(left: TopologySpreadConstraint, right: TopologySpreadConstraint): boolean {
@@ -125,7 +156,9 @@ function isSameSpread(left: TopologySpreadConstraint, right: TopologySpreadConst
 }
 
 function validateMinDomains(errors: ErrorList, minDomains: number, action: string, path: string): void {
-  if (minDomains <= 0) errors.push(invalid(`${path}.minDomains`, minDomains, NOT_POSITIVE));
+  if (minDomains <= 0) {
+    errors.push(invalid(`${path}.minDomains`, minDomains, NOT_POSITIVE));
+  }
   if (action !== 'DoNotSchedule') {
     const detail = `can only use minDomains if whenUnsatisfiable=DoNotSchedule, not ${action}`;
     errors.push(invalid(`${path}.minDomains`, minDomains, detail));

@@ -20,7 +20,9 @@ const otherDeprecations: ReadonlyMap<string, string> = new Map([
 /** The deprecation message for a label; undefined if it is not deprecated. */
 export function nodeLabelWarning(key: string): string | undefined {
   const stable = stableNodeLabels.get(key);
-  if (stable === undefined) return otherDeprecations.get(key);
+  if (stable === undefined) {
+    return otherDeprecations.get(key);
+  }
   const since = key.endsWith('/arch') || key.endsWith('/os') ? 'v1.14' : 'v1.17';
   return `deprecated since ${since}; use "${stable}" instead`;
 }

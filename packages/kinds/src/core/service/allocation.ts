@@ -69,29 +69,39 @@ export function grantService(next: Service, grants: ServiceGrants): Service {
 }
 
 function clusterIpNeeds(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): readonly ClusterIpNeed[] {
-  if (!needsClusterIp(spec) || isHeadless(spec)) return [];
+  if (!needsClusterIp(spec) || isHeadless(spec)) {
+    return [];
+  }
   const held = oldSpec !== undefined && needsClusterIp(oldSpec) ? (oldSpec.clusterIPs ?? []) : [];
   return (spec.ipFamilies ?? []).map((family, index) => {
     const address = spec.clusterIPs?.[index] ?? '';
-    if (address === '') return { kind: 'auto', family: family === 'IPv6' ? 'IPv6' : 'IPv4' };
+    if (address === '') {
+      return { kind: 'auto', family: family === 'IPv6' ? 'IPv6' : 'IPv4' };
+    }
     return { kind: held[index] === address ? 'kept' : 'fixed', address };
   });
 }
 
 function nodePortNeeds(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): readonly NodePortNeed[] {
-  if (!mayHaveNodePort(spec)) return [];
+  if (!mayHaveNodePort(spec)) {
+    return [];
+  }
   // A node port that the Service already holds may move between its ports without a new allocation.
   const held = new Set((oldSpec?.ports ?? []).flatMap((port) => (port.nodePort ? [port.nodePort] : [])));
   const needs: NodePortNeed[] = [];
   const firstIndexByKey = new Map<string, number>();
   for (const [index, port] of (spec.ports ?? []).entries()) {
     const nodePort = port.nodePort ?? 0;
-    if (nodePort === 0 ? !needsNodePort(spec) : held.has(nodePort)) continue;
+    if (nodePort === 0 ? !needsNodePort(spec) : held.has(nodePort)) {
+      continue;
+    }
     const need: PortNeed = nodePort === 0 ? { kind: 'auto' } : { kind: 'fixed', port: nodePort };
     // Ports that differ only in protocol share one node port, and so do ports that request the same number.
     const key = nodePort === 0 ? `port ${port.port}` : `number ${nodePort}`;
     const first = firstIndexByKey.get(key);
-    if (first === undefined) firstIndexByKey.set(key, index);
+    if (first === undefined) {
+      firstIndexByKey.set(key, index);
+    }
     needs.push({
       index,
       protocol: port.protocol ?? 'TCP',
@@ -103,9 +113,13 @@ function nodePortNeeds(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): rea
 }
 
 function healthCheckNeed(spec: ServiceSpec, oldSpec: ServiceSpec | undefined): PortNeed | undefined {
-  if (!needsHealthCheckPort(spec)) return undefined;
+  if (!needsHealthCheckPort(spec)) {
+    return undefined;
+  }
   const port = spec.healthCheckNodePort ?? 0;
-  if (port === 0) return { kind: 'auto' };
+  if (port === 0) {
+    return { kind: 'auto' };
+  }
   const isKept = oldSpec !== undefined && needsHealthCheckPort(oldSpec) && oldSpec.healthCheckNodePort === port;
   return isKept ? undefined : { kind: 'fixed', port };
 }

@@ -15,25 +15,32 @@ export function clusterIpErrors(spec: ServiceSpec): ErrorList {
   const errors: ErrorList = [];
   const addresses = spec.clusterIPs ?? [];
   if (spec.clusterIP) {
-    if (addresses.length === 0) errors.push(required('spec.clusterIPs'));
-    else if (addresses[0] !== spec.clusterIP) {
+    if (addresses.length === 0) {
+      errors.push(required('spec.clusterIPs'));
+    } else if (addresses[0] !== spec.clusterIP) {
       errors.push(invalid('spec.clusterIPs', addresses, 'first value must match `clusterIP`'));
     }
   } else if (addresses.length > 0) {
     errors.push(invalid('spec.clusterIPs', addresses, 'must be empty when `clusterIP` is not specified'));
   }
   validateFamilies(errors, spec);
-  if (!validateAddresses(errors, addresses)) return errors;
+  if (!validateAddresses(errors, addresses)) {
+    return errors;
+  }
   if (addresses.length > 1) {
     const isDualStack = addresses.some((address) => isIpv6(address)) && addresses.some((address) => !isIpv6(address));
     if (!isDualStack) {
       errors.push(invalid('spec.clusterIPs', addresses, 'may specify no more than one IP for each IP family'));
     }
   }
-  if (isHeadless(spec)) return errors;
+  if (isHeadless(spec)) {
+    return errors;
+  }
   for (const [index, address] of addresses.entries()) {
     const family = spec.ipFamilies?.[index];
-    if (family === undefined || (family === 'IPv6') === isIpv6(address)) continue;
+    if (family === undefined || (family === 'IPv6') === isIpv6(address)) {
+      continue;
+    }
     const detail = `expected an ${family} value as indicated by \`ipFamilies[${index}]\``;
     errors.push(invalid(`spec.clusterIPs[${index}]`, address, detail));
   }
@@ -63,13 +70,21 @@ function validateFamilies(errors: ErrorList, spec: ServiceSpec): void {
   const seen = new Set<string>();
   for (const [index, family] of (spec.ipFamilies ?? []).entries()) {
     const at = `spec.ipFamilies[${index}]`;
-    if (!families.includes(family)) errors.push(notSupported(at, family, families));
-    if (seen.has(family)) errors.push(duplicate(at, family));
+    if (!families.includes(family)) {
+      errors.push(notSupported(at, family, families));
+    }
+    if (seen.has(family)) {
+      errors.push(duplicate(at, family));
+    }
     seen.add(family);
   }
   const policy = spec.ipFamilyPolicy;
-  if (policy === undefined) return;
-  if (!familyPolicies.includes(policy)) errors.push(notSupported('spec.ipFamilyPolicy', policy, familyPolicies));
+  if (policy === undefined) {
+    return;
+  }
+  if (!familyPolicies.includes(policy)) {
+    errors.push(notSupported('spec.ipFamilyPolicy', policy, familyPolicies));
+  }
 }
 
 function validateAddresses(errors: ErrorList, addresses: readonly string[]): boolean {
@@ -86,36 +101,50 @@ function validateAddresses(errors: ErrorList, addresses: readonly string[]): boo
     // An update may keep an ambiguous address, so the other rules apply to it.
     isValid &&= parseIp(address) !== undefined;
   }
-  if (addresses.length > 2) errors.push(invalid('spec.clusterIPs', addresses, 'may only hold up to 2 values'));
+  if (addresses.length > 2) {
+    errors.push(invalid('spec.clusterIPs', addresses, 'may only hold up to 2 values'));
+  }
   return isValid;
 }
 
 function validateAddressChange(errors: ErrorList, spec: ServiceSpec, oldSpec: ServiceSpec): void {
-  if (isHeadless(spec) && isHeadless(oldSpec)) return;
+  if (isHeadless(spec) && isHeadless(oldSpec)) {
+    return;
+  }
   const addresses = spec.clusterIPs ?? [];
   const old = oldSpec.clusterIPs ?? [];
   if (addresses.length === old.length) {
     for (const [index, address] of old.entries()) {
-      if (address !== addresses[index]) errors.push(invalid(`spec.clusterIPs[${index}]`, addresses, ONCE_SET));
+      if (address !== addresses[index]) {
+        errors.push(invalid(`spec.clusterIPs[${index}]`, addresses, ONCE_SET));
+      }
     }
     return;
   }
-  if (old.length === 0) return;
+  if (old.length === 0) {
+    return;
+  }
   if (addresses.length === 0) {
     errors.push(invalid('spec.clusterIPs[0]', addresses, 'primary clusterIP can not be unset'));
   } else if (addresses[0] !== old[0]) {
     errors.push(invalid('spec.clusterIPs[0]', addresses, ONCE_SET));
   }
-  if (addresses.length === 1) validateReleased(errors, spec, 'clusterIP');
+  if (addresses.length === 1) {
+    validateReleased(errors, spec, 'clusterIP');
+  }
 }
 
 function validateFamilyChange(errors: ErrorList, spec: ServiceSpec, oldSpec: ServiceSpec): void {
-  if (isHeadless(spec) || isHeadless(oldSpec)) return;
+  if (isHeadless(spec) || isHeadless(oldSpec)) {
+    return;
+  }
   const next = spec.ipFamilies ?? [];
   const old = oldSpec.ipFamilies ?? [];
   if (next.length === old.length) {
     for (const [index, family] of old.entries()) {
-      if (family !== next[index]) errors.push(invalid('spec.ipFamilies[0]', next, ONCE_SET));
+      if (family !== next[index]) {
+        errors.push(invalid('spec.ipFamilies[0]', next, ONCE_SET));
+      }
     }
     return;
   }
@@ -125,12 +154,16 @@ function validateFamilyChange(errors: ErrorList, spec: ServiceSpec, oldSpec: Ser
   if (old.length > 0 && next.length > 0 && next[0] !== old[0]) {
     errors.push(invalid('spec.ipFamilies[0]', spec.clusterIPs, ONCE_SET));
   }
-  if (next.length === 1 && old.length > 1) validateReleased(errors, spec, 'ipFamily');
+  if (next.length === 1 && old.length > 1) {
+    validateReleased(errors, spec, 'ipFamily');
+  }
 }
 
 /** Releasing the secondary IP or family requires `ipFamilyPolicy: SingleStack`. */
 function validateReleased(errors: ErrorList, spec: ServiceSpec, field: 'clusterIP' | 'ipFamily'): void {
-  if (spec.ipFamilyPolicy === 'SingleStack') return;
+  if (spec.ipFamilyPolicy === 'SingleStack') {
+    return;
+  }
   const detail = `must be set to 'SingleStack' when releasing the secondary ${field}`;
   errors.push(invalid('spec.ipFamilyPolicy', spec.ipFamilyPolicy, detail));
 }

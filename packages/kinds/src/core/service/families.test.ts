@@ -16,7 +16,9 @@ const headless = at('None');
 /** The resolved families and policy, or the errors. */
 function resolution(cluster: readonly IpFamily[], spec: ServiceSpec, before?: ServiceSpec): readonly string[] {
   const result = resolveIpFamilies({ type: 'ClusterIP', ...spec }, before && { type: 'ClusterIP', ...before }, cluster);
-  if (result.kind === 'invalid') return result.errors.map(fieldErrorText);
+  if (result.kind === 'invalid') {
+    return result.errors.map(fieldErrorText);
+  }
   const { clusterIPs = [], ipFamilies = [], ipFamilyPolicy = '' } = result.spec;
   return [ipFamilyPolicy, ipFamilies.join(), ...clusterIPs];
 }

@@ -28,18 +28,24 @@ export function resolveIpFamilies(
   oldSpec: ServiceSpec | undefined,
   clusterFamilies: readonly IpFamily[],
 ): Resolution {
-  if (!needsClusterIp(spec) || (oldSpec !== undefined && isUnchangedPreferDualStack(spec, oldSpec)))
+  if (!needsClusterIp(spec) || (oldSpec !== undefined && isUnchangedPreferDualStack(spec, oldSpec))) {
     return { kind: 'resolved', spec };
+  }
   const isHeadlessWithoutSelector = isHeadless(spec) && Object.keys(spec.selector ?? {}).length === 0;
   const policy =
     spec.ipFamilyPolicy ?? oldSpec?.ipFamilyPolicy ?? (isHeadlessWithoutSelector ? 'RequireDualStack' : 'SingleStack');
   const errors = clusterIpErrors({ ...spec, ipFamilyPolicy: policy });
-  if (errors.length > 0) return { kind: 'invalid', errors };
+  if (errors.length > 0) {
+    return { kind: 'invalid', errors };
+  }
   const { clusterIPs, ipFamilies } = requestedAddresses(spec, oldSpec, policy, errors);
   const inferred = inferredFamilies(ipFamilies, clusterIPs, clusterFamilies, errors);
-  if (errors.length === 0 && !isHeadlessWithoutSelector)
+  if (errors.length === 0 && !isHeadlessWithoutSelector) {
     validateFamiliesConfigured(errors, inferred, policy, clusterFamilies);
-  if (errors.length > 0) return { kind: 'invalid', errors };
+  }
+  if (errors.length > 0) {
+    return { kind: 'invalid', errors };
+  }
   const families = inferred.length === 0 ? clusterFamilies.slice(0, 1) : inferred;
   // A headless Service without a selector is not proxied, so it may be dual-stack in any cluster.
   const isDual = policy !== 'SingleStack' && (isHeadlessWithoutSelector || clusterFamilies.length === 2);
@@ -83,16 +89,28 @@ function requestedAddresses(
   if (policy !== 'SingleStack') {
     const isReduced = (next: readonly string[], last: readonly string[]) =>
       next.length > 0 && next.length < last.length;
-    if (isReduced(clusterIPs, old.clusterIPs)) addError("must be 'SingleStack' to release the secondary cluster IP");
-    if (isReduced(ipFamilies, old.ipFamilies)) addError("must be 'SingleStack' to release the secondary IP family");
+    if (isReduced(clusterIPs, old.clusterIPs)) {
+      addError("must be 'SingleStack' to release the secondary cluster IP");
+    }
+    if (isReduced(ipFamilies, old.ipFamilies)) {
+      addError("must be 'SingleStack' to release the secondary IP family");
+    }
     return { clusterIPs, ipFamilies };
   }
-  if (oldSpec !== undefined && addressesSchema.equal(clusterIPs, old.clusterIPs)) clusterIPs = clusterIPs.slice(0, 1);
-  if (oldSpec !== undefined && familiesSchema.equal(ipFamilies, old.ipFamilies)) ipFamilies = ipFamilies.slice(0, 1);
+  if (oldSpec !== undefined && addressesSchema.equal(clusterIPs, old.clusterIPs)) {
+    clusterIPs = clusterIPs.slice(0, 1);
+  }
+  if (oldSpec !== undefined && familiesSchema.equal(ipFamilies, old.ipFamilies)) {
+    ipFamilies = ipFamilies.slice(0, 1);
+  }
   const several = (plural: string) =>
     `must be 'RequireDualStack' or 'PreferDualStack' when multiple ${plural} are specified`;
-  if (clusterIPs.length === 2) addError(several('cluster IPs'));
-  if (ipFamilies.length === 2) addError(several('IP families'));
+  if (clusterIPs.length === 2) {
+    addError(several('cluster IPs'));
+  }
+  if (ipFamilies.length === 2) {
+    addError(several('IP families'));
+  }
   return { clusterIPs, ipFamilies };
 }
 
@@ -105,11 +123,18 @@ function inferredFamilies(
 ): readonly string[] {
   const families = [...ipFamilies];
   for (const [index, address] of clusterIPs.entries()) {
-    if (address === 'None') break;
-    if (index < families.length) continue;
+    if (address === 'None') {
+      break;
+    }
+    if (index < families.length) {
+      continue;
+    }
     const family = isIpv6(address) ? 'IPv6' : 'IPv4';
-    if (clusterFamilies.includes(family)) families.push(family);
-    else errors.push(invalid(`spec.clusterIPs[${index}]`, clusterIPs, `${family} is not configured on this cluster`));
+    if (clusterFamilies.includes(family)) {
+      families.push(family);
+    } else {
+      errors.push(invalid(`spec.clusterIPs[${index}]`, clusterIPs, `${family} is not configured on this cluster`));
+    }
   }
   return families;
 }
@@ -124,7 +149,9 @@ function validateFamiliesConfigured(
     errors.push(invalid(POLICY_PATH, policy, 'this cluster is not configured for dual-stack services'));
   }
   for (const [index, family] of families.entries()) {
-    if (clusterFamilies.includes(family)) continue;
+    if (clusterFamilies.includes(family)) {
+      continue;
+    }
     errors.push(invalid(`spec.ipFamilies[${index}]`, family, 'not configured on this cluster'));
   }
 }

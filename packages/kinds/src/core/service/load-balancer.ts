@@ -21,9 +21,15 @@ export function validateIngressPoints(
 ): void {
   for (const [index, point] of (points ?? []).entries()) {
     const at = `${path}[${index}]`;
-    if (point.ip) validateIp(errors, point.ip, `${at}.ip`);
-    if (usesIpMode) validateIpMode(errors, point, `${at}.ipMode`);
-    if (!point.hostname) continue;
+    if (point.ip) {
+      validateIp(errors, point.ip, `${at}.ip`);
+    }
+    if (usesIpMode) {
+      validateIpMode(errors, point, `${at}.ipMode`);
+    }
+    if (!point.hostname) {
+      continue;
+    }
     validateDnsSubdomain(errors, point.hostname, `${at}.hostname`);
     if (parseIp(point.hostname) !== undefined) {
       errors.push(invalid(`${at}.hostname`, point.hostname, 'must be a DNS name, not an IP address'));
@@ -43,7 +49,9 @@ export function ingressPointsText(points: readonly IngressPoint[] | undefined): 
 
 function validateIpMode(errors: ErrorList, point: IngressPoint, path: string): void {
   if (point.ipMode === undefined) {
-    if (point.ip) errors.push(required(path, 'must be specified when `ip` is set'));
+    if (point.ip) {
+      errors.push(required(path, 'must be specified when `ip` is set'));
+    }
   } else if (!point.ip) {
     errors.push(forbidden(path, 'may not be specified when `ip` is not set'));
   } else {

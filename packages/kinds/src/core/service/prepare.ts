@@ -39,10 +39,14 @@ function withClusterIps(spec: ServiceSpec): ServiceSpec {
 /** Keeps allocated values that the client omitted, so that `kubectl replace` works. */
 function withAllocated(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   let next = withOldClusterIps(spec, oldSpec);
-  if (needsNodePort(oldSpec) && needsNodePort(spec)) next = withOldNodePorts(next, oldSpec);
+  if (needsNodePort(oldSpec) && needsNodePort(spec)) {
+    next = withOldNodePorts(next, oldSpec);
+  }
   if (needsHealthCheckPort(oldSpec) && needsHealthCheckPort(spec) && !spec.healthCheckNodePort) {
     const port = oldSpec.healthCheckNodePort;
-    if (port !== undefined) next = { ...next, healthCheckNodePort: port };
+    if (port !== undefined) {
+      next = { ...next, healthCheckNodePort: port };
+    }
   }
   return next;
 }
@@ -54,21 +58,26 @@ function withOldClusterIps(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec
   const clusterIP = isKept && first === '' ? old.first : first;
   let clusterIPs = isKept && all.length === 0 ? old.all : all;
   // An old client changes `clusterIP` and sends `clusterIPs` back unchanged.
-  if (clusterIP !== old.first && specSchema.field('clusterIPs').equal(clusterIPs, old.all))
+  if (clusterIP !== old.first && specSchema.field('clusterIPs').equal(clusterIPs, old.all)) {
     clusterIPs = clusterIP === '' ? [] : [clusterIP];
+  }
   return { ...rest, ...(clusterIP !== '' && { clusterIP }), ...(clusterIPs.length > 0 && { clusterIPs }) };
 }
 
 function withOldNodePorts(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   const ports = spec.ports ?? [];
-  if (ports.every((port) => port.nodePort)) return spec;
+  if (ports.every((port) => port.nodePort)) {
+    return spec;
+  }
   const known = new Map((oldSpec.ports ?? []).map((port) => [port.name ?? '', port.nodePort]));
   const used = new Set(ports.flatMap((port) => (port.nodePort ? [port.nodePort] : [])));
   return {
     ...spec,
     ports: ports.map((port) => {
       const nodePort = known.get(port.name ?? '');
-      if (port.nodePort || !nodePort || used.has(nodePort)) return port;
+      if (port.nodePort || !nodePort || used.has(nodePort)) {
+        return port;
+      }
       return { ...port, nodePort };
     }),
   };
@@ -78,29 +87,43 @@ function withOldNodePorts(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec 
 function withoutTypeDependentFields(spec: ServiceSpec, oldSpec: ServiceSpec): ServiceSpec {
   const drop = new Set<keyof ServiceSpec>();
   const dropIfUnchanged = (...fields: (keyof ServiceSpec)[]): void => {
-    for (const field of fields) if (specSchema.field(field).equal(spec[field], oldSpec[field])) drop.add(field);
+    for (const field of fields) {
+      if (specSchema.field(field).equal(spec[field], oldSpec[field])) {
+        drop.add(field);
+      }
+    }
   };
   if (needsClusterIp(oldSpec) && !needsClusterIp(spec)) {
     dropIfUnchanged('clusterIP', 'clusterIPs', 'ipFamilies', 'ipFamilyPolicy');
   }
-  if (needsHealthCheckPort(oldSpec) && !needsHealthCheckPort(spec)) dropIfUnchanged('healthCheckNodePort');
+  if (needsHealthCheckPort(oldSpec) && !needsHealthCheckPort(spec)) {
+    dropIfUnchanged('healthCheckNodePort');
+  }
   if (oldSpec.type === 'LoadBalancer' && spec.type !== 'LoadBalancer') {
     dropIfUnchanged('allocateLoadBalancerNodePorts', 'loadBalancerClass');
   }
-  if (isExternallyAccessible(oldSpec) && !isExternallyAccessible(spec)) dropIfUnchanged('externalTrafficPolicy');
+  if (isExternallyAccessible(oldSpec) && !isExternallyAccessible(spec)) {
+    dropIfUnchanged('externalTrafficPolicy');
+  }
   const entries = Object.entries(spec).filter(([field]) => !drop.has(field as keyof ServiceSpec));
   const kept = drop.size === 0 ? spec : (Object.fromEntries(entries) as ServiceSpec);
-  if (!mayHaveNodePort(oldSpec) || mayHaveNodePort(spec) || addsNodePorts(spec, oldSpec)) return kept;
+  if (!mayHaveNodePort(oldSpec) || mayHaveNodePort(spec) || addsNodePorts(spec, oldSpec)) {
+    return kept;
+  }
   return { ...kept, ports: (kept.ports ?? []).map(({ nodePort: _nodePort, ...port }) => port) };
 }
 
 /** The same port over TCP and UDP gets one node port, as DNS needs. */
 function withSharedNodePorts(spec: ServiceSpec): ServiceSpec {
   const ports = spec.ports ?? [];
-  if (!needsNodePort(spec) || ports.length < 2) return spec;
+  if (!needsNodePort(spec) || ports.length < 2) {
+    return spec;
+  }
   const sharedWith = (port: ServicePort): number | undefined =>
     ports.find((other) => other.nodePort && other.port === port.port && other.protocol !== port.protocol)?.nodePort;
-  if (ports.every((port) => port.nodePort || sharedWith(port) === undefined)) return spec;
+  if (ports.every((port) => port.nodePort || sharedWith(port) === undefined)) {
+    return spec;
+  }
   return {
     ...spec,
     ports: ports.map((port) => {

@@ -19,10 +19,14 @@ export const serviceStrategy = defineStrategy<Service>({
   prepareForCreate: (service, { serviceFamilies }) => prepareNewService(service, serviceFamilies),
   prepareForUpdate: (next, old, { serviceFamilies }) => prepareServiceUpdate(next, old, serviceFamilies),
   validateCreate: (errors, service, { serviceFamilies }) => {
-    if (validateIpFamilies(errors, service, undefined, serviceFamilies)) validateService(errors, service);
+    if (validateIpFamilies(errors, service, undefined, serviceFamilies)) {
+      validateService(errors, service);
+    }
   },
   validateChange: (errors, next, old, { serviceFamilies }) => {
-    if (!validateIpFamilies(errors, next, old, serviceFamilies)) return;
+    if (!validateIpFamilies(errors, next, old, serviceFamilies)) {
+      return;
+    }
     validateServiceUpdate(errors, next, old);
     validateService(errors, next);
   },
@@ -59,7 +63,9 @@ function validateIpFamilies(
   clusterFamilies: readonly IpFamily[],
 ): boolean {
   const resolution = resolveIpFamilies(specOf(next), old && specOf(old), clusterFamilies);
-  if (resolution.kind === 'invalid') errors.push(...resolution.errors);
+  if (resolution.kind === 'invalid') {
+    errors.push(...resolution.errors);
+  }
   return resolution.kind === 'resolved';
 }
 

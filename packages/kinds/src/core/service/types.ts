@@ -20,7 +20,9 @@ export function mayHaveNodePort({ type }: ServiceSpec): boolean {
 
 /** Whether ports without a node port get one allocated. */
 export function needsNodePort(spec: ServiceSpec): boolean {
-  if (spec.type === 'LoadBalancer') return spec.allocateLoadBalancerNodePorts !== false;
+  if (spec.type === 'LoadBalancer') {
+    return spec.allocateLoadBalancerNodePorts !== false;
+  }
   return spec.type === 'NodePort';
 }
 
@@ -30,6 +32,8 @@ export function needsHealthCheckPort(spec: ServiceSpec): boolean {
 }
 
 export function isExternallyAccessible(spec: ServiceSpec): boolean {
-  if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') return true;
+  if (spec.type === 'LoadBalancer' || spec.type === 'NodePort') {
+    return true;
+  }
   return spec.type === 'ClusterIP' && (spec.externalIPs ?? []).length > 0;
 }

@@ -48,7 +48,9 @@ export function validateService(errors: ErrorList, service: Service): void {
 function validateTopologyMode(errors: ErrorList, annotations: StringMap): void {
   const mode = annotations[TOPOLOGY_MODE_ANNOTATION];
   const hints = annotations[TOPOLOGY_HINTS_ANNOTATION];
-  if (mode === undefined || hints === undefined || mode === hints) return;
+  if (mode === undefined || hints === undefined || mode === hints) {
+    return;
+  }
   const detail = `must match annotations[${TOPOLOGY_HINTS_ANNOTATION}] when both are specified`;
   errors.push(invalid(`metadata.annotations[${TOPOLOGY_MODE_ANNOTATION}]`, mode, detail));
 }
@@ -56,20 +58,32 @@ function validateTopologyMode(errors: ErrorList, annotations: StringMap): void {
 function validateTypeRules(errors: ErrorList, spec: ServiceSpec): void {
   const ports = spec.ports ?? [];
   const headless = isHeadless(spec);
-  if (ports.length === 0 && !headless && spec.type !== 'ExternalName') errors.push(required('spec.ports'));
+  if (ports.length === 0 && !headless && spec.type !== 'ExternalName') {
+    errors.push(required('spec.ports'));
+  }
   if (headless && (spec.type === 'LoadBalancer' || spec.type === 'NodePort')) {
     errors.push(invalid('spec.clusterIPs[0]', 'None', `may not be set to 'None' for ${spec.type} services`));
   }
-  if (spec.type === 'ExternalName') validateExternalName(errors, spec);
+  if (spec.type === 'ExternalName') {
+    validateExternalName(errors, spec);
+  }
 }
 
 function validateExternalName(errors: ErrorList, spec: ServiceSpec): void {
   const detail = 'may not be set for ExternalName services';
-  if ((spec.clusterIPs ?? []).length > 0 || spec.clusterIP) errors.push(forbidden('spec.clusterIPs', detail));
-  if ((spec.ipFamilies ?? []).length > 0) errors.push(forbidden('spec.ipFamilies', detail));
-  if (spec.ipFamilyPolicy !== undefined) errors.push(forbidden('spec.ipFamilyPolicy', detail));
+  if ((spec.clusterIPs ?? []).length > 0 || spec.clusterIP) {
+    errors.push(forbidden('spec.clusterIPs', detail));
+  }
+  if ((spec.ipFamilies ?? []).length > 0) {
+    errors.push(forbidden('spec.ipFamilies', detail));
+  }
+  if (spec.ipFamilyPolicy !== undefined) {
+    errors.push(forbidden('spec.ipFamilyPolicy', detail));
+  }
   const name = (spec.externalName ?? '').replace(/\.$/, '');
-  if (validateRequired(errors, name, 'spec.externalName')) validateDnsSubdomain(errors, name, 'spec.externalName');
+  if (validateRequired(errors, name, 'spec.externalName')) {
+    validateDnsSubdomain(errors, name, 'spec.externalName');
+  }
 }
 
 function validatePorts(errors: ErrorList, spec: ServiceSpec): void {
@@ -84,21 +98,29 @@ function validateDistinctPorts(errors: ErrorList, spec: ServiceSpec): void {
   const ports = spec.ports ?? [];
   if (spec.type === 'ClusterIP') {
     for (const [index, port] of ports.entries()) {
-      if (!port.nodePort) continue;
+      if (!port.nodePort) {
+        continue;
+      }
       errors.push(forbidden(`spec.ports[${index}].nodePort`, "may not be used when `type` is 'ClusterIP'"));
     }
   }
   const nodePorts = new Set<string>();
   for (const [index, port] of ports.entries()) {
-    if (!port.nodePort) continue;
+    if (!port.nodePort) {
+      continue;
+    }
     const key = `${port.protocol}/${port.nodePort}`;
-    if (nodePorts.has(key)) errors.push(duplicate(`spec.ports[${index}].nodePort`, port.nodePort));
+    if (nodePorts.has(key)) {
+      errors.push(duplicate(`spec.ports[${index}].nodePort`, port.nodePort));
+    }
     nodePorts.add(key);
   }
   const seen = new Set<string>();
   for (const [index, { port, protocol }] of ports.entries()) {
     const key = `${protocol}/${port}`;
-    if (seen.has(key)) errors.push(duplicate(`spec.ports[${index}]`, { protocol, port }));
+    if (seen.has(key)) {
+      errors.push(duplicate(`spec.ports[${index}]`, { protocol, port }));
+    }
     seen.add(key);
   }
 }
@@ -111,16 +133,22 @@ function validatePort(
   path: string,
 ): void {
   if (!port.name) {
-    if (needsName) errors.push(required(`${path}.name`));
+    if (needsName) {
+      errors.push(required(`${path}.name`));
+    }
   } else {
     validateDnsLabel(errors, port.name, `${path}.name`);
-    if (names.has(port.name)) errors.push(duplicate(`${path}.name`, port.name));
+    if (names.has(port.name)) {
+      errors.push(duplicate(`${path}.name`, port.name));
+    }
     names.add(port.name);
   }
   validatePortNumber(errors, port.port, `${path}.port`);
   validateOneOf(errors, port.protocol, protocols, `${path}.protocol`);
   validatePortNumberOrName(errors, port.targetPort, `${path}.targetPort`);
-  if (port.appProtocol !== undefined) validateQualifiedName(errors, port.appProtocol, `${path}.appProtocol`);
+  if (port.appProtocol !== undefined) {
+    validateQualifiedName(errors, port.appProtocol, `${path}.appProtocol`);
+  }
 }
 
 function validateAffinity(errors: ErrorList, spec: ServiceSpec): void {
@@ -130,13 +158,18 @@ function validateAffinity(errors: ErrorList, spec: ServiceSpec): void {
   if (spec.sessionAffinity === 'None' && config !== undefined) {
     errors.push(forbidden(path, 'must not be set when session affinity is None'));
   }
-  if (spec.sessionAffinity !== 'ClientIP') return;
+  if (spec.sessionAffinity !== 'ClientIP') {
+    return;
+  }
   const detail = 'when session affinity type is ClientIP';
   const seconds = config?.clientIP?.timeoutSeconds;
-  if (config === undefined) errors.push(required(path, detail));
-  else if (config.clientIP === undefined) errors.push(required(`${path}.clientIP`, detail));
-  else if (seconds === undefined) errors.push(required(`${path}.clientIP.timeoutSeconds`, detail));
-  else if (seconds <= 0 || seconds > AFFINITY_SECONDS_MAX) {
+  if (config === undefined) {
+    errors.push(required(path, detail));
+  } else if (config.clientIP === undefined) {
+    errors.push(required(`${path}.clientIP`, detail));
+  } else if (seconds === undefined) {
+    errors.push(required(`${path}.clientIP.timeoutSeconds`, detail));
+  } else if (seconds <= 0 || seconds > AFFINITY_SECONDS_MAX) {
     const range = `must be greater than 0 and less than ${AFFINITY_SECONDS_MAX}`;
     errors.push(invalid(`${path}.clientIP.timeoutSeconds`, seconds, range));
   }
@@ -148,12 +181,20 @@ function validateLoadBalancer(errors: ErrorList, service: Service, spec: Service
   const annotation = service.metadata?.annotations?.[SOURCE_RANGES_ANNOTATION];
   if (ranges.length > 0) {
     const path = 'spec.LoadBalancerSourceRanges';
-    if (!isLoadBalancer) errors.push(forbidden(path, ONLY_LOAD_BALANCER));
-    for (const [index, range] of ranges.entries()) validateCidr(errors, range.trim(), `${path}[${index}]`);
+    if (!isLoadBalancer) {
+      errors.push(forbidden(path, ONLY_LOAD_BALANCER));
+    }
+    for (const [index, range] of ranges.entries()) {
+      validateCidr(errors, range.trim(), `${path}[${index}]`);
+    }
   } else if (annotation !== undefined) {
     const path = `metadata.annotations[${SOURCE_RANGES_ANNOTATION}]`;
-    if (!isLoadBalancer) errors.push(forbidden(path, ONLY_LOAD_BALANCER));
-    for (const range of annotation.trim() === '' ? [] : annotation.split(',')) validateCidr(errors, range.trim(), path);
+    if (!isLoadBalancer) {
+      errors.push(forbidden(path, ONLY_LOAD_BALANCER));
+    }
+    for (const range of annotation.trim() === '' ? [] : annotation.split(',')) {
+      validateCidr(errors, range.trim(), path);
+    }
   }
   if (spec.allocateLoadBalancerNodePorts !== undefined && !isLoadBalancer) {
     errors.push(forbidden('spec.allocateLoadBalancerNodePorts', ONLY_LOAD_BALANCER));
@@ -161,9 +202,14 @@ function validateLoadBalancer(errors: ErrorList, service: Service, spec: Service
   if (isLoadBalancer && spec.allocateLoadBalancerNodePorts === undefined) {
     errors.push(required('allocateLoadBalancerNodePorts'));
   }
-  if (spec.loadBalancerClass === undefined) return;
-  if (isLoadBalancer) validateQualifiedName(errors, spec.loadBalancerClass, 'spec.loadBalancerClass');
-  else errors.push(forbidden('spec.loadBalancerClass', ONLY_LOAD_BALANCER));
+  if (spec.loadBalancerClass === undefined) {
+    return;
+  }
+  if (isLoadBalancer) {
+    validateQualifiedName(errors, spec.loadBalancerClass, 'spec.loadBalancerClass');
+  } else {
+    errors.push(forbidden('spec.loadBalancerClass', ONLY_LOAD_BALANCER));
+  }
 }
 
 function validateTraffic(errors: ErrorList, spec: ServiceSpec): void {

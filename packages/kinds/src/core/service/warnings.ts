@@ -15,19 +15,29 @@ export function serviceWarnings(service: Service): readonly string[] {
   const externalIps = spec.externalIPs ?? [];
   if (isHeadless(spec)) {
     const ignored = 'is ignored for headless services';
-    if (spec.loadBalancerIP) warnings.push(`spec.loadBalancerIP ${ignored}`);
-    if (externalIps.length > 0) warnings.push(`spec.externalIPs ${ignored}`);
-    if (spec.sessionAffinity !== 'None') warnings.push(`spec.SessionAffinity ${ignored}`);
+    if (spec.loadBalancerIP) {
+      warnings.push(`spec.loadBalancerIP ${ignored}`);
+    }
+    if (externalIps.length > 0) {
+      warnings.push(`spec.externalIPs ${ignored}`);
+    }
+    if (spec.sessionAffinity !== 'None') {
+      warnings.push(`spec.SessionAffinity ${ignored}`);
+    }
   } else {
     for (const [index, ip] of (spec.clusterIPs ?? []).entries()) {
       warnings.push(...ipWarnings(ip, `spec.clusterIPs[${index}]`));
     }
   }
-  for (const [index, ip] of externalIps.entries()) warnings.push(...ipWarnings(ip, `spec.externalIPs[${index}]`));
+  for (const [index, ip] of externalIps.entries()) {
+    warnings.push(...ipWarnings(ip, `spec.externalIPs[${index}]`));
+  }
   if (externalIps.length > 0 && !isHeadless(spec) && spec.type !== 'ExternalName') {
     warnings.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
   }
-  if (spec.loadBalancerIP) warnings.push(...ipWarnings(spec.loadBalancerIP, 'spec.loadBalancerIP'));
+  if (spec.loadBalancerIP) {
+    warnings.push(...ipWarnings(spec.loadBalancerIP, 'spec.loadBalancerIP'));
+  }
   for (const [index, range] of (spec.loadBalancerSourceRanges ?? []).entries()) {
     warnings.push(...cidrWarnings(range.trim(), `spec.loadBalancerSourceRanges[${index}]`));
   }

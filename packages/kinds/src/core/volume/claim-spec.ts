@@ -32,15 +32,20 @@ export function validateClaimSpec(
   allowInvalidGroup = false,
 ): void {
   const modesPath = `${path}.accessModes`;
-  if ((spec.accessModes ?? []).length === 0) errors.push(required(modesPath, 'at least 1 access mode is required'));
+  if ((spec.accessModes ?? []).length === 0) {
+    errors.push(required(modesPath, 'at least 1 access mode is required'));
+  }
   validateLabelSelector(errors, spec.selector, `${path}.selector`);
   validateAccessModes(errors, spec.accessModes ?? [], modesPath);
   const storage = spec.resources?.requests?.['storage'];
-  if (storage === undefined) errors.push(required(`${path}.resources[storage]`));
-  else if (!isPositiveQuantity(storage)) {
+  if (storage === undefined) {
+    errors.push(required(`${path}.resources[storage]`));
+  } else if (!isPositiveQuantity(storage)) {
     errors.push(invalid(`${path}.resources[storage]`, storage, NOT_POSITIVE));
   }
-  if (spec.storageClassName) validateDnsSubdomain(errors, spec.storageClassName, `${path}.storageClassName`);
+  if (spec.storageClassName) {
+    validateDnsSubdomain(errors, spec.storageClassName, `${path}.storageClassName`);
+  }
   validateSupported(errors, spec.volumeMode, volumeModes, `${path}.volumeMode`);
   validateDataSources(errors, spec, path, allowInvalidGroup);
   if (spec.volumeAttributesClassName) {
@@ -50,7 +55,9 @@ export function validateClaimSpec(
 
 export function validateAccessModes(errors: ErrorList, modes: readonly string[], path: string): void {
   for (const mode of modes) {
-    if (!accessModes.includes(mode)) errors.push(notSupported(path, mode, accessModes));
+    if (!accessModes.includes(mode)) {
+      errors.push(notSupported(path, mode, accessModes));
+    }
   }
   const known = modes.filter((mode) => accessModes.includes(mode));
   if (known.includes('ReadWriteOncePod') && known.some((mode) => mode !== 'ReadWriteOncePod')) {
@@ -80,7 +87,9 @@ export function validateTemplateMetadata(errors: ErrorList, metadata: ObjectMeta
   validateAnnotations(errors, metadata.annotations, `${path}.annotations`);
   validateLabels(errors, metadata.labels, `${path}.labels`);
   for (const field of templateFields) {
-    if (!metadata[field] && !sentEmptyFields(metadata).includes(field)) continue;
+    if (!metadata[field] && !sentEmptyFields(metadata).includes(field)) {
+      continue;
+    }
     errors.push(forbidden(`${path}.${field === 'uid' ? 'uID' : field}`, 'cannot be set'));
   }
 }
@@ -97,10 +106,16 @@ function validateDataSources(
   allowInvalidGroup: boolean,
 ): void {
   const { dataSource, dataSourceRef } = spec;
-  if (dataSource !== undefined) validateDataSource(errors, dataSource, `${path}.dataSource`, allowInvalidGroup);
-  if (dataSourceRef === undefined) return;
+  if (dataSource !== undefined) {
+    validateDataSource(errors, dataSource, `${path}.dataSource`, allowInvalidGroup);
+  }
+  if (dataSourceRef === undefined) {
+    return;
+  }
   validateDataSource(errors, dataSourceRef, `${path}.dataSourceRef`, allowInvalidGroup);
-  if (dataSource === undefined) return;
+  if (dataSource === undefined) {
+    return;
+  }
   if (dataSourceRef.namespace) {
     const detail = 'may not be specified when dataSourceRef.namespace is specified';
     errors.push(invalid(path, {}, detail));
@@ -129,5 +144,7 @@ function validateDataSource(
   } else if (!allowInvalidGroup) {
     validateDnsSubdomain(errors, source.apiGroup, `${path}.apiGroup`);
   }
-  if (source.namespace) validateWith(errors, dns1123Label, source.namespace, `${path}.namespace`);
+  if (source.namespace) {
+    validateWith(errors, dns1123Label, source.namespace, `${path}.namespace`);
+  }
 }

@@ -46,7 +46,9 @@ export const persistentVolumeClaimStrategy = defineStrategy<PersistentVolumeClai
     validateClaimUpdate(errors, next, old);
   },
   validateStatus: (errors, next) => {
-    if ((next.spec?.accessModes ?? []).length === 0) errors.push(required('Spec.accessModes'));
+    if ((next.spec?.accessModes ?? []).length === 0) {
+      errors.push(required('Spec.accessModes'));
+    }
     validateCapacity(errors, next.status?.capacity, 'status.capacity');
     validateAllocation(errors, next.status ?? {});
   },
@@ -148,7 +150,9 @@ function validateAttributesClass(
   old: string | undefined,
   isApplied: boolean,
 ): void {
-  if (!isApplied || next === old || next) return;
+  if (!isApplied || next === old || next) {
+    return;
+  }
   const emptyValue = next === undefined ? 'nil' : 'empty string';
   const detail = `update to ${emptyValue} is forbidden when status.currentVolumeAttributesClassName is not nil`;
   errors.push(forbidden('spec.volumeAttributesClassName', detail));
@@ -171,7 +175,9 @@ function withMutableFieldsReset(
     const { storageClassName: _class, ...classless } = comparable;
     comparable = classless;
   }
-  if (!isBound) return comparable;
+  if (!isBound) {
+    return comparable;
+  }
   const storage = oldSpec.resources?.requests?.['storage'];
   if (comparable.resources?.requests !== undefined && storage !== undefined) {
     comparable = {
@@ -186,8 +192,12 @@ function withMutableFieldsReset(
 
 /** `storage` is the only native resource allowed; others need a domain. */
 function validateClaimResource(errors: ErrorList, name: string, path: string): boolean {
-  if (!validateWith(errors, qualifiedName, name, path)) return false;
-  if (!isNativeResource(name) || name === 'storage') return true;
+  if (!validateWith(errors, qualifiedName, name, path)) {
+    return false;
+  }
+  if (!isNativeResource(name) || name === 'storage') {
+    return true;
+  }
   errors.push(notSupported(path, name, ['storage']));
   return false;
 }
@@ -197,10 +207,14 @@ function validateAllocation(errors: ErrorList, status: PersistentVolumeClaimStat
     const at = 'status.allocatedResourceStatuses';
     validateClaimResource(errors, name, at);
     const state = status.allocatedResourceStatuses[name] ?? '';
-    if (!resizeStates.includes(state)) errors.push(notSupported(at, name, resizeStates));
+    if (!resizeStates.includes(state)) {
+      errors.push(notSupported(at, name, resizeStates));
+    }
   }
   for (const name in status.allocatedResources) {
-    if (!validateClaimResource(errors, name, 'status.allocatedResources')) continue;
+    if (!validateClaimResource(errors, name, 'status.allocatedResources')) {
+      continue;
+    }
     validateCapacity(errors, { [name]: status.allocatedResources[name] ?? '' }, 'status.allocatedResources');
   }
 }

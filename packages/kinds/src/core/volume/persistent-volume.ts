@@ -90,14 +90,18 @@ const sourceChecks = {
   azureDisk: other('azureDisk'),
   scaleIO: other('scaleIO'),
   local: ((errors, source, path) => {
-    if (validateRequired(errors, source.path, `${path}.path`)) validateNoBacksteps(errors, source.path, `${path}.path`);
+    if (validateRequired(errors, source.path, `${path}.path`)) {
+      validateNoBacksteps(errors, source.path, `${path}.path`);
+    }
   }) satisfies Validator<'local'>,
   storageos: other('storageos'),
   csi: ((errors, source, path) => {
     validateCsiDriverName(errors, source.driver, `${path}.driver`);
     validateRequired(errors, source.volumeHandle, `${path}.volumeHandle`);
     for (const field of csiSecrets) {
-      if (source[field] !== undefined) validateSecretReference(errors, source[field], `${path}.${field}`);
+      if (source[field] !== undefined) {
+        validateSecretReference(errors, source[field], `${path}.${field}`);
+      }
     }
   }) satisfies Validator<'csi'>,
 };
@@ -142,7 +146,9 @@ export const persistentVolumeStrategy = defineStrategy<PersistentVolume>({
 
 function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly string[] {
   const warnings: string[] = [];
-  if (metadata?.annotations?.[CLASS_ANNOTATION] !== undefined) warnings.push(classAnnotationWarning);
+  if (metadata?.annotations?.[CLASS_ANNOTATION] !== undefined) {
+    warnings.push(classAnnotationWarning);
+  }
   if (metadata?.annotations?.[MOUNT_OPTIONS_ANNOTATION] !== undefined) {
     const advice = 'deprecated since v1.31; use "mountOptions" attribute instead';
     warnings.push(`metadata.annotations[${MOUNT_OPTIONS_ANNOTATION}]: ${advice}`);
@@ -156,7 +162,9 @@ function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly str
     for (const [position, { key }] of matchExpressions.entries()) {
       const advice = nodeLabelWarning(key);
       const at = `spec.nodeAffinity.required.nodeSelectorTerms[${index}].matchExpressions[${position}].key`;
-      if (advice !== undefined) warnings.push(`${at}: ${key} is ${advice}`);
+      if (advice !== undefined) {
+        warnings.push(`${at}: ${key} is ${advice}`);
+      }
     }
   }
   // Upstream warns of these two only in pods.
@@ -166,20 +174,27 @@ function volumeWarnings({ metadata, spec = {} }: PersistentVolume): readonly str
 
 function validateVolume(errors: ErrorList, spec: PersistentVolumeSpec): void {
   const modes = spec.accessModes ?? [];
-  if (modes.length === 0) errors.push(required('spec.accessModes'));
+  if (modes.length === 0) {
+    errors.push(required('spec.accessModes'));
+  }
   validateAccessModes(errors, modes, 'spec.accessModes');
   const capacity = spec.capacity ?? {};
   const names = Object.keys(capacity);
-  if (names.length === 0) errors.push(required('spec.capacity'));
-  if (names.length !== 1 || names[0] !== 'storage')
+  if (names.length === 0) {
+    errors.push(required('spec.capacity'));
+  }
+  if (names.length !== 1 || names[0] !== 'storage') {
     errors.push(notSupported('spec.capacity', spec.capacity, ['storage']));
+  }
   for (const name of names) {
     const quantity = capacity[name] ?? '';
     const at = `spec.capacity[${name}]`;
     if (isNegativeQuantity(quantity)) {
       errors.push(invalid(at, Math.ceil(quantityValue(quantity)), 'must be a valid resource quantity'));
     }
-    if (!isPositiveQuantity(quantity)) errors.push(invalid(at, quantity, NOT_POSITIVE));
+    if (!isPositiveQuantity(quantity)) {
+      errors.push(invalid(at, quantity, NOT_POSITIVE));
+    }
   }
   if (spec.persistentVolumeReclaimPolicy) {
     validateSupported(
@@ -191,7 +206,9 @@ function validateVolume(errors: ErrorList, spec: PersistentVolumeSpec): void {
   }
   validateAffinity(errors, spec);
   validateSources(errors, spec);
-  if (spec.storageClassName) validateDnsSubdomain(errors, spec.storageClassName, 'spec.storageClassName');
+  if (spec.storageClassName) {
+    validateDnsSubdomain(errors, spec.storageClassName, 'spec.storageClassName');
+  }
   validateSupported(errors, spec.volumeMode, volumeModes, 'spec.volumeMode');
   if (spec.volumeAttributesClassName !== undefined) {
     const at = 'spec.volumeAttributesClassName';
@@ -206,14 +223,18 @@ function validateVolume(errors: ErrorList, spec: PersistentVolumeSpec): void {
 
 function validateSecretReference(errors: ErrorList, reference: SecretReference, path: string): void {
   const { name, namespace } = reference;
-  if (validateRequired(errors, name, `${path}.name`)) validateDnsSubdomain(errors, name ?? '', `${path}.name`);
+  if (validateRequired(errors, name, `${path}.name`)) {
+    validateDnsSubdomain(errors, name ?? '', `${path}.name`);
+  }
   if (validateRequired(errors, namespace, `${path}.namespace`)) {
     validateDnsLabel(errors, namespace ?? '', `${path}.namespace`);
   }
 }
 
 function validateAffinity(errors: ErrorList, spec: PersistentVolumeSpec): void {
-  if (spec.nodeAffinity === undefined) return;
+  if (spec.nodeAffinity === undefined) {
+    return;
+  }
   const requiredSelector = spec.nodeAffinity.required;
   if (requiredSelector === undefined) {
     errors.push(required('spec.nodeAffinity.required', 'must specify required node constraints'));
@@ -226,7 +247,9 @@ function validateSources(errors: ErrorList, spec: PersistentVolumeSpec): void {
   let count = 0;
   for (const field of sourceFields) {
     const source = spec[field];
-    if (source === undefined) continue;
+    if (source === undefined) {
+      continue;
+    }
     count++;
     // Each validator matches its field, which the union type cannot express.
     const validate = sourceChecks[field] as (errors: ErrorList, source: object, path: string) => void;
@@ -239,7 +262,9 @@ function validateSources(errors: ErrorList, spec: PersistentVolumeSpec): void {
       errors.push(forbidden(`spec.${secondSourcePaths[field] ?? field}`, 'may not specify more than 1 volume type'));
     }
   }
-  if (count === 0) errors.push(required('spec', 'must specify a volume type'));
+  if (count === 0) {
+    errors.push(required('spec', 'must specify a volume type'));
+  }
   if (count === 1 && spec.local !== undefined && spec.nodeAffinity === undefined) {
     errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
   }
@@ -252,9 +277,13 @@ function validateSources(errors: ErrorList, spec: PersistentVolumeSpec): void {
 /** Upstream requires a secret's name or namespace for only these sources. */
 function validateSourceSecret(errors: ErrorList, field: SourceField, { secretRef }: Source, path: string): void {
   const { name, namespace } = (secretRef ?? {}) as SecretReference;
-  if (field === 'iscsi' && secretRef !== undefined) validateRequired(errors, name, `${path}.name`);
+  if (field === 'iscsi' && secretRef !== undefined) {
+    validateRequired(errors, name, `${path}.name`);
+  }
   const needsNamespace = field === 'cinder' || field === 'storageos';
-  if (needsNamespace && secretRef !== undefined) validateRequired(errors, namespace, `${path}.namespace`);
+  if (needsNamespace && secretRef !== undefined) {
+    validateRequired(errors, namespace, `${path}.namespace`);
+  }
 }
 
 function validateVolumeUpdate(errors: ErrorList, next: PersistentVolumeSpec, old: PersistentVolumeSpec): void {
@@ -264,8 +293,12 @@ function validateVolumeUpdate(errors: ErrorList, next: PersistentVolumeSpec, old
     Object.fromEntries(
       sourceFields.flatMap((field): (readonly [string, unknown])[] => {
         const source = spec[field];
-        if (source === undefined) return [];
-        if (field !== 'csi' || !mayAdd) return [[field, source]];
+        if (source === undefined) {
+          return [];
+        }
+        if (field !== 'csi' || !mayAdd) {
+          return [[field, source]];
+        }
         const { controllerExpandSecretRef: _secret, ...rest } = spec.csi ?? {};
         return [[field, rest]];
       }),

@@ -28,7 +28,9 @@ const hostPathTypes = [
 const CSI_DRIVER_NAME_LENGTH_MAX = 63;
 
 export function validateHostPath(errors: ErrorList, source: HostPathVolumeSource, path: string): void {
-  if (!validateRequired(errors, source.path, `${path}.path`)) return;
+  if (!validateRequired(errors, source.path, `${path}.path`)) {
+    return;
+  }
   validateNoBacksteps(errors, source.path, `${path}.path`);
   validateSupported(errors, source.type, hostPathTypes, `${path}.type`);
 }
@@ -36,26 +38,40 @@ export function validateHostPath(errors: ErrorList, source: HostPathVolumeSource
 export function validateNfs(errors: ErrorList, source: NFSVolumeSource, path: string): void {
   validateRequired(errors, source.server, `${path}.server`);
   validateRequired(errors, source.path, `${path}.path`);
-  if (!source.path.startsWith('/')) errors.push(invalid(`${path}.path`, source.path, 'must be an absolute path'));
+  if (!source.path.startsWith('/')) {
+    errors.push(invalid(`${path}.path`, source.path, 'must be an absolute path'));
+  }
 }
 
 export function validateCsiDriverName(errors: ErrorList, name: string, path: string): void {
-  if (!validateRequired(errors, name, path)) return;
-  if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX));
-  for (const message of dns1123Subdomain(name.toLowerCase())) errors.push(invalid(path, name, message));
+  if (!validateRequired(errors, name, path)) {
+    return;
+  }
+  if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) {
+    errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX));
+  }
+  for (const message of dns1123Subdomain(name.toLowerCase())) {
+    errors.push(invalid(path, name, message));
+  }
 }
 
 /** The same rule, with the messages that it has where upstream declares it in tags of the field. */
 export function validateDeclaredDriverName(errors: ErrorList, name: string, path: string): void {
-  if (!validateRequired(errors, name, path)) return;
+  if (!validateRequired(errors, name, path)) {
+    return;
+  }
   validateWith(errors, caselessSubdomain, name, path);
-  if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX, 'character'));
+  if (name.length > CSI_DRIVER_NAME_LENGTH_MAX) {
+    errors.push(tooLong(path, CSI_DRIVER_NAME_LENGTH_MAX, 'character'));
+  }
 }
 
 export function validateInlineCsi(errors: ErrorList, source: CSIVolumeSource, path: string): void {
   validateCsiDriverName(errors, source.driver, `${path}.driver`);
   const secret = source.nodePublishSecretRef;
-  if (secret === undefined) return;
+  if (secret === undefined) {
+    return;
+  }
   if (validateRequired(errors, secret.name, `${path}.nodePublishSecretRef.name`)) {
     // Upstream omits `nodePublishSecretRef` from this path.
     validateWith(errors, dns1123Subdomain, secret.name ?? '', `${path}.name`);
@@ -74,7 +90,9 @@ export function validateIscsi(
   }
   validateRange(errors, source.lun, 0, 255, `${path}.lun`);
   const usesChap = source.chapAuthDiscovery === true || source.chapAuthSession === true;
-  if (usesChap && source.secretRef === undefined) errors.push(required(`${path}.secretRef`));
+  if (usesChap && source.secretRef === undefined) {
+    errors.push(required(`${path}.secretRef`));
+  }
   if (source.initiatorName !== undefined) {
     validateInitiator(errors, source.initiatorName, `${path}.initiatorname`, schemeProblem);
   }
@@ -105,21 +123,33 @@ export function validateVendorSource(errors: ErrorList, kind: VendorSource, sour
   for (const field of requiredFields[kind]) {
     const value = source[field];
     const isMissing = value === undefined || value === '' || (Array.isArray(value) && value.length === 0);
-    if (isMissing) errors.push(required(`${path}.${field}`, field === 'registry' ? REGISTRY_MESSAGE : ''));
+    if (isMissing) {
+      errors.push(required(`${path}.${field}`, field === 'registry' ? REGISTRY_MESSAGE : ''));
+    }
   }
   const { options, partition } = source;
   if (typeof partition === 'number' && (partition < 0 || partition > 255)) {
     // Upstream's message omits 0, which is valid and means the whole disk.
     errors.push(invalid(`${path}.partition`, partition, 'must be between 1 and 255, inclusive'));
   }
-  if (kind === 'flexVolume') validateFlexOptions(errors, Object.keys(options ?? {}), path);
-  if (kind === 'quobyte') validateRegistries(errors, String(source['registry'] ?? ''), `${path}.registry`);
-  if (kind === 'azureDisk') validateAzureDisk(errors, source, path);
-  if (kind === 'azureFile' && source['secretNamespace'] === '') errors.push(required(`${path}.secretNamespace`));
+  if (kind === 'flexVolume') {
+    validateFlexOptions(errors, Object.keys(options ?? {}), path);
+  }
+  if (kind === 'quobyte') {
+    validateRegistries(errors, String(source['registry'] ?? ''), `${path}.registry`);
+  }
+  if (kind === 'azureDisk') {
+    validateAzureDisk(errors, source, path);
+  }
+  if (kind === 'azureFile' && source['secretNamespace'] === '') {
+    errors.push(required(`${path}.secretNamespace`));
+  }
   if (kind === 'storageos') {
     for (const field of ['volumeName', 'volumeNamespace'] as const) {
       const name = source[field];
-      if (typeof name === 'string' && name !== '') validateDnsLabel(errors, name, `${path}.${field}`);
+      if (typeof name === 'string' && name !== '') {
+        validateDnsLabel(errors, name, `${path}.${field}`);
+      }
     }
   }
   if ((kind === 'storageos' || kind === 'cinder') && source['secretRef'] !== undefined) {
@@ -130,7 +160,9 @@ export function validateVendorSource(errors: ErrorList, kind: VendorSource, sour
 
 function validateRegistries(errors: ErrorList, value: string, path: string): void {
   const isPair = (text: string): boolean => /^(?:[^:[\]]*|\[[^[\]]*\]):[^:[\]]*$/.test(text);
-  if (value !== '' && !value.split(',').every(isPair)) errors.push(invalid(path, value, REGISTRY_MESSAGE));
+  if (value !== '' && !value.split(',').every(isPair)) {
+    errors.push(invalid(path, value, REGISTRY_MESSAGE));
+  }
 }
 
 const cachingModes = ['None', 'ReadOnly', 'ReadWrite'];
@@ -144,14 +176,18 @@ function validateAzureDisk(errors: ErrorList, source: Source, path: string): voi
   validateSupported(errors, kind, diskKinds, `${path}.kind`);
   const prefix = kind === 'Managed' ? '/subscriptions/' : 'https://';
   const form = kind === 'Managed' ? MANAGED_DISK : BLOB_DISK;
-  if (diskURI?.startsWith(prefix) !== true) errors.push(notSupported(`${path}.diskURI`, diskURI ?? '', [form]));
+  if (diskURI?.startsWith(prefix) !== true) {
+    errors.push(notSupported(`${path}.diskURI`, diskURI ?? '', [form]));
+  }
 }
 
 const REGISTRY_MESSAGE = 'must be a host:port pair or multiple pairs separated by commas';
 
 function validateFlexOptions(errors: ErrorList, keys: readonly string[], path: string): void {
   for (const key of keys) {
-    if (!/\.(kubernetes|k8s)\.io$/.test(`.${key.split('/')[0]?.toLowerCase()}`)) continue;
+    if (!/\.(kubernetes|k8s)\.io$/.test(`.${key.split('/')[0]?.toLowerCase()}`)) {
+      continue;
+    }
     errors.push(invalid(`${path}.options[${key}]`, key, 'kubernetes.io and k8s.io namespaces are reserved'));
   }
 }
@@ -182,7 +218,9 @@ export function validateFibreChannel(errors: ErrorList, source: Source, path: st
   if (hasNames && source['lun'] === undefined) {
     errors.push(required(`${path}.lun`, 'lun is required if targetWWNs is specified'));
   }
-  if (hasNames && typeof source['lun'] === 'number') validateRange(errors, source['lun'], 0, 255, `${path}.lun`);
+  if (hasNames && typeof source['lun'] === 'number') {
+    validateRange(errors, source['lun'], 0, 255, `${path}.lun`);
+  }
 }
 
 const initiators = {

@@ -7,7 +7,9 @@ const abbreviations: readonly (readonly [string, string])[] = [
 
 /** Abbreviates access modes as `RWO,RWX`, without duplicates and in upstream's order. */
 export function accessModesText(modes: readonly string[] | undefined): string {
-  if (modes === undefined) return '';
+  if (modes === undefined) {
+    return '';
+  }
   return abbreviations
     .filter(([mode]) => modes.includes(mode))
     .map(([, short]) => short)

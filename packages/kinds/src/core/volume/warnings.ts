@@ -36,14 +36,18 @@ export function volumeWarnings(volumes: readonly Volume[], path: string): readon
       warnings.push(...claimWarnings(template.spec, `${path}[${index}].ephemeral.volumeClaimTemplate.spec`));
     }
   }
-  for (const volume of volumes) warnings.push(...overlapWarnings(volume));
+  for (const volume of volumes) {
+    warnings.push(...overlapWarnings(volume));
+  }
   return warnings;
 }
 
 export function claimWarnings(spec: PersistentVolumeClaimSpec | undefined, path: string): readonly string[] {
   return (['requests', 'limits'] as const).flatMap((field) => {
     const storage = spec?.resources?.[field]?.['storage'];
-    if (storage === undefined || isWholeQuantity(storage)) return [];
+    if (storage === undefined || isWholeQuantity(storage)) {
+      return [];
+    }
     return [`${path}.resources.${field}[storage]: fractional byte value "${storage}" is invalid, must be an integer`];
   });
 }
@@ -59,14 +63,22 @@ function overlapWarnings(volume: Volume): readonly string[] {
   const { configMap, downwardAPI, projected, secret } = volume;
   const found: string[] = [];
   const report = (description: string, overlaps: readonly string[]): void => {
-    for (const overlap of overlaps)
+    for (const overlap of overlaps) {
       found.push(`volume "${volume.name}" (${description}): overlapping paths: ${overlap}`);
+    }
   };
-  if (configMap !== undefined)
+  if (configMap !== undefined) {
     report(`ConfigMap "${configMap.name ?? ''}"`, findOverlaps(toFiles(configMap.items, '')));
-  if (secret !== undefined) report(`Secret "${secret.secretName ?? ''}"`, findOverlaps(toFiles(secret.items, '')));
-  if (downwardAPI !== undefined) report('DownwardAPI', findOverlaps(toFiles(downwardAPI.items, '')));
-  if (projected === undefined) return found;
+  }
+  if (secret !== undefined) {
+    report(`Secret "${secret.secretName ?? ''}"`, findOverlaps(toFiles(secret.items, '')));
+  }
+  if (downwardAPI !== undefined) {
+    report('DownwardAPI', findOverlaps(toFiles(downwardAPI.items, '')));
+  }
+  if (projected === undefined) {
+    return found;
+  }
   const files: File[] = [];
   for (const source of projected.sources ?? []) {
     if (Object.keys(source).length === 0) {
@@ -81,11 +93,21 @@ function overlapWarnings(volume: Volume): readonly string[] {
 
 function projectedFiles(source: VolumeProjection): readonly File[] {
   const { clusterTrustBundle, configMap, downwardAPI, secret, serviceAccountToken } = source;
-  if (configMap !== undefined) return toFiles(configMap.items, `ConfigMap "${configMap.name ?? ''}"`);
-  if (secret !== undefined) return toFiles(secret.items, `Secret "${secret.name ?? ''}"`);
-  if (downwardAPI !== undefined) return toFiles(downwardAPI.items, 'DownwardAPI');
-  if (serviceAccountToken !== undefined) return toFiles([serviceAccountToken], 'ServiceAccountToken');
-  if (clusterTrustBundle === undefined) return [];
+  if (configMap !== undefined) {
+    return toFiles(configMap.items, `ConfigMap "${configMap.name ?? ''}"`);
+  }
+  if (secret !== undefined) {
+    return toFiles(secret.items, `Secret "${secret.name ?? ''}"`);
+  }
+  if (downwardAPI !== undefined) {
+    return toFiles(downwardAPI.items, 'DownwardAPI');
+  }
+  if (serviceAccountToken !== undefined) {
+    return toFiles([serviceAccountToken], 'ServiceAccountToken');
+  }
+  if (clusterTrustBundle === undefined) {
+    return [];
+  }
   const { name, signerName } = clusterTrustBundle;
   return toFiles([clusterTrustBundle], `ClusterTrustBundle "${name ?? signerName ?? ''}"`);
 }
@@ -97,12 +119,16 @@ function toFiles(items: readonly { readonly path: string }[] | undefined, source
 }
 
 function findOverlaps(files: readonly File[]): readonly string[] {
-  if (files.length < 2) return [];
+  if (files.length < 2) {
+    return [];
+  }
   const overlaps: string[] = [];
   for (const [index, file] of files.entries()) {
     for (const other of earlierItems(files, index, overlaps)) {
       const isSame = file.path === other.path;
-      if (!isSame && !file.path.startsWith(`${other.path}/`) && !other.path.startsWith(`${file.path}/`)) continue;
+      if (!isSame && !file.path.startsWith(`${other.path}/`) && !other.path.startsWith(`${file.path}/`)) {
+        continue;
+      }
       overlaps.push(`${fileText(file)} with ${fileText(other)}`);
     }
   }

@@ -18,9 +18,13 @@ const age: CustomResourceColumnDefinition = { name: 'Age', type: 'date', jsonPat
 export function customColumns(definitions: readonly CustomResourceColumnDefinition[] = [age]): readonly Column[] {
   const columns: Column[] = [nameColumn];
   try {
-    for (const definition of definitions) columns.push(customColumn(definition));
+    for (const definition of definitions) {
+      columns.push(customColumn(definition));
+    }
   } catch (error) {
-    if (!(error instanceof JsonPathError)) throw error;
+    if (!(error instanceof JsonPathError)) {
+      throw error;
+    }
   }
   return columns;
 }
@@ -40,10 +44,14 @@ function customColumn(definition: CustomResourceColumnDefinition): Column {
 
 function cellValue(type: string, path: JsonPath, object: ApiObject, nowMs: number): CellValue {
   const value = firstValue(path, object);
-  if (value === undefined) return null;
+  if (value === undefined) {
+    return null;
+  }
   switch (type) {
     case 'integer':
-      if (typeof value === 'bigint') return value;
+      if (typeof value === 'bigint') {
+        return value;
+      }
       return typeof value === 'number' ? Math.trunc(value) : null;
     case 'number':
       return isJsonNumber(value) ? Number(value) : null;
@@ -63,18 +71,24 @@ function firstValue(path: JsonPath, object: ApiObject): unknown {
   try {
     return valuesAtPath(path, object, VISITS_MAX)[0];
   } catch (error) {
-    if (error instanceof JsonPathError) return undefined;
+    if (error instanceof JsonPathError) {
+      return undefined;
+    }
     throw error;
   }
 }
 
 function dateCell(value: string, nowMs: number): string {
   const isAbsent = value === '' || value === 'null';
-  if (!isAbsent && parseRfc3339(value) === undefined) return '<invalid>';
+  if (!isAbsent && parseRfc3339(value) === undefined) {
+    return '<invalid>';
+  }
   return since(value, nowMs);
 }
 
 function stringCell(value: unknown): string {
-  if (value === null) return '<no value>';
+  if (value === null) {
+    return '<no value>';
+  }
   return typeof value === 'object' ? goJson(value) : String(value);
 }

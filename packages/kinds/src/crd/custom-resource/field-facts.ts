@@ -15,8 +15,12 @@ export function customResourceFacts(schema: JSONSchemaProps, definition: string)
 
 function objectNode(schema: JSONSchemaProps, definition: string, implicit: ReadonlyMap<string, Field>): ObjectNode {
   const fields = new Map<string, Field>();
-  for (const [name, property] of Object.entries(schema.properties ?? {})) fields.set(name, schemaField(name, property));
-  for (const [name, field] of implicit) fields.set(name, field);
+  for (const [name, property] of Object.entries(schema.properties ?? {})) {
+    fields.set(name, schemaField(name, property));
+  }
+  for (const [name, field] of implicit) {
+    fields.set(name, field);
+  }
   return {
     type: 'object',
     definition,
@@ -60,7 +64,9 @@ function mapType(schema: JSONSchemaProps): { readonly mapType?: 'atomic' | 'gran
 }
 
 function schemaNode(schema: JSONSchemaProps, name: string): SchemaNode {
-  if (schema['x-kubernetes-int-or-string'] === true) return { type: 'any' };
+  if (schema['x-kubernetes-int-or-string'] === true) {
+    return { type: 'any' };
+  }
   switch (schema.type) {
     case 'string':
     case 'boolean':

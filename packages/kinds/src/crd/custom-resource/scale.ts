@@ -18,7 +18,9 @@ export interface ScaleFields {
 
 export function parseScaleFields({ subresources }: CustomResourceDefinitionVersion): ScaleFields | undefined {
   const scale = subresources?.scale;
-  if (scale === undefined) return undefined;
+  if (scale === undefined) {
+    return undefined;
+  }
   const { specReplicasPath, statusReplicasPath, labelSelectorPath = '' } = scale;
   return {
     specReplicas: fieldAt(specReplicasPath),
@@ -33,7 +35,9 @@ function fieldAt(path: string): ScaleField {
 
 export function readField({ names }: ScaleField, object: ApiObject): Json | undefined {
   let value = object as unknown as Json | undefined;
-  for (const name of names) value = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  for (const name of names) {
+    value = isObject(value) && Object.hasOwn(value, name) ? value[name] : undefined;
+  }
   return value;
 }
 
@@ -56,20 +60,27 @@ export function validateReplicas(errors: FieldError[], field: ScaleField, object
     return;
   }
   const replicas = readField(field, object);
-  if (replicas === undefined) return;
+  if (replicas === undefined) {
+    return;
+  }
   if (!isInt64(replicas)) {
     const detail = `${field.path} accessor error: ${goText(replicas)} is of the type ${goTypeName(replicas)}, expected int64`;
     errors.push(invalidValue(field.path, 0, detail));
-  } else if (replicas < 0) errors.push(invalidValue(field.path, replicas, 'should be a non-negative integer'));
-  else if (replicas > INT32_MAX) {
+  } else if (replicas < 0) {
+    errors.push(invalidValue(field.path, replicas, 'should be a non-negative integer'));
+  } else if (replicas > INT32_MAX) {
     errors.push(invalidValue(field.path, replicas, `should be less than or equal to ${INT32_MAX}`));
   }
 }
 
 export function validateSelector(errors: FieldError[], field: ScaleField | undefined, object: ApiObject): void {
-  if (field === undefined) return;
+  if (field === undefined) {
+    return;
+  }
   const selector = readField(field, object);
-  if (selector === undefined || typeof selector === 'string') return;
+  if (selector === undefined || typeof selector === 'string') {
+    return;
+  }
   const detail = `${field.path} accessor error: ${goText(selector)} is of the type ${goTypeName(selector)}, expected string`;
   errors.push(invalidValue(field.path, '', detail));
 }
@@ -78,17 +89,29 @@ export function validateSelector(errors: FieldError[], field: ScaleField | undef
 function nonObjectOnPath({ names }: ScaleField, object: ApiObject): Json | undefined {
   let value = object as unknown as Json | undefined;
   for (const name of names) {
-    if (value === undefined) return undefined;
-    if (!isObject(value)) return value;
+    if (value === undefined) {
+      return undefined;
+    }
+    if (!isObject(value)) {
+      return value;
+    }
     value = Object.hasOwn(value, name) ? value[name] : undefined;
   }
   return undefined;
 }
 
 function goTypeName(value: Json): string {
-  if (isJsonNumber(value)) return isInt64(value) ? 'int64' : 'float64';
-  if (typeof value === 'boolean') return 'bool';
-  if (typeof value === 'string') return 'string';
-  if (value === null) return '<nil>';
+  if (isJsonNumber(value)) {
+    return isInt64(value) ? 'int64' : 'float64';
+  }
+  if (typeof value === 'boolean') {
+    return 'bool';
+  }
+  if (typeof value === 'string') {
+    return 'string';
+  }
+  if (value === null) {
+    return '<nil>';
+  }
   return Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
 }

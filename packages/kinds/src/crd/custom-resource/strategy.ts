@@ -94,7 +94,9 @@ function celValidator({ schema }: StructuralSchema): CelValidator {
   return {
     validate: (errors, next, old) => {
       compiled ??= { tree: compileRuleTree(schema, true) };
-      if (compiled.tree === undefined) return;
+      if (compiled.tree === undefined) {
+        return;
+      }
       const warnings: string[] = [];
       // The registry reports the missing name. Like other missing fields, it prevents the evaluation of rules.
       if (!next.metadata?.name) {
@@ -102,7 +104,9 @@ function celValidator({ schema }: StructuralSchema): CelValidator {
         return;
       }
       validateRules(errors, compiled.tree, asJson(next), old && asJson(old), warnings);
-      if (warnings.length > 0) warningsByObject.set(next, warnings);
+      if (warnings.length > 0) {
+        warningsByObject.set(next, warnings);
+      }
     },
     warningsFor: (object) => warningsByObject.get(object) ?? [],
   };
@@ -122,7 +126,9 @@ function statusStrategy(
       if (status !== undefined && value !== undefined) {
         validateValue(errors, status, value, 'status', asJson(old)['status']);
       }
-      if (scale !== undefined) validateReplicas(errors, scale.statusReplicas, next);
+      if (scale !== undefined) {
+        validateReplicas(errors, scale.statusReplicas, next);
+      }
       validateRatcheting(errors, next, old, (found, each) => validateSelector(found, scale?.selector, each));
       validateRatcheting(errors, next, old, (found, each) => validateListTypes(found, structure, asJson(each)));
       cel.validate(errors, next, old);
@@ -141,11 +147,19 @@ function validateRatcheting(
 ): void {
   const found: FieldError[] = [];
   validate(found, next);
-  if (found.length === 0) return;
+  if (found.length === 0) {
+    return;
+  }
   const before: FieldError[] = [];
-  if (old !== undefined) validate(before, old);
-  if (before.length > 0) return;
-  for (const error of found) errors.push(error);
+  if (old !== undefined) {
+    validate(before, old);
+  }
+  if (before.length > 0) {
+    return;
+  }
+  for (const error of found) {
+    errors.push(error);
+  }
 }
 
 function asJson(object: ApiObject): JsonObject {

@@ -20,13 +20,17 @@ export function validateRuleFields(errors: ErrorList, schema: JSONSchemaProps, p
     if (reason !== undefined && !reasons.includes(reason)) {
       errors.push(notSupported(`${at}.reason`, reason, reasons));
     }
-    if (fieldPath === '') continue;
+    if (fieldPath === '') {
+      continue;
+    }
     const problems = [
       ...(fieldPath.trim() === '' ? ['must be non-empty if specified'] : []),
       ...(lineBreak.test(fieldPath) ? ['must not contain line breaks'] : []),
       ...(fieldPathIn(schema, fieldPath) === undefined ? ['must be a valid path'] : []),
     ];
-    for (const problem of problems) errors.push(invalid(`${at}.fieldPath`, fieldPath, problem));
+    for (const problem of problems) {
+      errors.push(invalid(`${at}.fieldPath`, fieldPath, problem));
+    }
   }
 }
 
@@ -36,8 +40,9 @@ function validateMessage(
   at: string,
 ) {
   const text = message.trim();
-  if (rule.trim() === '') errors.push(required(`${at}.rule`, 'rule is not specified'));
-  else if (message !== '' && text === '') {
+  if (rule.trim() === '') {
+    errors.push(required(`${at}.rule`, 'rule is not specified'));
+  } else if (message !== '' && text === '') {
     errors.push(invalid(`${at}.message`, message, 'must be non-empty if specified'));
   } else if (lineBreak.test(text)) {
     errors.push(invalid(`${at}.message`, message, 'must not contain line breaks'));
@@ -102,10 +107,14 @@ class ExpressionValidator {
 
   validateTotal(path: string): void {
     const total = this.#costs.reduce((sum, { cost }) => sum + cost, 0);
-    if (total <= SCHEMA_COST_MAX) return;
+    if (total <= SCHEMA_COST_MAX) {
+      return;
+    }
     const costly = this.#costs.filter(({ cost }) => cost >= SCHEMA_COST_MAX / 100).sort((a, b) => b.cost - a.cost);
     const detail = 'contributed to estimated rule cost total exceeding cost limit for entire OpenAPIv3 schema';
-    for (const { path: at } of costly.slice(0, COSTLIEST_REPORTED)) this.#errors.push(forbidden(at, detail));
+    for (const { path: at } of costly.slice(0, COSTLIEST_REPORTED)) {
+      this.#errors.push(forbidden(at, detail));
+    }
     const subject = `${KEYWORD} estimated rule cost total for entire OpenAPIv3 schema`;
     this.#errors.push(forbidden(path, costText(subject, total, SCHEMA_COST_MAX)));
   }
@@ -137,8 +146,11 @@ class ExpressionValidator {
   #validateMessage(path: string, { rule }: CompiledRule, message: Compiled, declaration: Declaration): void {
     const wrongTypeMessage = 'messageExpression must evaluate to a string';
     const problem = typeProblem(message, 'string', wrongTypeMessage, 'messageExpression ');
-    if (problem === undefined) this.#validateCost(path, 'messageExpression', message, declaration, 1);
-    else this.#errors.push(invalid(path, asGoStruct(rule), problem));
+    if (problem === undefined) {
+      this.#validateCost(path, 'messageExpression', message, declaration, 1);
+    } else {
+      this.#errors.push(invalid(path, asGoStruct(rule), problem));
+    }
   }
 
   #validateOldSelf(at: string, { rule, isTransition }: CompiledRule, uncorrelated: string | undefined): void {
@@ -146,16 +158,22 @@ class ExpressionValidator {
       const detail = `oldSelf cannot be used on the uncorrelatable portion of the schema within ${uncorrelated}`;
       this.#errors.push(invalid(`${at}.rule`, rule.rule, detail));
     }
-    if (isTransition || rule.optionalOldSelf === undefined) return;
+    if (isTransition || rule.optionalOldSelf === undefined) {
+      return;
+    }
     const detail = 'may not be set if oldSelf is not used in rule';
     this.#errors.push(invalid(`${at}.optionalOldSelf`, rule.optionalOldSelf, detail));
   }
 
   #validateCost(path: string, subject: string, compiled: Compiled, declaration: Declaration, times: number): void {
-    if ('error' in compiled) return;
+    if ('error' in compiled) {
+      return;
+    }
     const cost = estimateCost(compiled.program.checked, (part) => sizeMaxAt(declaration, part)).max * times;
     this.#costs.push({ path, cost });
-    if (cost <= EXPRESSION_COST_MAX) return;
+    if (cost <= EXPRESSION_COST_MAX) {
+      return;
+    }
     this.#errors.push(forbidden(path, costText(`estimated ${subject} cost`, cost, EXPRESSION_COST_MAX)));
   }
 }
@@ -170,7 +188,9 @@ function typeProblem(
   wrongTypeMessage: string,
   name: string,
 ): string | undefined {
-  if ('error' in compiled) return name + compiled.error;
+  if ('error' in compiled) {
+    return name + compiled.error;
+  }
   return compiled.program.type.kind === kind ? undefined : wrongTypeMessage;
 }
 

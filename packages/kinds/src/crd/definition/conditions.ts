@@ -45,18 +45,26 @@ export function nextCrdStatus(
     conditions = withCrdCondition(conditions, condition, now);
   };
   set(conflict ?? { type: 'NamesAccepted', status: 'True', reason: 'NoConflicts', message: 'no conflicts found' });
-  if (!isCrdConditionTrue(definition, 'Established')) set(establishedCondition(definition, conflict === undefined));
+  if (!isCrdConditionTrue(definition, 'Established')) {
+    set(establishedCondition(definition, conflict === undefined));
+  }
   const approval = approvalCondition(definition);
-  if (approval !== undefined) set(approval);
+  if (approval !== undefined) {
+    set(approval);
+  }
   const next = { ...status, acceptedNames: names, conditions, storedVersions: status?.storedVersions ?? [] };
   return status !== undefined && statusSchema.equal(next, status) ? undefined : next;
 }
 
 function establishedCondition(definition: CustomResourceDefinition, hasNames: boolean): CrdCondition {
   const type = 'Established';
-  if (!hasNames) return { type, status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' };
+  if (!hasNames) {
+    return { type, status: 'False', reason: 'NotAccepted', message: 'not all names are accepted' };
+  }
   const message = 'the initial names have been accepted';
-  if (!isCrdConditionTrue(definition, 'NamesAccepted')) return { type, status: 'False', reason: 'Installing', message };
+  if (!isCrdConditionTrue(definition, 'NamesAccepted')) {
+    return { type, status: 'False', reason: 'Installing', message };
+  }
   return caBundleProblem(definition) === undefined
     ? { type, status: 'True', reason: 'InitialNamesAccepted', message }
     : { type, status: 'False', reason: 'InvalidCABundle', message: 'The conversion webhook CABundle is invalid' };
@@ -66,7 +74,9 @@ function establishedCondition(definition: CustomResourceDefinition, hasNames: bo
 export function caBundleProblem({ spec }: CustomResourceDefinition): string | undefined {
   const caBundle = spec.conversion?.webhook?.clientConfig?.caBundle ?? '';
   try {
-    if (caBundle !== '') parseBundle(atob(caBundle));
+    if (caBundle !== '') {
+      parseBundle(atob(caBundle));
+    }
     return undefined;
   } catch (error) {
     return messageOf(error);
@@ -82,7 +92,9 @@ export function withCrdCondition(
   const old = conditions.find(({ type }) => type === next.type);
   const lastTransitionTime = old?.status === next.status ? (old.lastTransitionTime ?? now) : now;
   const stamped = { ...next, lastTransitionTime };
-  if (old === undefined) return [...conditions, stamped];
+  if (old === undefined) {
+    return [...conditions, stamped];
+  }
   return statusSchema.field('conditions').item().equal(old, stamped)
     ? conditions
     : conditions.map((condition) => (condition === old ? stamped : condition));
@@ -108,8 +120,11 @@ function acceptNames(
   };
   const accept = (field: 'plural' | 'singular' | 'kind' | 'listKind', used: ReadonlySet<string | undefined>): void => {
     const name = requested[field];
-    if (name === accepted[field] || !used.has(name)) names[field] = name;
-    else setConflict(`${field.charAt(0).toUpperCase()}${field.slice(1)}Conflict`, inUse(name));
+    if (name === accepted[field] || !used.has(name)) {
+      names[field] = name;
+    } else {
+      setConflict(`${field.charAt(0).toUpperCase()}${field.slice(1)}Conflict`, inUse(name));
+    }
   };
   accept('plural', resources);
   accept('singular', resources);
@@ -117,12 +132,14 @@ function acceptNames(
   const conflicting = (requested.shortNames ?? []).filter(
     (name) => !acceptedShortNames.has(name) && resources.has(name),
   );
-  if (conflicting.length === 0) names['shortNames'] = requested.shortNames;
-  else
+  if (conflicting.length === 0) {
+    names['shortNames'] = requested.shortNames;
+  } else {
     setConflict(
       'ShortNamesConflict',
       conflicting.length === 1 ? inUse(conflicting[0]) : `[${conflicting.map(inUse).join(', ')}]`,
     );
+  }
   accept('kind', kinds);
   accept('listKind', kinds);
   names['categories'] = requested.categories;
@@ -138,7 +155,9 @@ export const APPROVAL_ANNOTATION = 'api-approved.kubernetes.io';
 
 /** The API approval condition; undefined outside the protected groups k8s.io and kubernetes.io. */
 export function approvalCondition({ metadata, spec }: CustomResourceDefinition): CrdCondition | undefined {
-  if (!isProtectedGroup(spec.group)) return undefined;
+  if (!isProtectedGroup(spec.group)) {
+    return undefined;
+  }
   const type = 'KubernetesAPIApprovalPolicyConformant';
   const value = metadata?.annotations?.[APPROVAL_ANNOTATION] ?? '';
   if (value === '') {

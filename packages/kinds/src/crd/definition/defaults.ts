@@ -51,25 +51,37 @@ function validateDefault(
     const coercer = new SchemaCoercer('prune');
     coercer.value(structure, privateCopy(defaultValue));
     // Unknown fields in the metadata of an embedded resource are allowed, and dropped when the default is used.
-    if (coercer.hasPruned) errors.push(invalid(path, defaultValue, 'must not have unknown fields'));
+    if (coercer.hasPruned) {
+      errors.push(invalid(path, defaultValue, 'must not have unknown fields'));
+    }
   }
   const before = errors.length;
   const problem = inMetadata && metadataProblem(inMetadata(privateCopy(defaultValue)));
-  if (problem) errors.push(invalid(path, defaultValue, `must result in valid metadata: ${problem}`));
+  if (problem) {
+    errors.push(invalid(path, defaultValue, `must result in valid metadata: ${problem}`));
+  }
   validateEmbeddedResources(errors, structure, defaultValue, path);
   validateEmbeddedMetadata(errors, structure, defaultValue, path);
-  if (errors.length === before) validateValue(errors, structure, defaultValue, path);
+  if (errors.length === before) {
+    validateValue(errors, structure, defaultValue, path);
+  }
   const rules = errors.length === before ? compileRuleTree(schema) : undefined;
-  if (rules === undefined) return;
+  if (rules === undefined) {
+    return;
+  }
   // A default must pass as a new value, and as one that an update leaves alone.
   validateRules(errors, rules, defaultValue, undefined, [], path);
-  if (errors.length === before) validateRules(errors, rules, defaultValue, defaultValue, [], path);
+  if (errors.length === before) {
+    validateRules(errors, rules, defaultValue, defaultValue, [], path);
+  }
 }
 
 /** '' if the metadata is valid. */
 function metadataProblem(value: Json): string {
   const { object, error } = decodeMetadata(value);
-  if (error !== undefined) return `metadata: Invalid value: ${JSON.stringify(value)}: ${error}`;
+  if (error !== undefined) {
+    return `metadata: Invalid value: ${JSON.stringify(value)}: ${error}`;
+  }
   const errors: ErrorList = [];
   validateMetadata(errors, object as ObjectMeta, 'metadata');
   return aggregateText(errors);

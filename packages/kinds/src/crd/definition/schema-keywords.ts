@@ -41,33 +41,49 @@ export function validateKeywords(errors: ErrorList, schema: Schema, path: string
   for (const [name, property] of Object.entries(properties)) {
     validateKeywords(errors, property, `${path}.properties[${name}]`, fieldLevel(schema, name, level));
   }
-  if (not !== undefined) validateKeywords(errors, not, `${path}.not`, childLevel);
+  if (not !== undefined) {
+    validateKeywords(errors, not, `${path}.not`, childLevel);
+  }
   for (const keyword of ['allOf', 'oneOf', 'anyOf'] as const) {
-    for (const [index, child] of (schema[keyword] ?? []).entries())
+    for (const [index, child] of (schema[keyword] ?? []).entries()) {
       validateKeywords(errors, child, `${path}.${keyword}[${index}]`, childLevel);
+    }
   }
   if (Array.isArray(items)) {
-    for (const [index, child] of items.entries())
+    for (const [index, child] of items.entries()) {
       validateKeywords(errors, child, `${path}.items[${index}]`, childLevel);
-  } else if (items !== undefined) validateKeywords(errors, items as Schema, `${path}.items`, childLevel);
+    }
+  } else if (items !== undefined) {
+    validateKeywords(errors, items as Schema, `${path}.items`, childLevel);
+  }
 }
 
 function fieldLevel(parent: Schema, name: string, level: Level): Level {
-  if (typeof level === 'object') return level;
-  if (!resourceFields.has(name)) return 'field';
-  if (level === 'root') return { noDefaults: `in top-level ${name}` };
+  if (typeof level === 'object') {
+    return level;
+  }
+  if (!resourceFields.has(name)) {
+    return 'field';
+  }
+  if (level === 'root') {
+    return { noDefaults: `in top-level ${name}` };
+  }
   return parent[EMBEDDED] === true ? {} : 'field';
 }
 
 function validateNodeKeywords(errors: ErrorList, schema: Schema, path: string, level: Level): void {
   const { type = '' } = schema;
-  if (type !== '' && !types.includes(type)) errors.push(notSupported(`${path}.type`, type, types));
+  if (type !== '' && !types.includes(type)) {
+    errors.push(notSupported(`${path}.type`, type, types));
+  }
   if (schema.default !== undefined && schema.default !== null && typeof level === 'object' && level.noDefaults) {
     errors.push(forbidden(`${path}.default`, `must not be set ${level.noDefaults}`));
   }
   for (const keyword of unsupported) {
     const isSet = keyword === 'dependencies' ? wasSent(schema, keyword) : schema[keyword] !== undefined;
-    if (isSet) errors.push(forbidden(`${path}.${keyword}`, `${keyword} is not supported`));
+    if (isSet) {
+      errors.push(forbidden(`${path}.${keyword}`, `${keyword} is not supported`));
+    }
   }
   if (type === 'null') {
     errors.push(forbidden(`${path}.type`, 'type cannot be set to null, use nullable as an alternative'));
@@ -82,13 +98,21 @@ function validateNodeKeywords(errors: ErrorList, schema: Schema, path: string, l
     const detail = 'uniqueItems cannot be set to true since the runtime complexity becomes quadratic';
     errors.push(forbidden(`${path}.uniqueItems`, detail));
   }
-  if (schema[PRESERVE] === false) errors.push(invalid(`${path}.${PRESERVE}`, false, 'must be true or undefined'));
+  if (schema[PRESERVE] === false) {
+    errors.push(invalid(`${path}.${PRESERVE}`, false, 'must be true or undefined'));
+  }
 }
 
 function validateMapType(errors: ErrorList, { 'x-kubernetes-map-type': mapType, type }: Schema, path: string): void {
-  if (mapType === undefined) return;
-  if (type !== 'object') wrongType(errors, path, type, 'must be object if x-kubernetes-map-type is specified');
-  if (!mapTypes.includes(mapType)) errors.push(notSupported(`${path}.x-kubernetes-map-type`, mapType, mapTypes));
+  if (mapType === undefined) {
+    return;
+  }
+  if (type !== 'object') {
+    wrongType(errors, path, type, 'must be object if x-kubernetes-map-type is specified');
+  }
+  if (!mapTypes.includes(mapType)) {
+    errors.push(notSupported(`${path}.x-kubernetes-map-type`, mapType, mapTypes));
+  }
 }
 
 function wrongType(errors: ErrorList, path: string, type: string | undefined, detail: string): void {
@@ -102,13 +126,19 @@ function validateListType(errors: ErrorList, schema: Schema, path: string): void
   const at = `${path}.x-kubernetes-list-type`;
   if (listType !== undefined && schema.type !== 'array') {
     wrongType(errors, path, schema.type, 'must be array if x-kubernetes-list-type is specified');
-  } else if (listType === 'set' && items !== undefined) validateSetItems(errors, items, `${path}.items`);
-  if (listType !== undefined && !listTypes.includes(listType)) errors.push(notSupported(at, listType, listTypes));
+  } else if (listType === 'set' && items !== undefined) {
+    validateSetItems(errors, items, `${path}.items`);
+  }
+  if (listType !== undefined && !listTypes.includes(listType)) {
+    errors.push(notSupported(at, listType, listTypes));
+  }
   if (keys.length > 0 && listType !== 'map') {
     const detail = 'must be map if x-kubernetes-list-map-keys is non-empty';
     errors.push(listType === undefined ? required(at, detail) : invalid(at, listType, detail));
   }
-  if (listType === 'map') validateListMapKeys(errors, keys, items, path);
+  if (listType === 'map') {
+    validateListMapKeys(errors, keys, items, path);
+  }
 }
 
 /** The items of a set are compared as a whole, so they must be atomic. */
@@ -133,7 +163,9 @@ function validateListMapKeys(
   path: string,
 ): void {
   const at = `${path}.x-kubernetes-list-map-keys`;
-  if (keys.length === 0) errors.push(required(at, 'must not be empty if x-kubernetes-list-type is map'));
+  if (keys.length === 0) {
+    errors.push(required(at, 'must not be empty if x-kubernetes-list-type is map'));
+  }
   if (items === undefined) {
     errors.push(required(`${path}.items`, 'must have a schema if x-kubernetes-list-type is map'));
     return;
@@ -146,12 +178,15 @@ function validateListMapKeys(
   const seen = new Set<string>();
   for (const key of keys) {
     const field = ownValue(items.properties, key);
-    if (field === undefined) errors.push(invalid(at, keys, 'entries must all be names of item properties'));
-    else if (field.type === 'array' || field.type === 'object') {
+    if (field === undefined) {
+      errors.push(invalid(at, keys, 'entries must all be names of item properties'));
+    } else if (field.type === 'array' || field.type === 'object') {
       const detail = "must be a scalar type if parent array's x-kubernetes-list-type is map";
       errors.push(invalid(`${path}.items.properties[${key}].type`, items.type, detail));
     }
-    if (seen.has(key)) errors.push(invalid(at, keys, 'must not contain duplicate entries'));
+    if (seen.has(key)) {
+      errors.push(invalid(at, keys, 'must not contain duplicate entries'));
+    }
     seen.add(key);
   }
   if (items.nullable === true) {
@@ -159,7 +194,9 @@ function validateListMapKeys(
   }
   for (const key of keys) {
     const field = ownValue(items.properties, key);
-    if (field === undefined) continue;
+    if (field === undefined) {
+      continue;
+    }
     const isKey = 'this property is in x-kubernetes-list-map-keys, so it';
     if (field.default === undefined && items.required?.includes(key) !== true) {
       const detail = `${isKey} must have a default or be a required property`;

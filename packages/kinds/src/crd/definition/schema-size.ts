@@ -14,17 +14,27 @@ export function schemaSizeProblem(schemas: readonly JSONSchemaProps[]): string |
   let expressionsSize = 0;
   let level = schemas;
   for (let depth = 1; level.length > 0; depth += 1) {
-    if (depth > DEPTH_MAX) return `schemas must not be nested deeper than ${DEPTH_MAX} levels`;
-    for (const { pattern } of level) if (pattern !== undefined) patterns.add(pattern);
+    if (depth > DEPTH_MAX) {
+      return `schemas must not be nested deeper than ${DEPTH_MAX} levels`;
+    }
+    for (const { pattern } of level) {
+      if (pattern !== undefined) {
+        patterns.add(pattern);
+      }
+    }
     for (const { rule, messageExpression } of level.flatMap((schema) => schema['x-kubernetes-validations'] ?? [])) {
       expressionsSize += expressionSize(rule) + (messageExpression ? expressionSize(messageExpression) : 0);
     }
     level = level.flatMap(childSchemas);
   }
-  if (expressionsSize > EXPRESSIONS_SIZE_MAX) return expressionsTooLarge;
+  if (expressionsSize > EXPRESSIONS_SIZE_MAX) {
+    return expressionsTooLarge;
+  }
   // A pattern that is too large by itself is reported at its own path.
   const sizes = [...patterns].map(patternSize).filter((size) => size <= PATTERN_SIZE_MAX);
-  if (sizes.reduce((sum, size) => sum + size, 0) <= PATTERNS_SIZE_MAX) return undefined;
+  if (sizes.reduce((sum, size) => sum + size, 0) <= PATTERNS_SIZE_MAX) {
+    return undefined;
+  }
   return `all patterns together must not have more than ${PATTERNS_SIZE_MAX} instructions`;
 }
 

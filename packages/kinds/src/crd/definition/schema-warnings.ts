@@ -9,7 +9,9 @@ export function schemaWarnings(versions: readonly CustomResourceDefinitionVersio
   const formats = new Set<string>();
   const sets = new Set<string>();
   const visit = (schema: JSONSchemaProps): void => {
-    if (schema.format && recognizedFormat(schema) === undefined) formats.add(`unrecognized format "${schema.format}"`);
+    if (schema.format && recognizedFormat(schema) === undefined) {
+      formats.add(`unrecognized format "${schema.format}"`);
+    }
     const { type } = (schema.items ?? {}) as JSONSchemaProps;
     if (schema['x-kubernetes-list-type'] === 'set' && (type === 'object' || type === 'array')) {
       const rule = `x-kubernetes-list-type: set for items of type "${type}"`;
@@ -17,6 +19,10 @@ export function schemaWarnings(versions: readonly CustomResourceDefinitionVersio
     }
     childSchemas(schema).forEach(visit);
   };
-  for (const { schema } of versions) if (schema?.openAPIV3Schema) visit(schema.openAPIV3Schema);
+  for (const { schema } of versions) {
+    if (schema?.openAPIV3Schema) {
+      visit(schema.openAPIV3Schema);
+    }
+  }
   return [...formats, ...[...sets].sort()];
 }

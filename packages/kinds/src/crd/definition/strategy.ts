@@ -36,7 +36,9 @@ function withStoredVersion(definition: CustomResourceDefinition): CustomResource
   const { spec, status = newStatus } = definition;
   const storage = spec.versions.find((version) => version.storage)?.name;
   const storedVersions = status.storedVersions ?? [];
-  if (storage === undefined || storedVersions.includes(storage)) return definition;
+  if (storage === undefined || storedVersions.includes(storage)) {
+    return definition;
+  }
   return { ...definition, status: { ...status, storedVersions: [...storedVersions, storage] } };
 }
 

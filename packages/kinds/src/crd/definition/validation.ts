@@ -24,7 +24,9 @@ export function validateNewDefinition(errors: ErrorList, definition: CustomResou
   const { metadata, spec } = definition;
   for (const field of ['generateName', 'name'] as const) {
     const name = metadata?.[field] ?? '';
-    if (name === '' || name === `${spec.names.plural}.${spec.group}`) continue;
+    if (name === '' || name === `${spec.names.plural}.${spec.group}`) {
+      continue;
+    }
     errors.push(invalid(`metadata.${field}`, name, 'must be spec.names.plural+"."+spec.group'));
   }
   validateSpec(errors, spec, []);
@@ -71,7 +73,9 @@ function validateApproval(
 ): void {
   const approval = approvalCondition(next);
   const isUnapproved = approval?.reason === 'MissingAnnotation' || approval?.reason === 'InvalidAnnotation';
-  if (!isUnapproved || (old !== undefined && approvalCondition(old)?.reason === approval.reason)) return;
+  if (!isUnapproved || (old !== undefined && approvalCondition(old)?.reason === approval.reason)) {
+    return;
+  }
   const path = `metadata.annotations[${APPROVAL_ANNOTATION}]`;
   const { message = '' } = approval;
   const value = next.metadata?.annotations?.[APPROVAL_ANNOTATION] ?? '';
@@ -113,7 +117,9 @@ export function validateNames(errors: ErrorList, names: Partial<CustomResourceDe
   for (const field of ['kind', 'listKind'] as const) {
     const value = names[field] ?? '';
     const messages = value === '' ? [] : dns1035Label(value.toLowerCase());
-    if (messages.length === 0) continue;
+    if (messages.length === 0) {
+      continue;
+    }
     const detail = `may have mixed case, but should otherwise match: ${messages.join(',')}`;
     errors.push(invalid(`${path}.${field}`, value, detail));
   }
@@ -127,13 +133,19 @@ export function validateNames(errors: ErrorList, names: Partial<CustomResourceDe
 function validateDns1035Labels(errors: ErrorList, names: readonly string[] | undefined, path: string): void {
   for (const [index, name] of (names ?? []).entries()) {
     const messages = dns1035Label(name);
-    if (messages.length > 0) errors.push(invalid(`${path}[${index}]`, name, messages.join(',')));
+    if (messages.length > 0) {
+      errors.push(invalid(`${path}[${index}]`, name, messages.join(',')));
+    }
   }
 }
 
 function validateGroup(errors: ErrorList, group: string): void {
-  if (!validateRequired(errors, group, 'spec.group')) return;
-  if (!validateJoined(errors, dns1123Subdomain, group, 'spec.group') || group.includes('.')) return;
+  if (!validateRequired(errors, group, 'spec.group')) {
+    return;
+  }
+  if (!validateJoined(errors, dns1123Subdomain, group, 'spec.group') || group.includes('.')) {
+    return;
+  }
   errors.push(invalid('spec.group', group, 'should be a domain with at least one dot'));
 }
 
@@ -141,7 +153,9 @@ function validateAllVersions(errors: ErrorList, spec: CustomResourceDefinitionSp
   const { versions } = spec;
   for (const [index, { name }] of versions.entries()) {
     const messages = dns1035Label(name);
-    if (messages.length > 0) errors.push(invalid(`spec.versions[${index}].name`, name, messages.join(',')));
+    if (messages.length > 0) {
+      errors.push(invalid(`spec.versions[${index}].name`, name, messages.join(',')));
+    }
   }
   if (new Set(versions.map(({ name }) => name)).size < versions.length) {
     errors.push(invalid('spec.versions', versions, 'must contain unique version names'));
@@ -152,7 +166,9 @@ function validateAllVersions(errors: ErrorList, spec: CustomResourceDefinitionSp
   // Upstream's internal type repeats the first name as `spec.version`, and validates it again.
   const [first] = versions;
   const messages = first === undefined || first.name === '' ? [] : dns1035Label(first.name);
-  if (messages.length > 0) errors.push(invalid('spec.version', first?.name, messages.join(',')));
+  if (messages.length > 0) {
+    errors.push(invalid('spec.version', first?.name, messages.join(',')));
+  }
   if (spec.preserveUnknownFields === true && versions.some(({ schema }) => hasDefaults(schema?.openAPIV3Schema))) {
     const detail = 'must be false in order to use defaults in the schema';
     errors.push(invalid('spec.preserveUnknownFields', true, detail));
@@ -160,7 +176,9 @@ function validateAllVersions(errors: ErrorList, spec: CustomResourceDefinitionSp
 }
 
 function hasDefaults(schema: JSONSchemaProps | undefined): boolean {
-  if (schema === undefined) return false;
+  if (schema === undefined) {
+    return false;
+  }
   const { default: defaultValue, items, additionalProperties, properties = {} } = schema;
   const parts = [items, additionalProperties, ...Object.values(properties)];
   return (
@@ -172,7 +190,9 @@ function validateConversion(
   errors: ErrorList,
   { conversion, preserveUnknownFields }: CustomResourceDefinitionSpec,
 ): void {
-  if (conversion === undefined) return;
+  if (conversion === undefined) {
+    return;
+  }
   const path = 'spec.conversion';
   validateOneOf(errors, conversion.strategy, ['None', 'Webhook'], `${path}.strategy`);
   const { webhook } = conversion;
@@ -180,21 +200,29 @@ function validateConversion(
   const at = `${path}.webhookClientConfig`;
   if (conversion.strategy !== 'Webhook') {
     const detail = 'should not be set when strategy is not set to Webhook';
-    if (webhook?.clientConfig !== undefined) errors.push(forbidden(at, detail));
+    if (webhook?.clientConfig !== undefined) {
+      errors.push(forbidden(at, detail));
+    }
     if ((webhook?.conversionReviewVersions ?? []).length > 0) {
       errors.push(forbidden(`${path}.conversionReviewVersions`, detail));
     }
     return;
   }
-  if (webhook?.clientConfig === undefined) errors.push(required(at, 'required when strategy is set to Webhook'));
-  else validateWebhookClientConfig(errors, webhook.clientConfig, at);
+  if (webhook?.clientConfig === undefined) {
+    errors.push(required(at, 'required when strategy is set to Webhook'));
+  } else {
+    validateWebhookClientConfig(errors, webhook.clientConfig, at);
+  }
   if (preserveUnknownFields === true) {
     const detail = 'must be None if spec.preserveUnknownFields is true';
     errors.push(invalid(`${path}.strategy`, conversion.strategy, detail));
   }
   const reviews = webhook?.conversionReviewVersions ?? [];
-  if (reviews.length === 0) errors.push(required(`${path}.conversionReviewVersions`));
-  else validateReviewVersions(errors, reviews, `${path}.conversionReviewVersions`, true);
+  if (reviews.length === 0) {
+    errors.push(required(`${path}.conversionReviewVersions`));
+  } else {
+    validateReviewVersions(errors, reviews, `${path}.conversionReviewVersions`, true);
+  }
 }
 
 function validateStoredVersions(
@@ -207,11 +235,15 @@ function validateStoredVersions(
     return;
   }
   for (const { name, storage } of versions) {
-    if (!storage || stored.includes(name)) continue;
+    if (!storage || stored.includes(name)) {
+      continue;
+    }
     errors.push(invalid('status.storedVersions', stored, `must have the storage version ${name}`));
   }
   for (const [index, version] of stored.entries()) {
-    if (versions.some(({ name }) => name === version)) continue;
+    if (versions.some(({ name }) => name === version)) {
+      continue;
+    }
     const detail = `missing from spec.versions; ${version} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${version} and removes ${version} from status.storedVersions`;
     errors.push(invalid(`status.storedVersions[${index}]`, version, detail));
   }
@@ -220,6 +252,8 @@ function validateStoredVersions(
 /** Upstream joins all messages about such a name into one error. */
 function validateJoined(errors: ErrorList, rule: NameRule, value: string | undefined, path: string): boolean {
   const messages = value === undefined || value === '' ? [] : rule(value);
-  if (messages.length > 0) errors.push(invalid(path, value, messages.join(',')));
+  if (messages.length > 0) {
+    errors.push(invalid(path, value, messages.join(',')));
+  }
   return messages.length === 0;
 }

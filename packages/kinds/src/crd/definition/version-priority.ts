@@ -8,11 +8,17 @@ export function compareVersionPriority(left: string, right: string): number {
   const a = kubernetesVersion.exec(left);
   const b = kubernetesVersion.exec(right);
   if (a === null && b === null) {
-    if (left === right) return 0;
+    if (left === right) {
+      return 0;
+    }
     return left < right ? -1 : 1;
   }
-  if (a === null) return 1;
-  if (b === null) return -1;
+  if (a === null) {
+    return 1;
+  }
+  if (b === null) {
+    return -1;
+  }
   const parts = ([, major, stage, minor]: RegExpExecArray): readonly number[] => [
     stages.indexOf(stage),
     Number(major),
@@ -22,7 +28,9 @@ export function compareVersionPriority(left: string, right: string): number {
   const rightParts = parts(b);
   for (const [index, part] of leftParts.entries()) {
     const other = rightParts[index] ?? 0;
-    if (part !== other) return other - part;
+    if (part !== other) {
+      return other - part;
+    }
   }
   return 0;
 }

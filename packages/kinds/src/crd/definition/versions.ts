@@ -35,14 +35,18 @@ export function validateVersions(errors: ErrorList, versions: readonly Version[]
     }
   }
   const tooLarge = schemaSizeProblem(versions.flatMap(({ schema }) => schema?.openAPIV3Schema ?? []));
-  if (tooLarge !== undefined) errors.push(forbidden('spec.versions', tooLarge));
+  if (tooLarge !== undefined) {
+    errors.push(forbidden('spec.versions', tooLarge));
+  }
   for (const { value, path, version } of tooLarge === undefined
     ? versionFields(versions, 'schema', 'validation')
     : []) {
     const at = `${path}.openAPIV3Schema`;
     if (value?.openAPIV3Schema === undefined) {
       // A CRD that was created through v1beta1 may have no schema.
-      if (old.every(({ schema }) => schema?.openAPIV3Schema !== undefined)) errors.push(required(at));
+      if (old.every(({ schema }) => schema?.openAPIV3Schema !== undefined)) {
+        errors.push(required(at));
+      }
       continue;
     }
     const users = path === 'spec.validation' ? versions : [version];
@@ -52,18 +56,25 @@ export function validateVersions(errors: ErrorList, versions: readonly Version[]
     const isUnchanged = old.some(
       ({ name, schema }) => name === version.name && versionSchema.field('schema').equal(schema, value),
     );
-    if (!isUnchanged || holdsSentEmpty(value)) validateSchema(errors, value.openAPIV3Schema, at);
+    if (!isUnchanged || holdsSentEmpty(value)) {
+      validateSchema(errors, value.openAPIV3Schema, at);
+    }
   }
   for (const { value, path } of versionFields(versions, 'subresources')) {
-    if (value?.scale !== undefined) validateScale(errors, value.scale, `${path}.scale`);
+    if (value?.scale !== undefined) {
+      validateScale(errors, value.scale, `${path}.scale`);
+    }
   }
   for (const { value, path } of versionFields(versions, 'additionalPrinterColumns')) {
-    for (const [index, column] of (value ?? []).entries()) validateColumn(errors, column, `${path}[${index}]`);
+    for (const [index, column] of (value ?? []).entries()) {
+      validateColumn(errors, column, `${path}[${index}]`);
+    }
   }
   for (const { value, path, version } of versionFields(versions, 'selectableFields')) {
     const schema = version.schema?.openAPIV3Schema;
-    if (value === undefined || schema !== undefined) validateSelectable(errors, value ?? [], schema, path);
-    else {
+    if (value === undefined || schema !== undefined) {
+      validateSelectable(errors, value ?? [], schema, path);
+    } else {
       const detail = 'may only be set when `version.schema.openAPIV3Schema` is not included';
       errors.push(invalid(path, '', detail));
     }
@@ -135,8 +146,12 @@ function versionFields<K extends keyof Version>(
 const WARNING_LENGTH_MAX = 256;
 
 function warningProblems(deprecated: boolean, warning: string | undefined): readonly string[] {
-  if (warning === undefined) return [];
-  if (!deprecated) return ['can only be set for deprecated versions'];
+  if (warning === undefined) {
+    return [];
+  }
+  if (!deprecated) {
+    return ['can only be set for deprecated versions'];
+  }
   const unprintable = warning.search(/(?! )[\p{C}\p{Z}]/u);
   const printable = 'must only contain printable UTF-8 characters';
   return [
@@ -156,11 +171,15 @@ function validateColumn(errors: ErrorList, column: CustomResourceColumnDefinitio
   if (format && !columnFormats.includes(format)) {
     errors.push(invalid(`${path}.format`, format, `must be one of ${columnFormats.join(',')}`));
   }
-  if (validateRequired(errors, jsonPath, `${path}.JSONPath`)) validatePath(errors, jsonPath, `${path}.JSONPath`);
+  if (validateRequired(errors, jsonPath, `${path}.JSONPath`)) {
+    validatePath(errors, jsonPath, `${path}.JSONPath`);
+  }
 }
 
 function validatePath(errors: ErrorList, jsonPath: string, path: string): boolean {
-  if (jsonPath.startsWith('.')) return true;
+  if (jsonPath.startsWith('.')) {
+    return true;
+  }
   errors.push(invalid(path, jsonPath, 'must be a simple json path starting with .'));
   return false;
 }
@@ -173,7 +192,9 @@ function validateScale(errors: ErrorList, scale: CustomResourceSubresourceScale,
   ): void => {
     const value = scale[field] ?? '';
     const at = `${path}.${field}`;
-    if (!validatePath(errors, value, at) || roots.some((root) => value.startsWith(root))) return;
+    if (!validatePath(errors, value, at) || roots.some((root) => value.startsWith(root))) {
+      return;
+    }
     errors.push(invalid(at, value, `should be a json path under ${allowedRoots}`));
   };
   if (validateRequired(errors, scale.specReplicasPath, `${path}.specReplicasPath`)) {
@@ -182,7 +203,9 @@ function validateScale(errors: ErrorList, scale: CustomResourceSubresourceScale,
   if (validateRequired(errors, scale.statusReplicasPath, `${path}.statusReplicasPath`)) {
     validate('statusReplicasPath', ['.status.'], '.status');
   }
-  if (scale.labelSelectorPath) validate('labelSelectorPath', ['.spec.', '.status.'], 'either .spec or .status');
+  if (scale.labelSelectorPath) {
+    validate('labelSelectorPath', ['.spec.', '.status.'], 'either .spec or .status');
+  }
 }
 
 const SELECTABLE_MAX = 8;
@@ -196,7 +219,9 @@ function validateSelectable(
   const seen = new Set<string>();
   for (const [index, { jsonPath }] of fields.entries()) {
     const at = `${path}[${index}].jsonPath`;
-    if (!validateRequired(errors, jsonPath, at)) continue;
+    if (!validateRequired(errors, jsonPath, at)) {
+      continue;
+    }
     const field = selectedField(jsonPath, schema);
     if (typeof field === 'string') {
       errors.push(invalid(at, jsonPath, `is an invalid path: ${field}`));
@@ -210,10 +235,14 @@ function validateSelectable(
         'must point to a field of type string, boolean or integer. Enum string fields and strings with formats are allowed.';
       errors.push(invalid(at, jsonPath, detail));
     }
-    if (seen.has(jsonPath)) errors.push(duplicate(at, jsonPath));
+    if (seen.has(jsonPath)) {
+      errors.push(duplicate(at, jsonPath));
+    }
     seen.add(jsonPath);
   }
-  if (seen.size > SELECTABLE_MAX) errors.push(tooMany(path, seen.size, SELECTABLE_MAX));
+  if (seen.size > SELECTABLE_MAX) {
+    errors.push(tooMany(path, seen.size, SELECTABLE_MAX));
+  }
 }
 
 const selectableTypes: ReadonlySet<string | undefined> = new Set(['string', 'boolean', 'integer']);
@@ -228,7 +257,9 @@ function selectedField(jsonPath: string, schema: JSONSchemaProps | undefined): J
   let field = schema ?? {};
   for (const name of dotted.split('.').slice(1)) {
     const child = field.properties === undefined ? field.additionalProperties : ownValue(field.properties, name);
-    if (typeof child !== 'object' || name === '') return 'does not refer to a valid field';
+    if (typeof child !== 'object' || name === '') {
+      return 'does not refer to a valid field';
+    }
     field = child;
   }
   return bracketed.length === 0 ? field : 'array notation is not allowed';

@@ -21,7 +21,9 @@ export interface CompiledRules {
 export function compileRules(schema: JSONSchemaProps, isRoot: boolean): CompiledRules | undefined {
   const isResource = isRoot || schema['x-kubernetes-embedded-resource'] === true;
   const declaration = declareSchema(schema as Parameters<typeof declareSchema>[0], 'selfType', isResource);
-  if (declaration === undefined) return undefined;
+  if (declaration === undefined) {
+    return undefined;
+  }
   const { type } = declaration;
   const standard = kubernetesEnvironment({ self: type, oldSelf: type });
   const optional = kubernetesEnvironment({ self: type, oldSelf: optionalOf(type) });
@@ -39,9 +41,13 @@ export function compileRules(schema: JSONSchemaProps, isRoot: boolean): Compiled
 }
 
 function usesOldSelf(compiled: Compiled): boolean {
-  if ('error' in compiled) return false;
+  if ('error' in compiled) {
+    return false;
+  }
   for (const part of compiled.program.checked.types.keys()) {
-    if (part.kind === 'identifier' && part.name === 'oldSelf') return true;
+    if (part.kind === 'identifier' && part.name === 'oldSelf') {
+      return true;
+    }
   }
   return false;
 }

@@ -41,12 +41,16 @@ export function compileRuleTree(schema: JSONSchemaProps, isRoot = false): RuleNo
   const properties = new Map<string, RuleNode>();
   for (const [name, property] of Object.entries(schema.properties ?? {})) {
     const node = compileRuleTree(property);
-    if (node !== undefined) properties.set(name, node);
+    if (node !== undefined) {
+      properties.set(name, node);
+    }
   }
   const values = child(schema.additionalProperties);
   const items = child(schema.items);
   const hasRules = (schema['x-kubernetes-validations'] ?? []).length > 0;
-  if (!hasRules && properties.size === 0 && values === undefined && items === undefined) return undefined;
+  if (!hasRules && properties.size === 0 && values === undefined && items === undefined) {
+    return undefined;
+  }
   const compiled = hasRules ? compileRules(schema, isRoot) : undefined;
   const rules = (compiled?.rules ?? []).map((rule) => ({
     ...rule,
@@ -117,10 +121,16 @@ class RuleValidator {
   }
 
   validate(node: RuleNode, value: Json, correlation: Correlation, path: string): void {
-    if (value === null) return;
-    if (node.rules.length > 0) this.#validateNode(node, value, correlation, path);
+    if (value === null) {
+      return;
+    }
+    if (node.rules.length > 0) {
+      this.#validateNode(node, value, correlation, path);
+    }
     if (Array.isArray(value)) {
-      if (node.items === undefined) return;
+      if (node.items === undefined) {
+        return;
+      }
       const before = oldItems(node.schema, correlation.old);
       for (const [position, item] of (value as Json[]).entries()) {
         this.#validateChild(node.items, item, before(item), correlation, `${path}[${position}]`);
@@ -129,7 +139,9 @@ class RuleValidator {
       for (const [name, childValue] of Object.entries(value)) {
         const field = node.properties.get(name);
         const child = field ?? node.values;
-        if (child === undefined) continue;
+        if (child === undefined) {
+          continue;
+        }
         const at = field === undefined ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`;
         this.#validateChild(child, childValue, oldField(correlation.old, name), correlation, at);
       }
@@ -137,7 +149,9 @@ class RuleValidator {
   }
 
   #validateChild(node: RuleNode, value: Json, old: Json | undefined, { nearest }: Correlation, path: string): void {
-    if (this.#budget < 0 || this.#errors.length >= PROBLEMS_MAX) return;
+    if (this.#budget < 0 || this.#errors.length >= PROBLEMS_MAX) {
+      return;
+    }
     const nearestOfChild = old === undefined ? nearest : { schema: node.schema, value, old };
     this.validate(node, value, { old, nearest: nearestOfChild }, path);
   }
@@ -156,7 +170,9 @@ class RuleValidator {
     const before = old === undefined || old === null ? undefined : fromJson(old, declaration);
     for (const compiledRule of rules) {
       const { rule, condition, isTransition } = compiledRule;
-      if (isTransition && before === undefined && rule.optionalOldSelf !== true) continue;
+      if (isTransition && before === undefined && rule.optionalOldSelf !== true) {
+        continue;
+      }
       if ('error' in condition) {
         addError(`rule compile error: ${condition.error}`);
         continue;
@@ -171,11 +187,15 @@ class RuleValidator {
       }
       if ('failure' in outcome) {
         addError(failureText(outcome.failure, outcome.costExceeded, messageOrRule(rule)));
-        if (!outcome.costExceeded) continue;
+        if (!outcome.costExceeded) {
+          continue;
+        }
         this.#budget = -1;
         return;
       }
-      if (outcome.value === true) continue;
+      if (outcome.value === true) {
+        continue;
+      }
       const { field } = compiledRule;
       const at = path === '' || field === '' ? path + field : `${path}.${field}`;
       // As upstream, a message sees `oldSelf` only if a rule of its node does, and never as an optional.
@@ -186,16 +206,23 @@ class RuleValidator {
       const fieldError =
         this.#budget < 0 ? invalidValue(shownPath, type, message) : ruleError(rule, shownPath, shownValue, message);
       nearest.isUnchanged ??= isUnchanged(nearest.schema, nearest.value, nearest.old);
-      if (isTransition || !nearest.isUnchanged) this.#errors.push(fieldError);
-      else if (this.#warnings.length < PROBLEMS_MAX) this.#warnings.push(fieldErrorText(fieldError));
-      if (this.#budget < 0) return;
+      if (isTransition || !nearest.isUnchanged) {
+        this.#errors.push(fieldError);
+      } else if (this.#warnings.length < PROBLEMS_MAX) {
+        this.#warnings.push(fieldErrorText(fieldError));
+      }
+      if (this.#budget < 0) {
+        return;
+      }
     }
   }
 
   /** If the message's expression exceeds a cost limit, this ends the budget and says so. */
   #failureMessage({ rule, message }: CompiledRule, variables: Readonly<Record<string, Value>>): string {
     const fallback = rule.message ? messageOrRule(rule) : `failed rule: ${messageOrRule(rule)}`;
-    if (message === undefined || 'error' in message) return fallback;
+    if (message === undefined || 'error' in message) {
+      return fallback;
+    }
     const outcome = message.program.evaluate(variables);
     this.#budget -= outcome.cost;
     if (this.#budget < 0) {
@@ -206,7 +233,9 @@ class RuleValidator {
       const source = quote(rule.messageExpression ?? '');
       return `no further validation rules will be run due to call cost exceeds limit for messageExpression: ${source}`;
     }
-    if ('failure' in outcome || typeof outcome.value !== 'string') return fallback;
+    if ('failure' in outcome || typeof outcome.value !== 'string') {
+      return fallback;
+    }
     const text = outcome.value.trim();
     return text === '' || text.includes('\n') || Buffer.byteLength(text) > MESSAGE_BYTES_MAX ? fallback : text;
   }

@@ -19,11 +19,19 @@ import type { StructuralSchema } from './structural.ts';
 /** @param path the path of `value`; '' for a whole object */
 export function validateListTypes(errors: FieldError[], structure: StructuralSchema, value: Json, path = ''): void {
   walk(structure, value, path, (node, part, at) => {
-    if (!Array.isArray(part)) return;
+    if (!Array.isArray(part)) {
+      return;
+    }
     const type = node.schema['x-kubernetes-list-type'];
-    if (type === 'map') validateListMapKeys(errors, node, part as Json[], at);
-    if (type !== 'set') return;
-    for (const index of duplicateIndexes(part as Json[])) errors.push(duplicate(`${at}[${index}]`, part[index]));
+    if (type === 'map') {
+      validateListMapKeys(errors, node, part as Json[], at);
+    }
+    if (type !== 'set') {
+      return;
+    }
+    for (const index of duplicateIndexes(part as Json[])) {
+      errors.push(duplicate(`${at}[${index}]`, part[index]));
+    }
   });
 }
 
@@ -46,19 +54,25 @@ function validateListMapKeys(
       names.filter((name) => Object.hasOwn(fields, name)).map((name) => [name, fields[name] as Json]),
     );
   });
-  for (const index of duplicateIndexes(keys)) errors.push(duplicate(`${path}[${index}]`, keys[index]));
+  for (const index of duplicateIndexes(keys)) {
+    errors.push(duplicate(`${path}[${index}]`, keys[index]));
+  }
 }
 
 /** The index of each value's second occurrence. Further occurrences are not reported. */
 function duplicateIndexes(list: readonly Json[]): readonly number[] {
-  if (list.length < 2) return [];
+  if (list.length < 2) {
+    return [];
+  }
   const counts = new Map<string, number>();
   const found: number[] = [];
   for (const [index, item] of list.entries()) {
     const text = canonicalText(item);
     const before = counts.get(text) ?? 0;
     counts.set(text, before + 1);
-    if (before === 1) found.push(index);
+    if (before === 1) {
+      found.push(index);
+    }
   }
   return found;
 }
@@ -76,7 +90,9 @@ export function validateEmbeddedResources(
   path = '',
 ): void {
   walk(structure, value, path, (node, part, at) => {
-    if (node.isEmbedded && isObject(part)) validateTypeMeta(errors, part, at);
+    if (node.isEmbedded && isObject(part)) {
+      validateTypeMeta(errors, part, at);
+    }
   });
 }
 
@@ -88,29 +104,43 @@ export function validateEmbeddedMetadata(
   path = '',
 ): void {
   walk(structure, value, path, (node, part, at) => {
-    if (!node.isEmbedded || !isObject(part) || !isObject(part['metadata'])) return;
+    if (!node.isEmbedded || !isObject(part) || !isObject(part['metadata'])) {
+      return;
+    }
     validateMetadata(errors, part['metadata'] as ObjectMeta, `${at}.metadata`);
   });
 }
 
 export function validateMetadata(errors: FieldError[], metadata: ObjectMeta, path: string): void {
-  if (metadata.name) validateWith(errors, pathSegment, metadata.name, `${path}.name`);
-  if (metadata.namespace) validateWith(errors, dns1123Label, metadata.namespace, `${path}.namespace`);
+  if (metadata.name) {
+    validateWith(errors, pathSegment, metadata.name, `${path}.name`);
+  }
+  if (metadata.namespace) {
+    validateWith(errors, dns1123Label, metadata.namespace, `${path}.namespace`);
+  }
   validateLabels(errors, metadata.labels, `${path}.labels`);
   validateAnnotations(errors, metadata.annotations, `${path}.annotations`);
 }
 
 function validateTypeMeta(errors: FieldError[], { apiVersion, kind }: JsonObject, path: string): void {
-  if (apiVersion === undefined) errors.push(required(`${path}.apiVersion`));
-  if (kind === undefined) errors.push(required(`${path}.kind`));
-  if (apiVersion === '') errors.push(invalidValue(`${path}.apiVersion`, apiVersion, 'must not be empty'));
-  else if (typeof apiVersion === 'string' && parseGroupVersion(apiVersion) === undefined) {
+  if (apiVersion === undefined) {
+    errors.push(required(`${path}.apiVersion`));
+  }
+  if (kind === undefined) {
+    errors.push(required(`${path}.kind`));
+  }
+  if (apiVersion === '') {
+    errors.push(invalidValue(`${path}.apiVersion`, apiVersion, 'must not be empty'));
+  } else if (typeof apiVersion === 'string' && parseGroupVersion(apiVersion) === undefined) {
     errors.push(invalidValue(`${path}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
   }
-  if (kind === '') errors.push(invalidValue(`${path}.kind`, kind, 'must not be empty'));
-  else if (typeof kind === 'string') {
+  if (kind === '') {
+    errors.push(invalidValue(`${path}.kind`, kind, 'must not be empty'));
+  } else if (typeof kind === 'string') {
     const problems = dns1035LabelProblems(kind.toLowerCase());
-    if (problems.length === 0) return;
+    if (problems.length === 0) {
+      return;
+    }
     const detail = `may have mixed case, but should otherwise match: ${problems.join(',')}`;
     errors.push(invalidValue(`${path}.kind`, kind, detail));
   }
@@ -119,18 +149,26 @@ function validateTypeMeta(errors: FieldError[], { apiVersion, kind }: JsonObject
 type Visit = (structure: StructuralSchema, value: Json, path: string) => void;
 
 function walk(structure: StructuralSchema, value: Json, path: string, visit: Visit): void {
-  if (typeof value !== 'object' || value === null || !structure.needsExtensionValidation) return;
+  if (typeof value !== 'object' || value === null || !structure.needsExtensionValidation) {
+    return;
+  }
   visit(structure, value, path);
   if (Array.isArray(value)) {
     const { items } = structure;
-    if (items?.needsExtensionValidation !== true) return;
-    for (const [index, item] of (value as Json[]).entries()) walk(items, item, `${path}[${index}]`, visit);
+    if (items?.needsExtensionValidation !== true) {
+      return;
+    }
+    for (const [index, item] of (value as Json[]).entries()) {
+      walk(items, item, `${path}[${index}]`, visit);
+    }
     return;
   }
   for (const [name, part] of Object.entries(value as JsonObject)) {
     const known = structure.properties.get(name);
     const child = known ?? structure.values;
-    if (child?.needsExtensionValidation !== true) continue;
+    if (child?.needsExtensionValidation !== true) {
+      continue;
+    }
     const at = known === undefined ? `${path}[${name}]` : path === '' ? name : `${path}.${name}`;
     walk(child, part, at, visit);
   }

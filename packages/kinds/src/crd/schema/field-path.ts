@@ -24,7 +24,9 @@ export function fieldPathIn(schema: JSONSchemaProps, path: string): string | und
     const match = step.exec(path);
     const name = match?.[1] ?? unescaped(match?.[2]);
     position = name === undefined ? undefined : descend(position, name);
-    if (position === undefined) return undefined;
+    if (position === undefined) {
+      return undefined;
+    }
   }
   return position.text;
 }
@@ -36,13 +38,17 @@ interface Position {
 
 function descend({ schema: { properties, additionalProperties }, text }: Position, name: string): Position | undefined {
   const field = ownValue(properties, name);
-  if (field !== undefined) return { schema: field, text: text === '' ? name : `${text}.${name}` };
+  if (field !== undefined) {
+    return { schema: field, text: text === '' ? name : `${text}.${name}` };
+  }
   const isMap = properties === undefined && typeof additionalProperties === 'object';
   return isMap ? { schema: additionalProperties, text: `${text}[${name}]` } : undefined;
 }
 
 function unescaped(text: string | undefined): string | undefined {
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   let isKnown = true;
   const plain = text.replace(/\\(.)/g, (_all, letter: string) => {
     const character = escapes[letter];

@@ -71,14 +71,18 @@ function isHostname(text: string): boolean {
 
 function isDate(text: string): boolean {
   const [, year = '', month = '', day = ''] = /^(\d{4})-(\d{2})-(\d{2})$/.exec(text) ?? [];
-  if (year === '') return false;
+  if (year === '') {
+    return false;
+  }
   const date = new Date(`${text}T00:00:00Z`);
   return !Number.isNaN(date.getTime()) && date.getUTCMonth() + 1 === Number(month) && date.getUTCDate() === Number(day);
 }
 
 function isDateTime(text: string): boolean {
   const [date = '', time] = text.toLowerCase().split('t');
-  if (time === undefined || !isDate(date)) return false;
+  if (time === undefined || !isDate(date)) {
+    return false;
+  }
   const [, hour = '99', minute = '99', second = '99'] =
     /^(\d{2}):(\d{2}):(\d{2})(?:.\d+)?(?:z|[+-]\d{2}:\d{2})$/.exec(time) ?? [];
   return hour <= '23' && minute <= '59' && second <= '59';
@@ -86,7 +90,9 @@ function isDateTime(text: string): boolean {
 
 function isIsbn10(text: string): boolean {
   const digits = text.replace(/[\s-]+/g, '');
-  if (!/^\d{9}[\dX]$/.test(digits)) return false;
+  if (!/^\d{9}[\dX]$/.test(digits)) {
+    return false;
+  }
   return weighted(digits, (position) => 10 - position) % 11 === 0;
 }
 
@@ -97,7 +103,9 @@ function isIsbn13(text: string): boolean {
 
 function weighted(digits: string, weightAt: (position: number) => number): number {
   let sum = 0;
-  for (let at = 0; at < digits.length; at += 1) sum += weightAt(at) * (digits[at] === 'X' ? 10 : Number(digits[at]));
+  for (let at = 0; at < digits.length; at += 1) {
+    sum += weightAt(at) * (digits[at] === 'X' ? 10 : Number(digits[at]));
+  }
   return sum;
 }
 
@@ -106,7 +114,9 @@ const card =
 
 function isCreditCard(text: string): boolean {
   const digits = text.replace(/\D+/g, '');
-  if (!card.test(digits)) return false;
+  if (!card.test(digits)) {
+    return false;
+  }
   let sum = 0;
   for (let at = 0; at < digits.length; at += 1) {
     const digit = Number(digits[digits.length - 1 - at]) * (at % 2 === 0 ? 1 : 2);

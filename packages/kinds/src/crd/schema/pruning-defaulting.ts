@@ -15,7 +15,9 @@ const resourceFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'meta
 
 export const metadataNode = ((): ObjectNode => {
   const node = facts.definition('io.k8s.apimachinery.pkg.apis.meta.v1.ObjectMeta')?.node;
-  if (node?.type !== 'object') throw new Error('No facts about ObjectMeta');
+  if (node?.type !== 'object') {
+    throw new Error('No facts about ObjectMeta');
+  }
   return node;
 })();
 
@@ -61,17 +63,27 @@ export class SchemaCoercer {
 
   /** Coerces any part of a resource. */
   value(structure: StructuralSchema, value: Json): Json {
-    if (typeof value !== 'object' || value === null) return value;
-    if (!Array.isArray(value)) return this.#object(structure, value as MutableObject, structure.isEmbedded);
+    if (typeof value !== 'object' || value === null) {
+      return value;
+    }
+    if (!Array.isArray(value)) {
+      return this.#object(structure, value as MutableObject, structure.isEmbedded);
+    }
     const { items } = structure;
-    if (items === undefined) return value;
+    if (items === undefined) {
+      return value;
+    }
     const list = value as Json[];
     for (let position = 0; position < list.length; position += 1) {
       const current = list[position] as Json;
-      if (typeof current !== 'object') continue;
+      if (typeof current !== 'object') {
+        continue;
+      }
       this.#path.push(position);
       const coerced = current === null ? this.#replaceNull(items) : this.value(items, current);
-      if (coerced !== undefined && coerced !== current) list[position] = coerced;
+      if (coerced !== undefined && coerced !== current) {
+        list[position] = coerced;
+      }
       this.#path.pop();
     }
     return list;
@@ -81,26 +93,39 @@ export class SchemaCoercer {
     const { properties, values, preservesUnknownFields, propertyDefaults } = structure;
     let pruned: Set<string> | undefined;
     for (const name in object) {
-      if (isResource && resourceFields.has(name)) continue;
+      if (isResource && resourceFields.has(name)) {
+        continue;
+      }
       const child = properties.get(name) ?? values;
       if (child === undefined) {
-        if (preservesUnknownFields) continue;
+        if (preservesUnknownFields) {
+          continue;
+        }
         const isReported = !resourceFields.has(name) || this.#path.length > 0;
-        if (isReported && this.unknown.length < PROBLEMS_MAX) this.unknown.push(this.#pathTo(name));
+        if (isReported && this.unknown.length < PROBLEMS_MAX) {
+          this.unknown.push(this.#pathTo(name));
+        }
         pruned = (pruned ?? new Set()).add(name);
         continue;
       }
       const current = object[name] as Json;
-      if (typeof current !== 'object') continue;
+      if (typeof current !== 'object') {
+        continue;
+      }
       this.#path.push(name);
       const coerced = current === null && !child.isNullable ? this.#replaceNull(child) : this.value(child, current);
       this.#path.pop();
-      if (coerced === undefined) pruned = (pruned ?? new Set()).add(name);
-      else if (coerced !== current) object[name] = coerced;
+      if (coerced === undefined) {
+        pruned = (pruned ?? new Set()).add(name);
+      } else if (coerced !== current) {
+        object[name] = coerced;
+      }
     }
     const kept = pruned === undefined ? object : this.#without(object, pruned);
     for (const [name, defaultValue] of this.#appliesDefaults ? propertyDefaults : []) {
-      if (Object.hasOwn(kept, name)) continue;
+      if (Object.hasOwn(kept, name)) {
+        continue;
+      }
       this.changed = true;
       const child = properties.get(name) as StructuralSchema;
       const value = this.#copyOfDefault(defaultValue, name);
@@ -115,7 +140,9 @@ export class SchemaCoercer {
 
   /** The replacement for a null: null if nullable, else the default. Undefined if there is none. */
   #replaceNull(structure: StructuralSchema): Json | undefined {
-    if (structure.isNullable) return null;
+    if (structure.isNullable) {
+      return null;
+    }
     if (structure.defaultValue === undefined || !this.#appliesDefaults) {
       return this.#keepsNulls && structure.types.length > 0 ? null : undefined;
     }
@@ -141,27 +168,41 @@ export class SchemaCoercer {
 
   /** The schema gives metadata its defaults, but does not prune it. */
   #defaultEmbeddedMeta(structure: StructuralSchema | undefined, value: Json | undefined): void {
-    if (structure === undefined || !this.#appliesDefaults) return;
-    if (Array.isArray(value)) {
-      for (const item of value) this.#defaultEmbeddedMeta(structure.items, item);
+    if (structure === undefined || !this.#appliesDefaults) {
+      return;
     }
-    if (!isObject(value)) return;
+    if (Array.isArray(value)) {
+      for (const item of value) {
+        this.#defaultEmbeddedMeta(structure.items, item);
+      }
+    }
+    if (!isObject(value)) {
+      return;
+    }
     for (const [name, defaultValue] of structure.propertyDefaults) {
-      if (Object.hasOwn(value, name)) continue;
+      if (Object.hasOwn(value, name)) {
+        continue;
+      }
       this.changed = true;
       setOwn(value as MutableObject, name, this.#copyOfDefault(defaultValue, name));
     }
-    for (const [name, child] of Object.entries(value)) this.#defaultEmbeddedMeta(structure.properties.get(name), child);
+    for (const [name, child] of Object.entries(value)) {
+      this.#defaultEmbeddedMeta(structure.properties.get(name), child);
+    }
   }
 
   #coerceEmbeddedMeta(object: MutableObject): void {
     for (const name of ['apiVersion', 'kind']) {
       const value = object[name];
-      if (value === undefined || typeof value === 'string') continue;
+      if (value === undefined || typeof value === 'string') {
+        continue;
+      }
       this.error ??= `${this.#pathTo(name)}: Invalid value: ${JSON.stringify(value)}: must be a string`;
     }
     const current = object['metadata'];
-    if (current === undefined) return;
+    if (current === undefined) {
+      return;
+    }
     const { object: metadata, strictProblems, error } = decodeMetadata(privateCopy(current ?? {}));
     if (error !== undefined) {
       this.error ??= `${this.#pathTo('metadata')}: Invalid value: ${JSON.stringify(current)}: ${error}`;
@@ -173,7 +214,9 @@ export class SchemaCoercer {
         this.unknownEmbedded.push(`${this.#pathTo('metadata')}.${field}`);
       }
     }
-    if (jsonEqual(metadata as Json, current)) return;
+    if (jsonEqual(metadata as Json, current)) {
+      return;
+    }
     this.changed = true;
     object['metadata'] = metadata as Json;
   }
@@ -182,15 +225,22 @@ export class SchemaCoercer {
     this.changed = true;
     this.hasPruned = true;
     const kept: MutableObject = {};
-    for (const name in object) if (!pruned.has(name)) setOwn(kept, name, object[name] as Json);
+    for (const name in object) {
+      if (!pruned.has(name)) {
+        setOwn(kept, name, object[name] as Json);
+      }
+    }
     return kept;
   }
 
   #pathTo(name: string): string {
     let text = '';
     for (const step of [...this.#path, name]) {
-      if (typeof step === 'number') text += `[${step}]`;
-      else text += text === '' ? step : `.${step}`;
+      if (typeof step === 'number') {
+        text += `[${step}]`;
+      } else {
+        text += text === '' ? step : `.${step}`;
+      }
     }
     return text;
   }

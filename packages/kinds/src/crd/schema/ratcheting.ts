@@ -8,7 +8,9 @@ export function oldItems(
   { 'x-kubernetes-list-type': type, 'x-kubernetes-list-map-keys': keys = [] }: JSONSchemaProps,
   old: Json | undefined,
 ): (item: Json) => Json | undefined {
-  if (type !== 'map' || !Array.isArray(old)) return () => undefined;
+  if (type !== 'map' || !Array.isArray(old)) {
+    return () => undefined;
+  }
   const byKey = new Map((old as readonly Json[]).map((item) => [listMapKey(item, keys), item]));
   return (item) => byKey.get(listMapKey(item, keys));
 }
@@ -29,14 +31,18 @@ export function isUnchanged(schema: JSONSchemaProps, value: Json, old: Json | un
   const { properties, additionalProperties, items } = schema;
   if (isObject(value) && isObject(old)) {
     const fields = Object.entries(value);
-    if (fields.length !== Object.keys(old).length) return false;
+    if (fields.length !== Object.keys(old).length) {
+      return false;
+    }
     return fields.every(([name, field]) => {
       const child = ownValue(properties, name) ?? additionalProperties;
       return typeof child === 'object' && isUnchanged(child, field, oldField(old, name));
     });
   }
   if (schema['x-kubernetes-list-type'] === 'map' && Array.isArray(value) && Array.isArray(old)) {
-    if (value.length !== old.length) return false;
+    if (value.length !== old.length) {
+      return false;
+    }
     const before = oldItems(schema, old);
     return (value as readonly Json[]).every((item) => isUnchanged(items as JSONSchemaProps, item, before(item)));
   }

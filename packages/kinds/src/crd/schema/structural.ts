@@ -78,12 +78,16 @@ function toNode(schema: JSONSchemaProps, isPreserved: boolean): StructuralSchema
 }
 
 function allowedTypes({ type = '', 'x-kubernetes-int-or-string': isIntOrString }: JSONSchemaProps): readonly string[] {
-  if (isIntOrString === true) return ['integer', 'string'];
+  if (isIntOrString === true) {
+    return ['integer', 'string'];
+  }
   return type === '' ? [] : [type];
 }
 
 function toJunctors({ anyOf = [], oneOf = [], allOf = [], not }: JSONSchemaProps): Junctors | undefined {
-  if (anyOf.length + oneOf.length + allOf.length === 0 && not === undefined) return undefined;
+  if (anyOf.length + oneOf.length + allOf.length === 0 && not === undefined) {
+    return undefined;
+  }
   return {
     anyOf: anyOf.map(toStructuralSchema),
     oneOf: oneOf.map(toStructuralSchema),

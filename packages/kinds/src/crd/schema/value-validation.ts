@@ -55,7 +55,9 @@ export function validateValue(
     }
     errors.push(...result.errors);
   } catch (error) {
-    if (!(error instanceof TooCostly)) throw error;
+    if (!(error instanceof TooCostly)) {
+      throw error;
+    }
     errors.push(forbiddenField(error.message, 'too costly to validate: too many or too long values for its schema'));
   }
 }
@@ -72,28 +74,41 @@ class ValueValidator {
   validate(structure: StructuralSchema, value: Json, result: Result, old?: Json): void {
     const { schema } = structure;
     const errorsBefore = result.errors.length;
-    if (errorsBefore >= ERRORS_MAX) return;
+    if (errorsBefore >= ERRORS_MAX) {
+      return;
+    }
     this.#charge(1 + ((schema.enum?.length ?? 0) + (schema.required?.length ?? 0)) / 10);
     this.#validateType(structure, value, result);
     if (value !== null) {
-      if (structure.junctors !== undefined) this.#validateJunctors(structure, value, result);
-      if (typeof value === 'string') this.#validateString(structure, value, result);
-      else if (isJsonNumber(value)) this.#validateNumber(structure, value, result);
-      else if (Array.isArray(value)) this.#validateList(structure, value, result, old);
+      if (structure.junctors !== undefined) {
+        this.#validateJunctors(structure, value, result);
+      }
+      if (typeof value === 'string') {
+        this.#validateString(structure, value, result);
+      } else if (isJsonNumber(value)) {
+        this.#validateNumber(structure, value, result);
+      } else if (Array.isArray(value)) {
+        this.#validateList(structure, value, result, old);
+      }
     }
-    if (schema.enum !== undefined && schema.enum.length > 0)
+    if (schema.enum !== undefined && schema.enum.length > 0) {
       this.#validateEnum(schema.enum as readonly Json[], value, result);
+    }
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) {
       this.#validateObject(structure, value as JsonObject, result, old);
     }
     const isRatcheted = result.errors.length > errorsBefore && isUnchanged(schema, value, old);
-    if (isRatcheted) result.errors.length = errorsBefore;
+    if (isRatcheted) {
+      result.errors.length = errorsBefore;
+    }
     result.matches += 2;
   }
 
   #charge(steps: number): void {
     this.#cost += steps;
-    if (this.#cost > STEPS_MAX) throw new TooCostly(this.#path || '<nil>');
+    if (this.#cost > STEPS_MAX) {
+      throw new TooCostly(this.#path || '<nil>');
+    }
   }
 
   #matchesPattern(source: string, text: string): boolean {
@@ -106,9 +121,13 @@ class ValueValidator {
   #add({ errors }: Result, error: FieldError): void {
     // An error costs far more than a valid value, even if a matching alternative discards it later.
     this.#charge(10 + error.message.length / 100);
-    if (errors.length >= ERRORS_MAX) return;
+    if (errors.length >= ERRORS_MAX) {
+      return;
+    }
     const isDuplicate = errors.some(({ field, message }) => field === error.field && message === error.message);
-    if (!isDuplicate) errors.push(error);
+    if (!isDuplicate) {
+      errors.push(error);
+    }
   }
 
   /** The current path, from the root of the object. */
@@ -122,7 +141,9 @@ class ValueValidator {
   /** The current path, from the validated value. Upstream's messages quote this one. */
   get #relativePath(): string {
     let text = '';
-    for (const step of this.#steps) text += typeof step === 'number' ? `[${step}]` : text === '' ? step : `.${step}`;
+    for (const step of this.#steps) {
+      text += typeof step === 'number' ? `[${step}]` : text === '' ? step : `.${step}`;
+    }
     return text;
   }
 
@@ -141,7 +162,9 @@ class ValueValidator {
   }
 
   #validateType({ schema, isNullable, types }: StructuralSchema, value: Json, result: Result): void {
-    if (types.length === 0) return;
+    if (types.length === 0) {
+      return;
+    }
     const type = typeOf(value);
     const format = recognizedFormat(schema);
     const hasType =
@@ -157,7 +180,9 @@ class ValueValidator {
     // With a format, upstream's message names the format instead of the type.
     if (format !== undefined && type !== 'string' && type !== 'array' && type !== 'null') {
       this.#wrongType(result, format, numberFormats[type] ?? '');
-    } else this.#wrongType(result, types.join(','), type);
+    } else {
+      this.#wrongType(result, types.join(','), type);
+    }
   }
 
   #validateString({ schema }: StructuralSchema, value: string, result: Result): void {
@@ -169,7 +194,9 @@ class ValueValidator {
     } else if (pattern !== undefined && !this.#matchesPattern(pattern, value)) {
       this.#invalid(result, value, `should match '${pattern}'`);
     }
-    if (format === undefined || formatValidator(format)?.(value) !== false) return;
+    if (format === undefined || formatValidator(format)?.(value) !== false) {
+      return;
+    }
     this.#wrongType(result, format, value);
   }
 
@@ -181,7 +208,9 @@ class ValueValidator {
     result: Result,
   ): void {
     const format = recognizedFormat(schema);
-    if (value === undefined || fitsFormat(value, schema.type === 'integer' ? (format ?? 'int64') : format)) return;
+    if (value === undefined || fitsFormat(value, schema.type === 'integer' ? (format ?? 'int64') : format)) {
+      return;
+    }
     const kind = `${schema.type} ${format === undefined ? '(default format)' : `with format ${format}`}`;
     const text = `${role} value must be of type ${kind} in ${this.#relativePath}`;
     this.#add(result, invalidValue(this.#base || '<nil>', '', text));
@@ -200,7 +229,9 @@ class ValueValidator {
       'Maximum boundary': maximum,
     };
     if (schema.type === 'integer' || schema.format === 'float') {
-      for (const [role, number] of Object.entries(numbers)) this.#validateRange(schema, number, role, result);
+      for (const [role, number] of Object.entries(numbers)) {
+        this.#validateRange(schema, number, role, result);
+      }
     }
     if (multipleOf !== undefined && !isMultiple(value, multipleOf)) {
       this.#invalid(result, value, `should be a multiple of ${multipleOf}`);
@@ -230,14 +261,19 @@ class ValueValidator {
       }
     }
     const size = value.length;
-    if (minItems !== undefined && size < minItems)
+    if (minItems !== undefined && size < minItems) {
       this.#invalid(result, size, `should have at least ${minItems} items`);
-    if (maxItems !== undefined && size > maxItems) this.#add(result, tooMany(this.#path, size, Number(maxItems)));
+    }
+    if (maxItems !== undefined && size > maxItems) {
+      this.#add(result, tooMany(this.#path, size, Number(maxItems)));
+    }
     result.matches += 1;
   }
 
   #validateEnum(choices: readonly Json[], value: Json, result: Result): void {
-    if (choices.some((choice) => choice !== null && jsonEqual(choice, value))) return;
+    if (choices.some((choice) => choice !== null && jsonEqual(choice, value))) {
+      return;
+    }
     const texts = choices.map((choice) => (typeof choice === 'string' ? choice : JSON.stringify(choice)));
     this.#add(result, notSupported(this.#path, value, texts));
   }
@@ -260,7 +296,9 @@ class ValueValidator {
     }
     for (const name in value) {
       const child = properties.get(name) ?? values;
-      if (child === undefined) continue;
+      if (child === undefined) {
+        continue;
+      }
       if (child === values && schema.additionalProperties === false) {
         const text = `${this.#relativePath}.${name} in body is a forbidden property`;
         this.#add(result, invalidValue(this.#path || '<nil>', name, text));
@@ -271,7 +309,9 @@ class ValueValidator {
       this.#steps.pop();
     }
     for (const name of requiredNames ?? []) {
-      if (Object.hasOwn(value, name)) continue;
+      if (Object.hasOwn(value, name)) {
+        continue;
+      }
       this.#steps.push(name);
       this.#add(result, required(this.#path));
       this.#steps.pop();
@@ -283,7 +323,9 @@ class ValueValidator {
     if (anyOf.length > 0) {
       const results = anyOf.map((each) => this.#resultFor(each, value));
       const valid = results.find(isValid);
-      if (valid === undefined) this.#junctorError(result, 'must validate at least one schema (anyOf)');
+      if (valid === undefined) {
+        this.#junctorError(result, 'must validate at least one schema (anyOf)');
+      }
       this.#merge(result, valid ?? best(results));
     }
     if (oneOf.length > 0) {
@@ -294,12 +336,16 @@ class ValueValidator {
       } else {
         const found = valid.length === 0 ? 'Found none valid' : `Found ${valid.length} valid alternatives`;
         this.#junctorError(result, `must validate one and only one schema (oneOf). ${found}`);
-        if (valid.length === 0) this.#merge(result, best(results));
+        if (valid.length === 0) {
+          this.#merge(result, best(results));
+        }
       }
     }
     if (allOf.length > 0) {
       const results = allOf.map((each) => this.#resultFor(each, value));
-      for (const each of results) this.#merge(result, each);
+      for (const each of results) {
+        this.#merge(result, each);
+      }
       const valid = results.filter(isValid).length;
       if (valid < allOf.length) {
         this.#junctorError(result, `must validate all the schemas (allOf)${valid === 0 ? '. None validated' : ''}`);
@@ -318,7 +364,9 @@ class ValueValidator {
   }
 
   #merge(result: Result, other: Result | undefined): void {
-    for (const fieldError of other?.errors ?? []) this.#add(result, fieldError);
+    for (const fieldError of other?.errors ?? []) {
+      this.#add(result, fieldError);
+    }
     result.matches += other?.matches ?? 0;
   }
 }
@@ -328,8 +376,12 @@ const numberFormats: Readonly<Record<string, string>> = { integer: 'int64', numb
 const noJunctors = { anyOf: [], oneOf: [], allOf: [], not: undefined };
 
 function fitsFormat(value: number | bigint, format: string | undefined): boolean {
-  if (format === 'int32') return value === (Number(value) | 0);
-  if (format === 'int64') return isInt64(value);
+  if (format === 'int32') {
+    return value === (Number(value) | 0);
+  }
+  if (format === 'int64') {
+    return isInt64(value);
+  }
   return format !== 'float' || Number.isFinite(Math.fround(Number(value)));
 }
 
@@ -339,13 +391,21 @@ function isValid({ errors }: Result): boolean {
 
 function best(results: readonly Result[]): Result | undefined {
   let found: Result | undefined;
-  for (const each of results) if (found === undefined || each.matches > found.matches) found = each;
+  for (const each of results) {
+    if (found === undefined || each.matches > found.matches) {
+      found = each;
+    }
+  }
   return found;
 }
 
 function typeOf(value: Json): string {
-  if (value === null) return 'null';
-  if (Array.isArray(value)) return 'array';
+  if (value === null) {
+    return 'null';
+  }
+  if (Array.isArray(value)) {
+    return 'array';
+  }
   return isJsonNumber(value) ? (isInt64(value) ? 'integer' : 'number') : typeof value;
 }
 
@@ -355,17 +415,23 @@ function isNumeric(types: readonly string[]): boolean {
 
 /** Counts code points, not UTF-16 units. */
 function lengthExceeds(text: string, lengthMax: number): boolean {
-  if (text.length <= lengthMax) return false;
+  if (text.length <= lengthMax) {
+    return false;
+  }
   let length = 0;
   for (const _character of text) {
     length += 1;
-    if (length > lengthMax) return true;
+    if (length > lengthMax) {
+      return true;
+    }
   }
   return false;
 }
 
 function isMultiple(value: number | bigint, factor: number): boolean {
-  if (isInt64(value) && isInt64(factor) && factor > 0) return BigInt(value) % BigInt(factor) === 0n;
+  if (isInt64(value) && isInt64(factor) && factor > 0) {
+    return BigInt(value) % BigInt(factor) === 0n;
+  }
   const quotient = factor < 1 ? (1 / factor) * Number(value) : Number(value) / factor;
   return Math.abs(quotient - Math.round(quotient)) <= 1e-9 * Math.max(1, Math.abs(quotient));
 }

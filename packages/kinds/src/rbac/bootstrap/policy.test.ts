@@ -12,7 +12,9 @@ function keysOf(objects: readonly { readonly metadata?: ObjectMeta }[]): string[
 
 function clusterRole(name: string): ClusterRole {
   const role = clusterRoles.find(({ metadata }) => metadata?.name === name);
-  if (role === undefined) throw new Error(`No ClusterRole ${name}`);
+  if (role === undefined) {
+    throw new Error(`No ClusterRole ${name}`);
+  }
   return role;
 }
 
@@ -40,19 +42,32 @@ describe('the policy of a new cluster', () => {
   });
 
   it('is valid', () => {
-    for (const role of clusterRoles) expect(createErrors(clusterRoleStrategy, role)).toEqual([]);
-    for (const role of roles) expect(createErrors(roleStrategy, role)).toEqual([]);
-    for (const binding of clusterRoleBindings) expect(createErrors(clusterRoleBindingStrategy, binding)).toEqual([]);
-    for (const binding of roleBindings) expect(createErrors(roleBindingStrategy, binding)).toEqual([]);
+    for (const role of clusterRoles) {
+      expect(createErrors(clusterRoleStrategy, role)).toEqual([]);
+    }
+    for (const role of roles) {
+      expect(createErrors(roleStrategy, role)).toEqual([]);
+    }
+    for (const binding of clusterRoleBindings) {
+      expect(createErrors(clusterRoleBindingStrategy, binding)).toEqual([]);
+    }
+    for (const binding of roleBindings) {
+      expect(createErrors(roleBindingStrategy, binding)).toEqual([]);
+    }
   });
 
   it('binds only roles that exist', () => {
     const clusterNames = new Set(keysOf(clusterRoles));
     const names = new Set(keysOf(roles));
-    for (const { roleRef } of clusterRoleBindings) expect(clusterNames).toContain(`/${roleRef.name}`);
+    for (const { roleRef } of clusterRoleBindings) {
+      expect(clusterNames).toContain(`/${roleRef.name}`);
+    }
     for (const { metadata, roleRef } of roleBindings) {
-      if (roleRef.kind === 'ClusterRole') expect(clusterNames).toContain(`/${roleRef.name}`);
-      else expect(names).toContain(`${metadata?.namespace ?? ''}/${roleRef.name}`);
+      if (roleRef.kind === 'ClusterRole') {
+        expect(clusterNames).toContain(`/${roleRef.name}`);
+      } else {
+        expect(names).toContain(`${metadata?.namespace ?? ''}/${roleRef.name}`);
+      }
     }
   });
 
@@ -80,7 +95,9 @@ describe('the policy of a new cluster', () => {
       'system:controller:node-controller',
       'system:coredns',
     ];
-    for (const name of expected) expect(() => clusterRole(name)).not.toThrow();
+    for (const name of expected) {
+      expect(() => clusterRole(name)).not.toThrow();
+    }
   });
 });
 
@@ -99,7 +116,9 @@ test('view cannot read Secrets, edit cannot read roles, and admin can read both'
   expect(grants(edit, 'get', '', 'secrets')).toBe(true);
   expect(grants(edit, 'create', 'rbac.authorization.k8s.io', 'roles')).toBe(false);
   expect(grants(admin, 'create', 'rbac.authorization.k8s.io', 'roles')).toBe(true);
-  for (const rules of [view, edit, admin]) expect(grants(rules, 'get', '', 'nodes')).toBe(false);
+  for (const rules of [view, edit, admin]) {
+    expect(grants(rules, 'get', '', 'nodes')).toBe(false);
+  }
 });
 
 test('the controller manager has the rights of each of its controllers, by bindings of our own', () => {

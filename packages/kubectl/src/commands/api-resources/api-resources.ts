@@ -25,14 +25,20 @@ export function apiResources(context: Context, flags: ApiResourcesFlags): Promis
       key === undefined ? byBytes(a.group, b.group) || byBytes(a.resource, b.resource) : byBytes(a[key], b[key]),
     );
     if (output === 'name') {
-      for (const resource of shown) context.terminal.out(qualified(resource));
+      for (const resource of shown) {
+        context.terminal.out(qualified(resource));
+      }
       return discovery.requireComplete();
     }
     const isWide = output === 'wide';
     const rows = shown.map((resource) => row(resource, isWide));
     const heading = ['NAME', 'SHORTNAMES', 'APIVERSION', 'NAMESPACED', 'KIND'];
-    if (isWide) heading.push('VERBS', 'CATEGORIES');
-    for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
+    if (isWide) {
+      heading.push('VERBS', 'CATEGORIES');
+    }
+    for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) {
+      context.terminal.out(line);
+    }
     await discovery.requireComplete();
   });
 }
@@ -56,15 +62,23 @@ function preferred(all: readonly DiscoveredResource[]): DiscoveredResource[] {
   const versions = new Map<string, DiscoveredResource>();
   for (const resource of all) {
     const key = `${resource.resource}.${resource.group}`;
-    if (!versions.has(key)) versions.set(key, resource);
+    if (!versions.has(key)) {
+      versions.set(key, resource);
+    }
   }
   return [...versions.values()];
 }
 
 function matchesFilters(resource: DiscoveredResource, flags: ApiResourcesFlags): boolean {
-  if (flags.apiGroup !== undefined && resource.group !== flags.apiGroup) return false;
-  if (flags.namespaced !== undefined && String(resource.namespaced) !== String(flags.namespaced)) return false;
-  if (flags.verbs?.every((verb) => resource.verbs.includes(verb)) === false) return false;
+  if (flags.apiGroup !== undefined && resource.group !== flags.apiGroup) {
+    return false;
+  }
+  if (flags.namespaced !== undefined && String(resource.namespaced) !== String(flags.namespaced)) {
+    return false;
+  }
+  if (flags.verbs?.every((verb) => resource.verbs.includes(verb)) === false) {
+    return false;
+  }
   return flags.categories?.every((category) => resource.categories.includes(category)) !== false;
 }
 
@@ -78,6 +92,8 @@ export function apiVersions(context: Context, flags: ConnectionFlags): Promise<v
       ...(core.versions ?? []),
       ...groups.flatMap(({ versions }) => versions.map((version) => version.groupVersion)),
     ];
-    for (const version of all.sort(byBytes)) context.terminal.out(version);
+    for (const version of all.sort(byBytes)) {
+      context.terminal.out(version);
+    }
   });
 }

@@ -49,7 +49,9 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
   checkServerSide(flags);
   checkPrune(flags);
   const selected = await selectManifests(context, flags);
-  if (selected.length === 0) throw new CommandError('no objects passed to apply');
+  if (selected.length === 0) {
+    throw new CommandError('no objects passed to apply');
+  }
 
   await withSession(context, flags, async (session) => {
     using errors = new ErrorReporter(context);
@@ -68,10 +70,15 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
           }),
         () => `when ${stage} "${mapped.source}"`,
       );
-      if (applied === undefined) continue;
+      if (applied === undefined) {
+        continue;
+      }
       kept.push(mapped);
-      if (printsAsList) results.push({ resource: mapped.resource, object: applied.object });
-      else await report(context, flags, mapped.resource, applied.object, applied.done);
+      if (printsAsList) {
+        results.push({ resource: mapped.resource, object: applied.object });
+      } else {
+        await report(context, flags, mapped.resource, applied.object, applied.done);
+      }
     }
 
     const format = parseOutput(flags.output, context.machine);
@@ -82,35 +89,43 @@ export async function apply(context: Context, flags: ApplyFlags): Promise<void> 
     }
 
     // After a failure the kept objects are incomplete, and pruning would delete too much.
-    if (kept.length < selected.length) return;
+    if (kept.length < selected.length) {
+      return;
+    }
     for await (const { resource, namespace, object } of prunable(session, pruned, kept, flags.selector)) {
       const options = { ...deleteOptions(flags), dryRun: flags.dryRun === 'server' };
       const target = { resource, namespace, name: nameOf(object) };
       const deleted =
         flags.dryRun === 'client' ? undefined : await unlessNotFound(deleteTarget(session, target, options));
-      if (deleted !== undefined && flags.wait === true && flags.dryRun === 'none')
+      if (deleted !== undefined && flags.wait === true && flags.dryRun === 'none') {
         await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
+      }
       await report(context, flags, resource, object, 'pruned');
     }
   });
 }
 
 function checkPrune({ prune, all, selector, serverSide, force, dryRun }: ApplyFlags): void {
-  if (force === true && (prune === true || serverSide === true || dryRun === 'server'))
+  if (force === true && (prune === true || serverSide === true || dryRun === 'server')) {
     throw new CommandError('--force cannot be used with --prune, --server-side or --dry-run=server');
-  if (all === true && selector) throw new CommandError('cannot set --all and --selector at the same time');
+  }
+  if (all === true && selector) {
+    throw new CommandError('cannot set --all and --selector at the same time');
+  }
   if (prune === true && all !== true && !selector?.trim()) {
     throw new CommandError(
       'all resources selected for prune without explicitly passing --all. To prune all resources, pass the --all flag. If you did not mean to prune all resources, specify a label selector',
     );
   }
-  if (prune === true && serverSide === true)
+  if (prune === true && serverSide === true) {
     throw new CommandError("--prune is in alpha and doesn't currently work on objects created by server-side apply");
+  }
 }
 
 export function checkServerSide({ serverSide, forceConflicts, dryRun, subresource }: ServerSideFlags): void {
-  if (subresource !== undefined && serverSide !== true)
+  if (subresource !== undefined && serverSide !== true) {
     throw new CommandError('--subresource can only be specified for --server-side');
+  }
   if (forceConflicts === true && serverSide !== true) {
     throw new CommandError('--force-conflicts only works with --server-side');
   }
@@ -142,7 +157,9 @@ async function applyOne(
   const options = writeOptions(flags, namespace, FIELD_MANAGER);
   const live = await unlessNotFound(session.client.get(resource, name, scopeOf(namespace)));
   if (live === undefined) {
-    if (flags.dryRun === 'client') return { object, done: 'created' };
+    if (flags.dryRun === 'client') {
+      return { object, done: 'created' };
+    }
     setStage('creating');
     const created = await session.client.create(resource, withoutVersion(withoutNullFields(object)), options);
     return { object: created, done: 'created' };
@@ -157,9 +174,15 @@ async function applyOne(
 
   setStage('patching');
   const patch = applyPatchOf(live, object, last ?? {});
-  if (patch === undefined) return { object: live, done: 'unchanged' };
-  if (!flags.overwrite) refuseOverwrite(patch.body, patchBetween(last ?? {}, live)?.body, '');
-  if (flags.dryRun === 'client') return { object: patchLocally(live, patch), done: 'configured' };
+  if (patch === undefined) {
+    return { object: live, done: 'unchanged' };
+  }
+  if (!flags.overwrite) {
+    refuseOverwrite(patch.body, patchBetween(last ?? {}, live)?.body, '');
+  }
+  if (flags.dryRun === 'client') {
+    return { object: patchLocally(live, patch), done: 'configured' };
+  }
   try {
     return {
       object: await session.client.patch(resource, name, patch.body, { ...options, type: patch.type }),
@@ -167,7 +190,9 @@ async function applyOne(
     };
   } catch (error) {
     const isRefused = isConflict(error) || statusErrorOf(error)?.reason === 'Invalid';
-    if (flags.force !== true || !isRefused) throw error;
+    if (flags.force !== true || !isRefused) {
+      throw error;
+    }
   }
 
   const deleted = await deleteTarget(session, { resource, namespace, name }, deleteOptions(flags));
@@ -187,9 +212,13 @@ async function applyOne(
  * @param changed what others have changed since the last apply
  */
 function refuseOverwrite(patch: unknown, changed: unknown, path: string): void {
-  if (changed === undefined || path.endsWith(LAST_APPLIED)) return;
+  if (changed === undefined || path.endsWith(LAST_APPLIED)) {
+    return;
+  }
   if (isObject(patch) && isObject(changed)) {
-    for (const [key, value] of Object.entries(patch)) refuseOverwrite(value, ownValue(changed, key), `${path}.${key}`);
+    for (const [key, value] of Object.entries(patch)) {
+      refuseOverwrite(value, ownValue(changed, key), `${path}.${key}`);
+    }
   } else if (!jsonEqual(patch as Json, changed as Json)) {
     throw new CommandError(`${path} has changed since the last apply, and --overwrite is false`);
   }

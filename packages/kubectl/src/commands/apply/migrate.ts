@@ -19,7 +19,9 @@ export function clientSideManager({ metadata }: ApiObject): string | undefined {
 export function migrationPatch(live: ApiObject, fromManager: string, toManager: string): readonly object[] | undefined {
   const { managedFields = [], resourceVersion } = live.metadata ?? {};
   const old = managedFields.find((entry) => matchesEntry(entry, fromManager, 'Update'));
-  if (old === undefined) return undefined;
+  if (old === undefined) {
+    return undefined;
+  }
   const present = managedFields.find((entry) => matchesEntry(entry, toManager, 'Apply'));
   const fieldsV1 = union((present?.fieldsV1 ?? {}) as Fields, (old.fieldsV1 ?? {}) as Fields);
   const merged = { ...old, ...present, manager: toManager, operation: 'Apply', fieldsV1 };

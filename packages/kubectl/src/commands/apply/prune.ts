@@ -28,10 +28,13 @@ export async function prunedResources(
   const entries = allowlist ?? [...DEFAULT_ALLOWLIST, ...(session.namespaceGiven ? [] : CLUSTER_ALLOWLIST)];
   return entries.map((entry) => {
     const [group, version, kind, ...more] = entry.replace(/^core\//, '/').split('/');
-    if (kind === undefined || more.length > 0)
+    if (kind === undefined || more.length > 0) {
       throw new CommandError(`invalid GroupVersionKind format: ${entry}, please follow <group/version/kind>`);
+    }
     const found = served.find((one) => one.group === group && one.version === version && one.kind === kind);
-    if (found !== undefined) return found;
+    if (found !== undefined) {
+      return found;
+    }
     throw new CommandError(`no matches for kind "${kind}" in version "${group === '' ? '' : `${group}/`}${version}"`);
   });
 }
@@ -53,7 +56,9 @@ export async function* prunable(
       for (const item of items) {
         const object: ApiObject = { apiVersion: groupVersion(resource), kind: resource.kind, ...item };
         const found = { resource, namespace, object };
-        if (object.metadata?.annotations?.[LAST_APPLIED] !== undefined && !keys.has(keyOf(found))) yield found;
+        if (object.metadata?.annotations?.[LAST_APPLIED] !== undefined && !keys.has(keyOf(found))) {
+          yield found;
+        }
       }
     }
   }

@@ -43,7 +43,9 @@ export async function applyServerSide(
     } catch (error) {
       // The server lets only the manager "kubectl" take fields from a client-side apply without a conflict.
       const mayTakeOver = flags.fieldManager === undefined && (await isConflictWithClientSide(session, mapped, error));
-      if (!mayTakeOver) throw error;
+      if (!mayTakeOver) {
+        throw error;
+      }
       return send(true);
     }
   };
@@ -51,19 +53,25 @@ export async function applyServerSide(
     const applied = await sendTakingOver();
     const needsMigration =
       flags.dryRun === 'none' && subresource === undefined && clientSideManager(applied) !== undefined;
-    if (!needsMigration) return applied;
+    if (!needsMigration) {
+      return applied;
+    }
     await migrate(session, mapped, fieldManager);
     // This removes the fields that only the client-side apply had set.
     return await send(isForced);
   } catch (error) {
-    if (!isConflict(error)) throw error;
+    if (!isConflict(error)) {
+      throw error;
+    }
     throw new CommandError(`${messageOf(error)}\n${conflictHelp}`, { cause: error });
   }
 }
 
 /** Whether the error is a conflict, and all its fields belong to the object's client-side apply. */
 async function isConflictWithClientSide(session: Session, mapped: MappedObject, error: unknown): Promise<boolean> {
-  if (!isConflict(error)) return false;
+  if (!isConflict(error)) {
+    return false;
+  }
   const { resource, namespace, object } = mapped;
   const manager = clientSideManager(await session.client.get(resource, nameOf(object), scopeOf(namespace)));
   const causes = statusErrorOf(error)?.status.details?.causes ?? [];
@@ -79,12 +87,17 @@ async function migrate(session: Session, mapped: MappedObject, toManager: string
       const live = await session.client.get(resource, name, scopeOf(namespace));
       const fromManager = clientSideManager(live);
       const patch = fromManager === undefined ? undefined : migrationPatch(live, fromManager, toManager);
-      if (patch !== undefined)
+      if (patch !== undefined) {
         await session.client.patch(resource, name, patch, { ...scopeOf(namespace), type: 'json' });
+      }
       return;
     } catch (error) {
-      if (isNotFound(error)) return;
-      if (!isConflict(error)) throw error;
+      if (isNotFound(error)) {
+        return;
+      }
+      if (!isConflict(error)) {
+        throw error;
+      }
     }
   }
 }

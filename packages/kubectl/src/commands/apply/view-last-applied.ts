@@ -10,12 +10,14 @@ import type { SetLastAppliedFlags, ViewLastAppliedFlags } from './command.ts';
 
 export function viewLastApplied(context: Context, args: readonly string[], flags: ViewLastAppliedFlags): Promise<void> {
   const { output } = flags;
-  if (output !== 'yaml' && output !== 'json')
+  if (output !== 'yaml' && output !== 'json') {
     throw new CommandError(`Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`);
+  }
   return forEachTarget(context, args, flags, async (session, target) => {
     const applied = lastAppliedOf(await fetchTarget(session, target));
-    if (applied === undefined)
+    if (applied === undefined) {
       throw new CommandError(`no last-applied-configuration annotation found on resource: ${target.name}`);
+    }
     await context.terminal.write(output === 'json' ? `${goJson(applied, 2)}\n` : toYaml(applied));
   });
 }

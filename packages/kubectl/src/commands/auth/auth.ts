@@ -28,7 +28,9 @@ function reviewResource<T extends ApiObject>(
 
 export function canI(context: Context, args: readonly string[], flags: CanIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (flags.list === true) return listRules(session, flags);
+    if (flags.list === true) {
+      return listRules(session, flags);
+    }
     const [verb, resourceArg, name, ...more] = args;
     if (verb === undefined || resourceArg === undefined || more.length > 0) {
       throw new CommandError(
@@ -45,8 +47,12 @@ export function canI(context: Context, args: readonly string[], flags: CanIFlags
     );
     const reason = status?.reason === undefined || status.reason === '' ? '' : ` - ${status.reason}`;
     const evaluationError = status?.evaluationError === undefined ? '' : ` - ${status.evaluationError}`;
-    if (flags.quiet !== true) context.terminal.out(status?.allowed === true ? 'yes' : `no${reason}${evaluationError}`);
-    if (status?.allowed !== true) outcomeOf(context).exitCode = 1;
+    if (flags.quiet !== true) {
+      context.terminal.out(status?.allowed === true ? 'yes' : `no${reason}${evaluationError}`);
+    }
+    if (status?.allowed !== true) {
+      outcomeOf(context).exitCode = 1;
+    }
   });
 }
 
@@ -76,11 +82,15 @@ async function resourceAttributes(
 
 /** An unknown resource type is only a warning, because RBAC rules may still name it. */
 async function findResource(session: Session, type: string): Promise<DiscoveredResource | undefined> {
-  if (type === '*') return undefined;
+  if (type === '*') {
+    return undefined;
+  }
   try {
     return await session.discovery.find(type);
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
+    if (!(error instanceof CommandError)) {
+      throw error;
+    }
     session.terminal.err(`Warning: the server doesn't have a resource type '${type}'\n`);
     return undefined;
   }
@@ -94,7 +104,9 @@ async function listRules(session: Session, flags: CanIFlags): Promise<void> {
   );
   const rows = ruleRows([...(status?.resourceRules ?? []), ...(status?.nonResourceRules ?? [])]);
   const heading = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) session.terminal.out(line);
+  for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) {
+    session.terminal.out(line);
+  }
   if (status?.incomplete === true) {
     session.terminal.err(`warning: the list may be incomplete: ${status.evaluationError ?? ''}`);
   }
@@ -104,8 +116,9 @@ export function whoAmI(context: Context, flags: WhoAmIFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
     const response = await createSelfSubjectReview(session);
     const format = parseOutput(flags.output, context.machine);
-    if (format.kind !== 'table')
+    if (format.kind !== 'table') {
       return report(session, { ...flags, dryRun: 'none' }, await session.discovery.ofObject(response), response, '');
+    }
     const { username = '', uid = '', groups = [], extra = {} } = response.status?.userInfo ?? {};
     const rows = [
       ['ATTRIBUTE', 'VALUE'],
@@ -114,7 +127,9 @@ export function whoAmI(context: Context, flags: WhoAmIFlags): Promise<void> {
       ...(groups.length === 0 ? [] : [['Groups', `[${groups.join(' ')}]`]]),
       ...Object.entries(extra).map(([key, values]) => [`Extra: ${key}`, `[${values.join(' ')}]`]),
     ];
-    for (const line of alignColumns(rows)) context.terminal.out(line);
+    for (const line of alignColumns(rows)) {
+      context.terminal.out(line);
+    }
   });
 }
 

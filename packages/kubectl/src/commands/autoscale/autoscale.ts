@@ -10,19 +10,28 @@ import type { AutoscaleFlags } from './command.ts';
 export function autoscale(context: Context, args: readonly string[], flags: AutoscaleFlags): Promise<void> {
   const min = parseInteger('--min', flags.min ?? '-1');
   const max = parseInteger('--max', flags.max);
-  if (max < 1) throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
-  if (max < min)
+  if (max < 1) {
+    throw new CommandError(`--max=MAXPODS is required and must be at least 1, max: ${max}`);
+  }
+  if (max < min) {
     throw new CommandError(`--max=MAXPODS must be larger or equal to --min=MINPODS, max: ${max}, min: ${min}`);
-  if (flags.cpu !== undefined && flags.cpuPercent !== undefined)
+  }
+  if (flags.cpu !== undefined && flags.cpuPercent !== undefined) {
     throw new CommandError('--cpu-percent and --cpu are mutually exclusive');
+  }
   const cpu = flags.cpuPercent === undefined ? flags.cpu : `${flags.cpuPercent}%`;
   const metrics: object[] = [];
-  if (cpu) metrics.push(metric('cpu', cpu, 'm'));
-  if (flags.memory) metrics.push(metric('memory', flags.memory, 'Mi'));
+  if (cpu) {
+    metrics.push(metric('cpu', cpu, 'm'));
+  }
+  if (flags.memory) {
+    metrics.push(metric('memory', flags.memory, 'Mi'));
+  }
   return forEachTarget(context, args, flags, async (session, target) => {
     const { apiVersion, kind } = await fetchTarget(session, target);
-    if (!target.resource.subresources?.some(({ name }) => name === 'scale'))
+    if (!target.resource.subresources?.some(({ name }) => name === 'scale')) {
       throw new CommandError(`cannot autoscale a ${kind}: it has no scale subresource`);
+    }
     const autoscaler = {
       apiVersion: 'autoscaling/v2',
       kind: 'HorizontalPodAutoscaler',

@@ -22,8 +22,9 @@ export function decide(
   const { type, reason, done } = decisions[verb];
   const args = names.map((name) => (name.includes('/') ? name : `certificatesigningrequests/${name}`));
   return forEachTarget(context, args, flags, async (session, target) => {
-    if (distinctKind(target.resource) !== 'CertificateSigningRequest')
+    if (distinctKind(target.resource) !== 'CertificateSigningRequest') {
       throw new CommandError(`can only handle certificate signing requests, not a ${target.resource.kind}`);
+    }
     let request = await fetchTarget<CertificateSigningRequest>(session, target);
     const conditions = request.status?.conditions ?? [];
     if (!conditions.some((condition) => condition.type === type)) {

@@ -37,11 +37,15 @@ export async function view(context: Context, flags: ViewFlags): Promise<void> {
   if (flags.minify === true) {
     shown = minified({ ...file, 'current-context': flags.context || file['current-context'] || '' });
   }
-  if (flags.flatten === true) shown = flattened(shown, pathOf);
-  else if (flags.raw !== true) shown = redacted(shown);
+  if (flags.flatten === true) {
+    shown = flattened(shown, pathOf);
+  } else if (flags.raw !== true) {
+    shown = redacted(shown);
+  }
   const format = parseOutput(flags.output, context.machine);
-  if (format.kind === 'table' || format.kind === 'name' || format.kind === 'custom-columns')
+  if (format.kind === 'table' || format.kind === 'name' || format.kind === 'custom-columns') {
     throw new CommandError(`--output must be yaml, json or a template, not "${flags.output}"`);
+  }
   await context.terminal.write(printDocument(format, canonical(shown)));
 }
 
@@ -59,7 +63,9 @@ function flattened(file: KubeconfigFile, pathOf: MergedKubeconfig['pathOf']): Ku
 
 export function currentContext(context: Context, flags: ConfigFlags): void {
   const name = kubeconfigsToEdit(context, flags).file['current-context'] ?? '';
-  if (name === '') throw new CommandError('current-context is not set');
+  if (name === '') {
+    throw new CommandError('current-context is not set');
+  }
   context.terminal.out(name);
 }
 
@@ -75,10 +81,14 @@ export function getContexts(context: Context, names: readonly string[], flags: G
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .sort((a, b) => byBytes(a.name, b.name));
   if (flags.output === 'name') {
-    for (const { name } of shown) context.terminal.out(name);
+    for (const { name } of shown) {
+      context.terminal.out(name);
+    }
     return;
   }
-  if (flags.output !== undefined) throw new CommandError(`output must be one of '' or 'name': ${flags.output}`);
+  if (flags.output !== undefined) {
+    throw new CommandError(`output must be one of '' or 'name': ${flags.output}`);
+  }
   const rows = shown.map(({ name, context: { cluster = '', user = '', namespace = '' } }) => [
     name === file['current-context'] ? '*' : '',
     name,
@@ -87,13 +97,17 @@ export function getContexts(context: Context, names: readonly string[], flags: G
     namespace,
   ]);
   const heading = ['CURRENT', 'NAME', 'CLUSTER', 'AUTHINFO', 'NAMESPACE'];
-  for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) context.terminal.out(line);
+  for (const line of alignColumns(flags.headers ? [heading, ...rows] : rows)) {
+    context.terminal.out(line);
+  }
 }
 
 export function getNames(context: Context, section: 'clusters' | 'users', flags: ConfigFlags): void {
   const entries = kubeconfigsToEdit(context, flags).file[section] ?? [];
   context.terminal.out('NAME');
-  for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) context.terminal.out(name);
+  for (const { name } of [...entries].sort((a, b) => byBytes(a.name, b.name))) {
+    context.terminal.out(name);
+  }
 }
 
 export async function useContext(context: Context, name: string, flags: ConfigFlags): Promise<void> {
@@ -107,8 +121,9 @@ export async function useContext(context: Context, name: string, flags: ConfigFl
 
 export async function setContext(context: Context, nameArg: string | undefined, flags: SetContextFlags): Promise<void> {
   const { file } = kubeconfigsToEdit(context, flags);
-  if (flags.current === true && nameArg !== undefined)
+  if (flags.current === true && nameArg !== undefined) {
     throw new CommandError('you cannot specify both a context name and --current');
+  }
   const name = flags.current === true ? file['current-context'] : nameArg;
   if (name === undefined || name === '') {
     throw new CommandError(
@@ -141,7 +156,9 @@ export async function renameContext(
   await update(path, ({ contexts = [] }) => ({
     contexts: contexts.map((entry) => (entry.name === name ? { ...entry, name: newName } : entry)),
   }));
-  if (file['current-context'] === name) await update(firstPath, () => ({ 'current-context': newName }));
+  if (file['current-context'] === name) {
+    await update(firstPath, () => ({ 'current-context': newName }));
+  }
   context.terminal.out(`Context "${name}" renamed to "${newName}".`);
 }
 
@@ -149,8 +166,9 @@ export async function deleteEntry(context: Context, section: Section, name: stri
   const { pathOf, file } = kubeconfigsToEdit(context, flags);
   const path = pathOf(section, name);
   const kind = section.slice(0, -1);
-  if (!file[section]?.some((entry) => entry.name === name))
+  if (!file[section]?.some((entry) => entry.name === name)) {
     throw new CommandError(`cannot delete ${kind} ${name}, not in ${path}`);
+  }
   if (section === 'contexts' && file['current-context'] === name) {
     context.terminal.err(
       'warning: this removed your active context, use "wherry config use-context" to select a different one',

@@ -39,8 +39,9 @@ const PROPERTIES: Readonly<Record<Section, readonly string[]>> = {
 export async function setCluster(context: Context, name: string, flags: SetEntryFlags): Promise<void> {
   const { server, tlsServerName, proxyUrl, certificateAuthority, insecureSkipTlsVerify } = flags;
   const isInsecure = insecureSkipTlsVerify === 'true';
-  if (isInsecure && certificateAuthority)
+  if (isInsecure && certificateAuthority) {
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
+  }
   const changesTrust = insecureSkipTlsVerify !== undefined || certificateAuthority !== undefined;
   await changeEntry(context, flags, 'clusters', name, (fields, folder) => ({
     ...fields,
@@ -85,8 +86,12 @@ export async function setCredentials(context: Context, name: string, flags: SetE
 
 /** A path below the kubeconfig's folder is stored relative to that. */
 function pemField(key: string, path: string | undefined, folder: string, { embedCerts }: SetEntryFlags): Fields {
-  if (!path) return pemFile(key, path);
-  if (embedCerts === true) return embedded({ [key]: path });
+  if (!path) {
+    return pemFile(key, path);
+  }
+  if (embedCerts === true) {
+    return embedded({ [key]: path });
+  }
   const below = relative(folder, path);
   return pemFile(key, below.startsWith('..') ? resolve(path) : below);
 }
@@ -108,8 +113,9 @@ export async function setProperty(
   } else {
     const name = property.slice(section.length + 1, field === undefined ? undefined : -field.length - 1);
     const isKnown = file[section]?.some((entry) => entry.name === name) === true;
-    if (value === undefined && field !== undefined && !isKnown)
+    if (value === undefined && field !== undefined && !isKnown) {
       throw new CommandError(`current map key \`${name}\` is invalid`);
+    }
     const parsed = field === 'insecure-skip-tls-verify' ? value === 'true' : value;
     await changeEntry(context, flags, section, name, (fields) =>
       field === undefined ? undefined : { ...fields, [field]: parsed },

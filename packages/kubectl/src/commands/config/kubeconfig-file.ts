@@ -62,7 +62,9 @@ export function embedded(fields: Fields): Fields {
   const result = { ...fields };
   for (const key of PEM_FIELDS) {
     const path = fields[key];
-    if (typeof path !== 'string') continue;
+    if (typeof path !== 'string') {
+      continue;
+    }
     result[key] = undefined;
     result[`${key}-data`] = readFlagFile(path).toString('base64');
   }
@@ -96,7 +98,9 @@ export function redacted(file: KubeconfigFile): KubeconfigFile {
  */
 export function minified(file: KubeconfigFile): KubeconfigFile {
   const current = file.contexts?.find(({ name }) => name === file['current-context']);
-  if (current === undefined) throw new CommandError('current-context must exist in order to minify');
+  if (current === undefined) {
+    throw new CommandError('current-context must exist in order to minify');
+  }
   return {
     ...file,
     contexts: [current],

@@ -13,7 +13,9 @@ it('archives are compatible with the system’s tar', async () => {
   const long = 'l'.repeat(150);
   mkdirSync(join(folder, 'from/sub'), { recursive: true });
   const files = { a: 'A'.repeat(1000), empty: '', [`sub/${long}`]: 'long' };
-  for (const [path, text] of Object.entries(files)) writeFileSync(join(folder, 'from', path), text);
+  for (const [path, text] of Object.entries(files)) {
+    writeFileSync(join(folder, 'from', path), text);
+  }
 
   writeFileSync(join(folder, 'x.tar'), await buffer(packFiles(join(folder, 'from'), 'x')));
   expect(execFileSync('tar', ['tf', join(folder, 'x.tar')], { encoding: 'utf8' })).toBe(
@@ -21,8 +23,10 @@ it('archives are compatible with the system’s tar', async () => {
   );
 
   const theirs = execFileSync('tar', ['cf', '-', '-C', folder, 'from']);
-  for await (const entry of readArchive(Readable.from([theirs.subarray(0, 700), theirs.subarray(700)])))
+  for await (const entry of readArchive(Readable.from([theirs.subarray(0, 700), theirs.subarray(700)]))) {
     expect(await unpackEntry(join(folder, 'to'), entry.header.name, entry)).toBeUndefined();
-  for (const [path, text] of Object.entries(files))
+  }
+  for (const [path, text] of Object.entries(files)) {
     expect(readFileSync(join(folder, 'to/from', path), 'utf8')).toBe(text);
+  }
 });

@@ -30,14 +30,18 @@ beforeEach(() => {
 afterEach(() => rmSync(folder, { recursive: true }));
 
 async function* inPieces(bytes: Buffer, length: number): AsyncGenerator<Buffer> {
-  for (let at = 0; at < bytes.length; at += length) yield bytes.subarray(at, at + length);
+  for (let at = 0; at < bytes.length; at += length) {
+    yield bytes.subarray(at, at + length);
+  }
 }
 
 async function unpack(archive: AsyncIterable<Buffer>, to: string): Promise<readonly string[]> {
   const refusals: string[] = [];
   for await (const entry of readArchive(archive)) {
     const refusal = await unpackEntry(to, entry.header.name, entry);
-    if (refusal !== undefined) refusals.push(`${entry.header.name}: ${refusal}`);
+    if (refusal !== undefined) {
+      refusals.push(`${entry.header.name}: ${refusal}`);
+    }
   }
   return refusals;
 }

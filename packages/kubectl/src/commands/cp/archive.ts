@@ -21,9 +21,12 @@ async function addEntry(archive: Pack, path: string, name: string): Promise<void
   const header = { name, mode: stats.mode, mtime: new Date(Math.max(0, stats.mtimeMs)) };
   if (stats.isDirectory()) {
     archive.entry({ ...header, type: 'directory', name: `${name}/` });
-    for (const child of (await readdir(path)).sort()) await addEntry(archive, join(path, child), `${name}/${child}`);
-  } else if (stats.isSymbolicLink()) archive.entry({ ...header, type: 'symlink', linkname: await readlink(path) });
-  else if (stats.isFile()) {
+    for (const child of (await readdir(path)).sort()) {
+      await addEntry(archive, join(path, child), `${name}/${child}`);
+    }
+  } else if (stats.isSymbolicLink()) {
+    archive.entry({ ...header, type: 'symlink', linkname: await readlink(path) });
+  } else if (stats.isFile()) {
     // A file that grows meanwhile is cut to the size in its header.
     const content = stats.size === 0 ? Readable.from([]) : createReadStream(path, { end: stats.size - 1 });
     // tar-stream's streams work in Node's `pipeline`, but have types of their own.
@@ -69,7 +72,9 @@ async function feed(parser: Extract, chunks: AsyncIterable<Uint8Array>): Promise
   parser.on('drain', () => wake());
   parser.on('close', () => wake());
   for await (const chunk of chunks) {
-    if (parser.destroying || parser.write(chunk)) continue;
+    if (parser.destroying || parser.write(chunk)) {
+      continue;
+    }
     await new Promise<void>((resolve) => {
       wake = resolve;
     });
@@ -88,18 +93,28 @@ export async function unpackEntry(
 ): Promise<string | undefined> {
   const path = resolve(directory, relative);
   const root = resolve(directory);
-  if (path !== root && !path.startsWith(root + sep)) return 'it would be outside of the target';
-  if (type === 'symlink') return 'symbolic links are not copied';
+  if (path !== root && !path.startsWith(root + sep)) {
+    return 'it would be outside of the target';
+  }
+  if (type === 'symlink') {
+    return 'symbolic links are not copied';
+  }
   const isFile = type === 'file' || type === 'contiguous-file';
-  if (!isFile && type !== 'directory') return 'it is neither a file nor a directory';
+  if (!isFile && type !== 'directory') {
+    return 'it is neither a file nor a directory';
+  }
   const parent = isFile ? dirname(path) : path;
   await mkdir(parent, { recursive: true });
   const [realRoot, realParent] = await Promise.all([
     realpath(path === root && isFile ? dirname(root) : root),
     realpath(parent),
   ]);
-  if (realParent !== realRoot && !realParent.startsWith(realRoot + sep)) return 'it would be outside of the target';
-  if (!isFile) return undefined;
+  if (realParent !== realRoot && !realParent.startsWith(realRoot + sep)) {
+    return 'it would be outside of the target';
+  }
+  if (!isFile) {
+    return undefined;
+  }
   await pipeline(body, createWriteStream(path));
   await chmod(path, mode & 0o777);
   return undefined;

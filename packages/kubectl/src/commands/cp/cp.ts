@@ -23,12 +23,19 @@ interface FileSpec {
 export function copy(context: Context, src: string, dest: string, flags: CopyFlags): Promise<void> {
   const source = parseFileSpec(src);
   const target = parseFileSpec(dest);
-  if (source.pod !== undefined && target.pod !== undefined)
+  if (source.pod !== undefined && target.pod !== undefined) {
     throw new CommandError('one of src or dest must be a local file specification');
-  if (source.path === '' || target.path === '') throw new CommandError('filepath can not be empty');
+  }
+  if (source.path === '' || target.path === '') {
+    throw new CommandError('filepath can not be empty');
+  }
   return withSession(context, flags, async (session) => {
-    if (target.pod !== undefined) return copyToPod(session, source.path, target, flags);
-    if (source.pod !== undefined) return copyFromPod(session, source, target.path, flags);
+    if (target.pod !== undefined) {
+      return copyToPod(session, source.path, target, flags);
+    }
+    if (source.pod !== undefined) {
+      return copyFromPod(session, source, target.path, flags);
+    }
     throw new CommandError('one of src or dest must be a remote file specification');
   });
 }
@@ -36,7 +43,9 @@ export function copy(context: Context, src: string, dest: string, flags: CopyFla
 /** Parses `[namespace/]pod:path`. An argument without a colon, or starting with `.` or `/`, is a local path. */
 function parseFileSpec(text: string): FileSpec {
   const colon = text.indexOf(':');
-  if (colon === -1 || /^[./]/.test(text)) return { namespace: undefined, pod: undefined, path: text };
+  if (colon === -1 || /^[./]/.test(text)) {
+    return { namespace: undefined, pod: undefined, path: text };
+  }
   const [first = '', second, ...more] = text.slice(0, colon).split('/');
   if (first === '' || more.length > 0) {
     throw new CommandError(`source and destination are required: "${text}" is not of the form [namespace/]pod:path`);
@@ -51,8 +60,12 @@ async function getPod(session: Session, { namespace = session.namespace, pod = '
 function execPath(context: Context, pod: Pod, flags: CopyFlags, command: readonly string[], stdin: boolean): string {
   const container = chooseContainer(pod, flags.container, (text) => context.terminal.err(text));
   const query = new URLSearchParams({ container, stdout: 'true', stderr: 'true' });
-  if (stdin) query.set('stdin', 'true');
-  for (const arg of command) query.append('command', arg);
+  if (stdin) {
+    query.set('stdin', 'true');
+  }
+  for (const arg of command) {
+    query.append('command', arg);
+  }
   return `${objectPath(resources.pods, pod.metadata?.name ?? '', pod.metadata?.namespace, 'exec')}?${query}`;
 }
 
@@ -64,12 +77,16 @@ async function copyToPod(session: Session, src: string, spec: FileSpec, flags: C
   let path = posix.normalize(spec.path).replace(/(?<=.)\/$/, '');
   // If the destination is an existing directory, copy into it; otherwise it is the name of the copy.
   const isDirectory = (await execInPod(session, pod, flags, ['test', '-d', path])) === 0;
-  if (isDirectory) path = posix.join(path, basename(src));
+  if (isDirectory) {
+    path = posix.join(path, basename(src));
+  }
   const owner = flags.preserve ? [] : ['--no-same-permissions', '--no-same-owner'];
   const command = ['tar', ...owner, '-xmf', '-', '-C', posix.dirname(path)];
   const stdin = packFiles(src, posix.basename(path));
   const code = await execInPod(session, pod, flags, command, stdin);
-  if (code === 0) return;
+  if (code === 0) {
+    return;
+  }
   session.terminal.err(`command terminated with exit code ${code}`);
   outcomeOf(session).exitCode = code;
 }
@@ -97,9 +114,15 @@ async function copyFromPod(session: Session, spec: FileSpec, dest: string, flags
     unpack(session, archive, path.replace(/^(\/|\.\.\/)+/, ''), dest, isIntoFolder),
   ]);
   // If tar failed, that explains a truncated archive, so report it first.
-  if (ended.status === 'rejected') throw ended.reason;
-  if (ended.value !== 0) throw new CommandError(`command terminated with exit code ${ended.value}`);
-  if (unpacked.status === 'rejected') throw new CommandError(`cannot write ${dest}`, { cause: unpacked.reason });
+  if (ended.status === 'rejected') {
+    throw ended.reason;
+  }
+  if (ended.value !== 0) {
+    throw new CommandError(`command terminated with exit code ${ended.value}`);
+  }
+  if (unpacked.status === 'rejected') {
+    throw new CommandError(`cannot write ${dest}`, { cause: unpacked.reason });
+  }
 }
 
 /** Entries have their full path in the container; `prefix`, the requested path, is mapped to `target`. A single file goes into `target` if that is a folder. */
@@ -118,6 +141,8 @@ async function unpack(
     const belowPrefix = isAll ? path : path.slice(prefix.length + 1);
     const relative = isSingleFile && isIntoFolder ? posix.basename(path) : belowPrefix;
     const skipReason = isRequested ? await unpackEntry(target, relative, entry) : 'it is outside the requested path';
-    if (skipReason !== undefined) context.terminal.err(`warning: skipping ${entry.header.name}: ${skipReason}`);
+    if (skipReason !== undefined) {
+      context.terminal.err(`warning: skipping ${entry.header.name}: ${skipReason}`);
+    }
   }
 }

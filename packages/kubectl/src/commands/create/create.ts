@@ -15,11 +15,15 @@ const FIELD_MANAGER = 'wherry-create';
 export async function createFromFiles(context: Context, flags: CreateFlags): Promise<void> {
   const { raw } = flags;
   if (raw !== undefined) {
-    if (flags.dryRun !== 'none') throw new CommandError('--raw does not take --dry-run');
+    if (flags.dryRun !== 'none') {
+      throw new CommandError('--raw does not take --dry-run');
+    }
     return withSession(context, flags, (session) => sendRaw(session, 'POST', raw, flags));
   }
   const manifests = await selectManifests(context, flags);
-  if (manifests.length === 0) throw new CommandError('no objects passed to create');
+  if (manifests.length === 0) {
+    throw new CommandError('no objects passed to create');
+  }
   await withSession(context, flags, async (session) => {
     using errors = new ErrorReporter(context);
     for (const { resource, namespace, object: manifest, source } of await mapManifests(session, manifests)) {
@@ -29,7 +33,9 @@ export async function createFromFiles(context: Context, flags: CreateFlags): Pro
         flags.dryRun === 'client'
           ? object
           : await errors.attempt(() => session.client.create(resource, object, options), `when creating "${source}"`);
-      if (created !== undefined) await report(context, flags, resource, created, 'created');
+      if (created !== undefined) {
+        await report(context, flags, resource, created, 'created');
+      }
     }
   });
 }

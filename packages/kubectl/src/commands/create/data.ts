@@ -64,8 +64,9 @@ export function registrySecret(name: string, flags: RegistryFlags): ApiObject {
   const { dockerServer = '', dockerUsername: username, dockerPassword: password, dockerEmail: email } = flags;
   const type = 'kubernetes.io/dockerconfigjson';
   const fromFile = flags.fromFile?.map((source) => (source.includes('=') ? source : `.dockerconfigjson=${source}`));
-  if (fromFile !== undefined)
+  if (fromFile !== undefined) {
     return newSecret(name, collectData({ fromFile, commandContext: flags.commandContext }), { ...flags, type });
+  }
   if (!username || !password) {
     throw new CommandError(
       'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
@@ -107,7 +108,9 @@ function collectData({
   commandContext: { environment, machine },
 }: DataFlags): readonly Entry[] {
   const invalid = fromLiteral.find((text) => text.indexOf('=') < 1);
-  if (invalid !== undefined) throw new CommandError(`invalid literal source ${invalid}, expected key=value`);
+  if (invalid !== undefined) {
+    throw new CommandError(`invalid literal source ${invalid}, expected key=value`);
+  }
   const pairs = [
     ...fromLiteral.map(splitPair),
     ...fromEnvFile.flatMap((path) => parseEnvFile(machine.readFile(path), environment)),
@@ -119,8 +122,12 @@ function collectData({
   const keys = new Set<string>();
   for (const [key] of entries) {
     const problems = configMapKeyProblems(key);
-    if (problems.length > 0) throw new CommandError(`"${key}" is not a valid key name: ${problems.join(',')}`);
-    if (keys.has(key)) throw new CommandError(`cannot add key ${key}, another key by that name already exists`);
+    if (problems.length > 0) {
+      throw new CommandError(`"${key}" is not a valid key name: ${problems.join(',')}`);
+    }
+    if (keys.has(key)) {
+      throw new CommandError(`cannot add key ${key}, another key by that name already exists`);
+    }
     keys.add(key);
   }
   return entries;
@@ -129,8 +136,12 @@ function collectData({
 function readFileSource(machine: Context['machine'], text: string): readonly Entry[] {
   const [key, path] = text.includes('=') ? splitPair(text) : [undefined, text];
   const files = machine.filesIn(path);
-  if (files === undefined) return [[key ?? path.slice(path.lastIndexOf('/') + 1), machine.readFile(path)]];
-  if (key !== undefined) throw new CommandError('cannot give a key name for a directory path');
+  if (files === undefined) {
+    return [[key ?? path.slice(path.lastIndexOf('/') + 1), machine.readFile(path)]];
+  }
+  if (key !== undefined) {
+    throw new CommandError('cannot give a key name for a directory path');
+  }
   return files.map((file) => [file.name, machine.readFile(file.path)]);
 }
 
@@ -139,7 +150,9 @@ export function parseEnvFile(
   content: Buffer,
   environment: Context['environment'],
 ): readonly (readonly [string, string])[] {
-  if (!isUtf8(content)) throw new CommandError('the env file contains invalid utf8 bytes');
+  if (!isUtf8(content)) {
+    throw new CommandError('the env file contains invalid utf8 bytes');
+  }
   return content
     .toString('utf8')
     .split(/\r?\n/)

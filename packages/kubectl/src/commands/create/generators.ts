@@ -104,7 +104,9 @@ function labelSelectorOf(text: string): LabelSelector {
     .filter((one) => !isEquality(one))
     .map(({ key, operator, values }) => {
       const name = ownValue({ in: 'In', notin: 'NotIn', exists: 'Exists', '!': 'DoesNotExist' }, operator);
-      if (name === undefined) throw new CommandError(`"${operator}" is not a valid label selector operator`);
+      if (name === undefined) {
+        throw new CommandError(`"${operator}" is not a valid label selector operator`);
+      }
       return { key, operator: name, values: values.toSorted() };
     });
   return {

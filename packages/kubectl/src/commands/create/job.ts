@@ -22,7 +22,9 @@ export async function createJob(
   if ((flags.image === undefined) === (flags.from === undefined)) {
     throw new CommandError('either --image or --from must be specified');
   }
-  if (flags.from !== undefined && command.length > 0) throw new CommandError('cannot specify --from and command');
+  if (flags.from !== undefined && command.length > 0) {
+    throw new CommandError('cannot specify --from and command');
+  }
   const job =
     flags.from === undefined
       ? jobFromImage(name, flags.image ?? '', command)
@@ -40,8 +42,9 @@ function jobFromCronJob(context: Context, name: string, from: string, flags: Job
   return withSession(context, flags, async ({ client, discovery, namespace }) => {
     const [type = '', cronJobName = ''] = from.split('/');
     const resource = await discovery.find(type);
-    if (distinctKind(resource) !== 'CronJob')
+    if (distinctKind(resource) !== 'CronJob') {
       throw new CommandError(`unknown object type ${type}: from must be an existing cronjob`);
+    }
     const { metadata, spec } = await client.get(resources.cronjobs, cronJobName, { namespace });
     const template = spec?.jobTemplate;
     const owner = { apiVersion: 'batch/v1', kind: 'CronJob', name: metadata.name, uid: metadata.uid, controller: true };

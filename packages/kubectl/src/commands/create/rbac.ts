@@ -41,8 +41,12 @@ export async function createRole(
   }
   const verbs = flags.verb?.includes('*') === true ? ['*'] : [...new Set(flags.verb)];
   const path = flags.nonResourceUrl?.find((url) => url !== '*' && !url.startsWith('/'));
-  if (path !== undefined) throw new CommandError(`nonResourceURL should start with /: ${path}`);
-  if (verbs.length === 0) throw new CommandError('at least one verb must be specified');
+  if (path !== undefined) {
+    throw new CommandError(`nonResourceURL should start with /: ${path}`);
+  }
+  if (verbs.length === 0) {
+    throw new CommandError('at least one verb must be specified');
+  }
   if (flags.resource === undefined && flags.nonResourceUrl === undefined) {
     throw new CommandError(
       kind === 'Role'
@@ -126,9 +130,12 @@ export function createToken(context: Context, name: string, flags: TokenFlags): 
   }
   const { boundObjectKind: kind, boundObjectName, boundObjectUid: uid } = flags;
   const namesBoundObject = Boolean(kind || boundObjectName || uid);
-  if (namesBoundObject && !(kind && boundObjectName))
+  if (namesBoundObject && !(kind && boundObjectName)) {
     throw new CommandError('--bound-object-kind and --bound-object-name must be given together');
-  if (flags.dryRun !== 'none') throw new CommandError('a token cannot be requested in a dry run');
+  }
+  if (flags.dryRun !== 'none') {
+    throw new CommandError('a token cannot be requested in a dry run');
+  }
   const boundObjectRef = kind ? { apiVersion: 'v1', kind, name: boundObjectName, uid } : undefined;
   return withSession(context, flags, async ({ client, discovery, namespace }) => {
     const request: ApiObject = {
@@ -140,8 +147,11 @@ export function createToken(context: Context, name: string, flags: TokenFlags): 
     const response = await client.create<ApiObject>(resources.serviceaccounts, request, options);
     const format = parseOutput(flags.output, context.machine);
     const resource = await discovery.find('serviceaccounts');
-    if (format.kind === 'table') context.terminal.out((response as TokenRequest).status?.token ?? '');
-    else await context.terminal.write(printObjects(format, [{ resource, object: response }], true));
+    if (format.kind === 'table') {
+      context.terminal.out((response as TokenRequest).status?.token ?? '');
+    } else {
+      await context.terminal.write(printObjects(format, [{ resource, object: response }], true));
+    }
   });
 }
 
@@ -151,8 +161,9 @@ export function subjectsOf(flags: SubjectFlags): readonly Subject[] {
     ...(flags.group ?? []).map((group) => ({ apiGroup: RBAC, kind: 'Group', name: group })),
     ...(flags.serviceaccount ?? []).map((account) => {
       const [namespace = '', accountName = '', ...more] = account.split(':');
-      if (namespace === '' || accountName === '' || more.length > 0)
+      if (namespace === '' || accountName === '' || more.length > 0) {
         throw new CommandError('serviceaccount must be <namespace>:<name>');
+      }
       return { kind: 'ServiceAccount', name: accountName, namespace };
     }),
   ];

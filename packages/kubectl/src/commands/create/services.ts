@@ -25,8 +25,9 @@ function service(
   flags: ServiceFlags,
   extraSpec: Readonly<Record<string, unknown>>,
 ): ApiObject {
-  if (flags.tcp === undefined && flags.clusterip !== 'None' && type !== 'ExternalName')
+  if (flags.tcp === undefined && flags.clusterip !== 'None' && type !== 'ExternalName') {
     throw new CommandError('at least one tcp port specifier must be provided');
+  }
   const ports = (flags.tcp ?? []).map((text) => {
     const [port = '', target = port] = text.split(':');
     return {
@@ -111,6 +112,8 @@ function parseRule(text: string): Rule {
 
 function parseBackend(text: string): IngressBackend {
   const [name = '', port = ''] = text.split(':');
-  if (name === '' || port === '') throw new CommandError(`backend ${text} should be in format service:port`);
+  if (name === '' || port === '') {
+    throw new CommandError(`backend ${text} should be in format service:port`);
+  }
   return { service: { name, port: /^\d+$/.test(port) ? { number: Number(port) } : { name: port } } };
 }

@@ -39,9 +39,12 @@ export const debugCommand: CommandDefinition = (parent, context) => {
     .option('--no-share-processes', 'in the copy: a process namespace for each container')
     .option('--keep-init-containers', 'in the copy: keep the init containers, which is the default')
     .option('--no-keep-init-containers', 'in the copy: drop the init containers');
-  for (const kept of ['labels', 'annotations']) command.option(`--keep-${kept}`, `in the copy: keep the ${kept}`);
-  for (const kept of ['liveness', 'readiness', 'startup'])
+  for (const kept of ['labels', 'annotations']) {
+    command.option(`--keep-${kept}`, `in the copy: keep the ${kept}`);
+  }
+  for (const kept of ['liveness', 'readiness', 'startup']) {
     command.option(`--keep-${kept}`, `in the copy: keep ${kept} probes`);
+  }
   command.action(async (target: string, args: readonly string[], flags: DebugFlags) =>
     (await import('./debug.ts')).debug(context, target, args, flags),
   );

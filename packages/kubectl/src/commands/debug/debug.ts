@@ -15,12 +15,15 @@ import { copiedPod, type DebugOptions, debugContainer, nodePod, PROFILES } from 
 
 export function debug(context: Context, name: string, args: readonly string[], flags: DebugFlags): Promise<void> {
   const problem = flagProblem(flags, args.length > 0);
-  if (problem !== undefined) throw new CommandError(problem);
+  if (problem !== undefined) {
+    throw new CommandError(problem);
+  }
   const options = { ...flags, args, overrides: flags.custom === undefined ? {} : readCustomProfile(flags.custom) };
   return forEachTarget(context, [name.includes('/') ? name : `pods/${name}`], flags, async (session, target) => {
     const { pod, container } = await start(session, target, options);
-    if (container !== undefined && (flags.attach ?? flags.stdin) === true)
+    if (container !== undefined && (flags.attach ?? flags.stdin) === true) {
       await attachWhenStarted(session, pod, container, flags);
+    }
   });
 }
 
@@ -59,9 +62,12 @@ function readCustomProfile(path: string): JsonObject {
   } catch (cause) {
     throw new CommandError(`must pass a container spec json file for custom profile: ${messageOf(cause)}`, { cause });
   }
-  if (!isObject(custom)) throw new CommandError(`${path} does not contain a valid container spec`);
-  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in custom))
+  if (!isObject(custom)) {
+    throw new CommandError(`${path} does not contain a valid container spec`);
+  }
+  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in custom)) {
     throw new CommandError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
+  }
   return custom as JsonObject;
 }
 
@@ -87,23 +93,29 @@ async function start(
       pod: await client.create(resources.pods, nodePod(target.name, podName, container, options), { namespace }),
     };
   }
-  if (group !== '' || kind !== 'Pod')
+  if (group !== '' || kind !== 'Pod') {
     throw new CommandError(`"${group}/${version}, Kind=${kind}" not supported by debug`);
-  if (options.target !== undefined)
+  }
+  if (options.target !== undefined) {
     say(
       `Targeting container "${options.target}". If you don't see processes from this container it may be because the container runtime doesn't support this feature.`,
     );
+  }
   const exists = allContainers(original.spec).some(({ name }) => name === options.container);
   const isImagesOnly = !exists && options.image === undefined;
-  if (isImagesOnly && options.setImage === undefined)
+  if (isImagesOnly && options.setImage === undefined) {
     throw new CommandError('you must specify image when creating new container');
+  }
   const name = options.container ?? `debugger-${randomSuffix(systemRandom)}`;
-  if (options.container === undefined && !isImagesOnly) say(`Defaulting debug container name to ${name}.`);
+  if (options.container === undefined && !isImagesOnly) {
+    say(`Defaulting debug container name to ${name}.`);
+  }
   const container = isImagesOnly ? undefined : name;
   if (options.copyTo !== undefined) {
     const pod = await client.create(resources.pods, copiedPod(original, container, options));
-    if (options.replace === true)
+    if (options.replace === true) {
       await client.delete(resources.pods, target.name, { namespace, gracePeriodSeconds: 0 });
+    }
     return { pod, container };
   }
   const added = { ...debugContainer({ name }, options), ...withoutUndefined({ targetContainerName: options.target }) };
@@ -129,12 +141,14 @@ async function attachWhenStarted(session: Session, pod: Pod, container: string, 
   await watchPodUntil(session, { name, namespace }, Number.POSITIVE_INFINITY, ({ status }) => {
     const statuses = [status?.initContainerStatuses, status?.containerStatuses, status?.ephemeralContainerStatuses];
     const { waiting, running, terminated } = statuses.flat().find((one) => one?.name === container)?.state ?? {};
-    if (waiting?.message && waiting.message !== warned && flags.quiet !== true)
+    if (waiting?.message && waiting.message !== warned && flags.quiet !== true) {
       session.terminal.err(`Warning: container ${container}: ${waiting.message}`);
+    }
     warned = waiting?.message;
     hasEnded = terminated !== undefined;
-    if (!hasEnded && (status?.phase === 'Failed' || status?.phase === 'Succeeded'))
+    if (!hasEnded && (status?.phase === 'Failed' || status?.phase === 'Succeeded')) {
       throw new CommandError(`container ${container} cannot start: the pod's phase is ${status.phase}`);
+    }
     return hasEnded || running !== undefined;
   });
   await attachOrLog(session, pod, { ...flags, container }, hasEnded);

@@ -18,16 +18,20 @@ type Deleted = Target & { readonly uid: string | undefined };
 
 export function remove(context: Context, args: readonly string[], flags: DeleteFlags): Promise<void> {
   const gracePeriod = parseInteger('--grace-period', flags.gracePeriod);
-  if (flags.force === true && gracePeriod > 0)
+  if (flags.force === true && gracePeriod > 0) {
     throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
-  if (flags.output && flags.output !== 'name')
+  }
+  if (flags.output && flags.output !== 'name') {
     throw new CommandError(`unexpected -o output mode: ${flags.output}. We only support '-o name'`);
+  }
   const isImmediate = flags.force === true && flags.now !== true;
   const options = deleteOptions(isImmediate ? { ...flags, gracePeriod: '0' } : flags);
   const strategy = parseDryRun(flags.dryRun);
   return withSession(context, flags, async (session) => {
     if (flags.raw !== undefined) {
-      if (args.length > 0 || strategy !== 'none') throw new CommandError('--raw takes neither arguments nor --dry-run');
+      if (args.length > 0 || strategy !== 'none') {
+        throw new CommandError('--raw takes neither arguments nor --dry-run');
+      }
       return sendRaw(session, 'DELETE', flags.raw, flags);
     }
     if (isImmediate) {
@@ -36,32 +40,47 @@ export function remove(context: Context, args: readonly string[], flags: DeleteF
       );
     }
     const targets = await resolveTargets(session, args, flags);
-    if (targets.length === 0 && !outcomeOf(context).exitCode) context.terminal.out('No resources found');
-    if (flags.interactive === true && !(await isConfirmed(context, targets)))
+    if (targets.length === 0 && !outcomeOf(context).exitCode) {
+      context.terminal.out('No resources found');
+    }
+    if (flags.interactive === true && !(await isConfirmed(context, targets))) {
       return context.terminal.out('deletion is cancelled');
+    }
     const errors = new ErrorReporter(context);
     const deleted: Deleted[] = [];
     for (const target of targets) {
       const result = await errors.attempt(() => deleteOne(session, target, flags, options, strategy));
-      if (result === undefined || result === 'missing') continue;
+      if (result === undefined || result === 'missing') {
+        continue;
+      }
       context.terminal.out(deletedText(target, flags, options, strategy));
-      if (strategy === 'none') deleted.push(result);
+      if (strategy === 'none') {
+        deleted.push(result);
+      }
     }
-    if (String(flags.wait) !== 'true') return;
+    if (String(flags.wait) !== 'true') {
+      return;
+    }
     const untilMs = deadlineAfter(context, flags.timeout);
-    for (const result of deleted) await errors.attempt(async () => waitUntilGone(session, result, untilMs));
+    for (const result of deleted) {
+      await errors.attempt(async () => waitUntilGone(session, result, untilMs));
+    }
   });
 }
 
 async function isConfirmed({ terminal, machine }: Context, targets: readonly Target[]): Promise<boolean> {
   terminal.out(`You are about to delete the following ${targets.length} resource(s):`);
-  for (const { resource, name } of targets) terminal.out(displayName(resource, name));
+  for (const { resource, name } of targets) {
+    terminal.out(displayName(resource, name));
+  }
   await terminal.write('Do you want to continue? (y/N): ');
   return (await machine.readLine())?.trim().toLowerCase() === 'y';
 }
 
 function deletedText(target: Target, flags: DeleteFlags, options: DeleteOptions, strategy: DryRun): string {
-  if (flags.output === 'name') return displayName(target.resource, target.name);
+  if (flags.output === 'name') {
+    return displayName(target.resource, target.name);
+  }
   const forced = options.gracePeriodSeconds === 0 ? 'force ' : '';
   return `${qualifiedName(target.resource)} "${target.name}" ${forced}deleted${dryRunSuffix(strategy)}`;
 }
@@ -80,9 +99,13 @@ async function deleteOne(
     }
     return await deleteTarget(session, target, { ...options, dryRun: strategy === 'server' });
   } catch (error) {
-    if (flags.ignoreNotFound === true && isNotFound(error)) return 'missing';
+    if (flags.ignoreNotFound === true && isNotFound(error)) {
+      return 'missing';
+    }
     // An object that --all or a selector found may have been deleted since the list.
-    if (isNotFound(error) && (flags.all === true || flags.selector || flags.fieldSelector)) return 'missing';
+    if (isNotFound(error) && (flags.all === true || flags.selector || flags.fieldSelector)) {
+      return 'missing';
+    }
     throw error;
   }
 }

@@ -37,10 +37,15 @@ export function describeAll(context: Context, args: readonly string[], flags: De
         // kubectl ends the description of each object that it found by a prefix with an empty line.
         return texts.map((each) => (isByPrefix ? `${each}\n` : each)).join('');
       });
-      if (text === undefined) failed++;
-      else await context.terminal.write(described++ > 0 ? `\n\n${text}` : text);
+      if (text === undefined) {
+        failed++;
+      } else {
+        await context.terminal.write(described++ > 0 ? `\n\n${text}` : text);
+      }
     }
-    if (described + failed > 0) return;
+    if (described + failed > 0) {
+      return;
+    }
     context.terminal.err(
       flags.allNamespaces === true ? 'No resources found' : `No resources found in ${session.namespace} namespace.`,
     );
@@ -52,10 +57,14 @@ async function findObjects(session: Session, target: Target): Promise<readonly A
   try {
     return [await fetchTarget(session, target)];
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
     const { items } = await session.client.list(target.resource, scopeOf(target.namespace));
     const found = items.filter(({ metadata }) => metadata?.name?.startsWith(target.name) === true);
-    if (found.length === 0) throw error;
+    if (found.length === 0) {
+      throw error;
+    }
     const { resource } = target;
     return found.map((item) => ({ apiVersion: groupVersion(resource), kind: resource.kind, ...item }));
   }
@@ -72,6 +81,8 @@ async function describe(
   const key = qualified(resource);
   const describer = describers[key] ?? describeGeneric;
   await describer(object, outline, context);
-  if (showsEvents && !withoutEvents.has(key)) await describeEvents(object, outline, context);
+  if (showsEvents && !withoutEvents.has(key)) {
+    await describeEvents(object, outline, context);
+  }
   return outline.text();
 }

@@ -62,10 +62,16 @@ async function compare(context: Context, flags: DiffFlags): Promise<readonly Com
       comparisons.push({ name, live, merged });
     };
     const kept: MappedObject[] = [];
-    for (const { object, source } of manifests) kept.push(await mapManifest(session, object, source));
-    for (const mapped of kept) add(mapped, await versionsOf(session, mapped, flags));
+    for (const { object, source } of manifests) {
+      kept.push(await mapManifest(session, object, source));
+    }
+    for (const mapped of kept) {
+      add(mapped, await versionsOf(session, mapped, flags));
+    }
     const resources = flags.prune === true ? await prunedResources(session, flags.pruneAllowlist) : [];
-    for await (const found of prunable(session, resources, kept, flags.selector)) add(found, [found.object, undefined]);
+    for await (const found of prunable(session, resources, kept, flags.selector)) {
+      add(found, [found.object, undefined]);
+    }
     return comparisons.sort((a, b) => (a.name < b.name ? -1 : 1));
   });
 }
@@ -76,7 +82,9 @@ async function versionsOf(session: Session, mapped: MappedObject, flags: DiffFla
     const live = await unlessNotFound(session.client.get(resource, nameOf(object), scopeOf(namespace)));
     const merged = await dryRun(session, mapped, live, flags);
     const isSettled = live === undefined || live.metadata.resourceVersion === merged.metadata?.resourceVersion;
-    if (isSettled || attempt === ATTEMPTS_MAX) return [live, merged];
+    if (isSettled || attempt === ATTEMPTS_MAX) {
+      return [live, merged];
+    }
   }
 }
 
@@ -89,9 +97,13 @@ function dryRun(
 ): Promise<ApiObject> {
   const { resource, namespace, object } = mapped;
   const writeFlags = { ...flags, dryRun: 'server' } as const;
-  if (flags.serverSide === true) return applyServerSide(session, mapped, writeFlags);
+  if (flags.serverSide === true) {
+    return applyServerSide(session, mapped, writeFlags);
+  }
   const options = writeOptions(writeFlags, namespace, FIELD_MANAGER);
-  if (live === undefined) return session.client.create(resource, withoutVersion(object), options);
+  if (live === undefined) {
+    return session.client.create(resource, withoutVersion(object), options);
+  }
   const { [LAST_APPLIED]: _, ...annotations } = withLastApplied(object).metadata?.annotations ?? {};
   const wanted = { ...object, metadata: { ...object.metadata, annotations } };
   const { type, body } = applyPatchOf(live, wanted, lastAppliedOf(live) ?? {}) ?? { type: 'merge', body: {} };
@@ -102,7 +114,9 @@ function dryRun(
 function masked(versions: Versions): readonly (ApiObject | undefined)[] {
   const data = versions.map((one) => (one as { readonly data?: Readonly<Record<string, string>> } | undefined)?.data);
   return versions.map((secret, side) => {
-    if (secret === undefined) return undefined;
+    if (secret === undefined) {
+      return undefined;
+    }
     const hidden = Object.entries(data[side] ?? {}).map(([key, value]) => {
       const isChanged = (data[1 - side]?.[key] ?? value) !== value;
       return [key, isChanged ? `*** (${side === 0 ? 'before' : 'after'})` : '***'];

@@ -31,8 +31,12 @@ export async function nodeNames(
   if (names.length > 0 && selector) {
     throw new CommandError('cannot specify both a node name and a --selector option');
   }
-  if (names.length > 0) return names.map((name) => name.replace(/^(nodes?|no)\//, ''));
-  if (!selector) throw new CommandError(`USAGE: ${verb} NODE [flags]\nSee 'wherry ${verb} -h' for help and examples`);
+  if (names.length > 0) {
+    return names.map((name) => name.replace(/^(nodes?|no)\//, ''));
+  }
+  if (!selector) {
+    throw new CommandError(`USAGE: ${verb} NODE [flags]\nSee 'wherry ${verb} -h' for help and examples`);
+  }
   const { items } = await session.client.list(resources.nodes, { labelSelector: selector });
   return items.map(({ metadata }) => metadata.name);
 }
@@ -46,8 +50,9 @@ export async function cordon(
   const node = await session.client.get(resources.nodes, name);
   const resource = await session.discovery.find('nodes');
   const verb = unschedulable ? 'cordoned' : 'uncordoned';
-  if ((node.spec?.unschedulable ?? false) === unschedulable)
+  if ((node.spec?.unschedulable ?? false) === unschedulable) {
     return report(session, flags, resource, node, `already ${verb}`);
+  }
   const patch = { type: 'strategic', body: { spec: { unschedulable: unschedulable ? true : null } } } as const;
   await patchAndReport(session, { resource, namespace: undefined, name }, flags, { object: node, patch, done: verb });
 }

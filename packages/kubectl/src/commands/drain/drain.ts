@@ -70,7 +70,9 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
   return withSession(context, flags, async (opened) => {
     const session = { ...opened, clients: drainClients(opened, flags.unlimitedRequests === true) };
     const nodes = await nodeNames(session, 'drain', names, flags);
-    for (const name of nodes) await cordon(session, name, true, flags);
+    for (const name of nodes) {
+      await cordon(session, name, true, flags);
+    }
     const pending: string[] = [];
     const problems: string[] = [];
     for (const name of nodes) {
@@ -78,7 +80,9 @@ export function drain(context: Context, names: readonly string[], flags: DrainFl
         await drainOne(session, name, flags);
         await report(context, flags, await session.discovery.find('nodes'), { metadata: { name } }, 'drained');
       } catch (error) {
-        if (!(error instanceof CommandError)) throw error;
+        if (!(error instanceof CommandError)) {
+          throw error;
+        }
         context.terminal.err(
           `error: unable to drain node "${name}" due to error: ${error.message}, continuing command...`,
         );
@@ -130,9 +134,14 @@ async function podsToEvict(session: DrainSession, pods: readonly Pod[], flags: D
     notes.set(text, [...(notes.get(text) ?? []), objectKey(pod)]);
   for (const pod of pods) {
     const decision = podDeleteStatus(pod, options);
-    if (decision.kind === 'refuse') note(errors, decision.reason, pod);
-    else if (decision.warning !== undefined) note(warnings, decision.warning, pod);
-    if (decision.kind === 'evict') evictable.push(pod);
+    if (decision.kind === 'refuse') {
+      note(errors, decision.reason, pod);
+    } else if (decision.warning !== undefined) {
+      note(warnings, decision.warning, pod);
+    }
+    if (decision.kind === 'evict') {
+      evictable.push(pod);
+    }
   }
   if (errors.size > 0) {
     throw new UndeletablePodsError([...errors].map(([text, keys]) => `${text}: ${keys.join(', ')}`));
@@ -149,17 +158,25 @@ async function orphanedDaemonPods(session: DrainSession, pods: readonly Pod[]): 
   const orphans = new Set<Pod>();
   for (const pod of pods) {
     const owner = controllerOf(pod.metadata);
-    if (owner?.kind !== 'DaemonSet') continue;
+    if (owner?.kind !== 'DaemonSet') {
+      continue;
+    }
     const scope = { namespace: pod.metadata?.namespace ?? '' };
-    if (!(await unlessNotFound(session.clients.apps.get(resources.daemonsets, owner.name, scope)))) orphans.add(pod);
+    if (!(await unlessNotFound(session.clients.apps.get(resources.daemonsets, owner.name, scope)))) {
+      orphans.add(pod);
+    }
   }
   return orphans;
 }
 
 async function removePod(session: DrainSession, pod: Pod, flags: DrainFlags, untilMs: number): Promise<void> {
-  if (flags.dryRun === 'client') return session.terminal.out(`evicting pod ${objectKey(pod)} (dry run)`);
+  if (flags.dryRun === 'client') {
+    return session.terminal.out(`evicting pod ${objectKey(pod)} (dry run)`);
+  }
   const exists = await evictWithRetries(session, pod, flags, untilMs);
-  if (!exists || flags.dryRun === 'server') return;
+  if (!exists || flags.dryRun === 'server') {
+    return;
+  }
   const { name = '', namespace = '' } = pod.metadata ?? {};
   await waitUntilRemoved(session, pod, flags, untilMs).catch((cause: unknown) => {
     const subject = `pod "${name}" in namespace "${namespace}"`;
@@ -172,25 +189,36 @@ async function evictWithRetries(session: DrainSession, pod: Pod, flags: DrainFla
   const { name = '', namespace = '', deletionTimestamp } = pod.metadata ?? {};
   const failure = `error when evicting pods/"${name}" -n "${namespace}"`;
   for (;;) {
-    if (flags.disableEviction !== true)
+    if (flags.disableEviction !== true) {
       session.terminal.out(`evicting pod ${objectKey(pod)}${dryRunSuffix(flags.dryRun)}`);
+    }
     try {
       await requestRemoval(session, pod, flags);
       return true;
     } catch (cause) {
-      if (isNotFound(cause)) return false;
+      if (isNotFound(cause)) {
+        return false;
+      }
       // A terminating namespace accepts no Eviction, but its pods are deleted with it.
-      if (isNamespaceTerminating(cause) && deletionTimestamp !== undefined) return true;
-      if (!isTooManyRequests(cause) && !isNamespaceTerminating(cause))
+      if (isNamespaceTerminating(cause) && deletionTimestamp !== undefined) {
+        return true;
+      }
+      if (!isTooManyRequests(cause) && !isNamespaceTerminating(cause)) {
         throw new CommandError(`${failure}: ${messageOf(cause)}`, { cause });
+      }
       session.terminal.err(`${failure} (will retry after 5s): ${messageOf(cause)}`);
     }
     await session.clock.sleep(EVICTION_RETRY.ms, session.signal);
-    if (session.clock.monotonicMs() >= untilMs)
+    if (session.clock.monotonicMs() >= untilMs) {
       throw new CommandError(`${failure}: global timeout reached: ${flags.timeout}`);
+    }
     const current = await unlessNotFound(session.clients.core.get(resources.pods, name, { namespace }));
-    if (current === undefined) return false;
-    if (current.metadata.deletionTimestamp !== undefined) return true;
+    if (current === undefined) {
+      return false;
+    }
+    if (current.metadata.deletionTimestamp !== undefined) {
+      return true;
+    }
   }
 }
 
@@ -201,11 +229,15 @@ async function waitUntilRemoved(session: DrainSession, pod: Pod, flags: DrainFla
   for (;;) {
     const askedMs = clock.monotonicMs();
     const current = await unlessNotFound(session.clients.core.get(resources.pods, name, { namespace }));
-    if (current === undefined || current.metadata.uid !== uid)
+    if (current === undefined || current.metadata.uid !== uid) {
       return terminal.out(`pod/${name} ${flags.disableEviction === true ? 'deleted' : 'evicted'}`);
-    if (isTerminatingTooLong(current, { skipWaitSeconds, nowMs: clock.now() }))
+    }
+    if (isTerminatingTooLong(current, { skipWaitSeconds, nowMs: clock.now() })) {
       return terminal.out(`pod "${name}" has DeletionTimestamp older than ${skipWaitSeconds} seconds, skipping`);
-    if (clock.monotonicMs() >= untilMs) throw new CommandError('context deadline exceeded');
+    }
+    if (clock.monotonicMs() >= untilMs) {
+      throw new CommandError('context deadline exceeded');
+    }
     // The wait for the request limit counts towards the period.
     await clock.sleep(Math.max(0, askedMs + DELETION_POLL.ms - clock.monotonicMs()), signal);
   }

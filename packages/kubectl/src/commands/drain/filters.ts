@@ -24,7 +24,9 @@ const MIRROR = 'kubernetes.io/config.mirror';
 export function podDeleteStatus(pod: Pod, options: DrainOptions): PodDeleteStatus {
   const { metadata, spec } = pod;
   const isFinished = isPodTerminal(pod);
-  if (metadata?.annotations?.[MIRROR] !== undefined) return { kind: 'leave' };
+  if (metadata?.annotations?.[MIRROR] !== undefined) {
+    return { kind: 'leave' };
+  }
   const owner = controllerOf(metadata);
   if (owner?.kind === 'DaemonSet' && !isFinished) {
     if (!options.ownerExists(pod)) {
@@ -36,15 +38,18 @@ export function podDeleteStatus(pod: Pod, options: DrainOptions): PodDeleteStatu
       ? { kind: 'leave', warning: 'ignoring DaemonSet-managed Pods' }
       : { kind: 'refuse', reason: 'cannot delete DaemonSet-managed Pods (use --ignore-daemonsets to ignore)' };
   }
-  if (isTerminatingTooLong(pod, options)) return { kind: 'leave' };
+  if (isTerminatingTooLong(pod, options)) {
+    return { kind: 'leave' };
+  }
   const hasLocalData = spec?.volumes?.some(({ emptyDir }) => emptyDir !== undefined) === true && !isFinished;
   if (hasLocalData && !options.deleteEmptyDirData) {
     return { kind: 'refuse', reason: 'cannot delete Pods with local storage (use --delete-emptydir-data to override)' };
   }
   const localWarning = hasLocalData ? { warning: 'deleting Pods with local storage' } : {};
   if (owner === undefined && !isFinished) {
-    if (!options.force)
+    if (!options.force) {
       return { kind: 'refuse', reason: 'cannot delete Pods that declare no controller (use --force to override)' };
+    }
     return { kind: 'evict', warning: 'deleting Pods that declare no controller' };
   }
   return { kind: 'evict', ...localWarning };
@@ -55,6 +60,8 @@ export function isTerminatingTooLong(
   { metadata }: Pod,
   { skipWaitSeconds, nowMs }: Pick<DrainOptions, 'skipWaitSeconds' | 'nowMs'>,
 ): boolean {
-  if (metadata?.deletionTimestamp === undefined || skipWaitSeconds <= 0) return false;
+  if (metadata?.deletionTimestamp === undefined || skipWaitSeconds <= 0) {
+    return false;
+  }
   return (nowMs - Date.parse(metadata.deletionTimestamp)) / 1000 > skipWaitSeconds;
 }

@@ -25,8 +25,9 @@ export function edit(context: Context, args: readonly string[], flags: EditFlags
     throw new CommandError(`The flag 'output' must be one of yaml|json`);
   }
   return withSession(context, flags, async (session) => {
-    for (const target of await resolveTargets(session, args, { ...flags, impliesAll: true }))
+    for (const target of await resolveTargets(session, args, { ...flags, impliesAll: true })) {
       await editOne(session, target, flags);
+    }
   });
 }
 
@@ -39,7 +40,9 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
       withoutUndefined({ namespace: target.namespace, subresource: flags.subresource }),
     ),
   );
-  if (session.machine.openEditedFile === undefined) throw new CommandError('there is no editor here');
+  if (session.machine.openEditedFile === undefined) {
+    throw new CommandError('there is no editor here');
+  }
   const file = await session.machine.openEditedFile(session, `${target.name}.${flags.output}`);
   const firstText = flags.output === 'json' ? `${goJson(original, 4)}\n` : toYaml(original);
   let text = firstText;
@@ -50,10 +53,16 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
       const shownText = flags.output === 'json' && reason === '' ? text : HEADER + reason + text;
       const edited = withoutComments(await file.edit(shownText));
       const isUnchanged = edited.trim() === text.trim();
-      if (isUnchanged && reason === '') return session.terminal.err('Edit cancelled, no changes made.');
-      if (edited.trim() === '') return session.terminal.err('Edit cancelled, saved file was empty.');
+      if (isUnchanged && reason === '') {
+        return session.terminal.err('Edit cancelled, no changes made.');
+      }
+      if (edited.trim() === '') {
+        return session.terminal.err('Edit cancelled, saved file was empty.');
+      }
       // The invalid file was saved again unchanged, which cancels the edit.
-      if (isUnchanged) throw new CommandError('Edit cancelled, no valid changes were saved.');
+      if (isUnchanged) {
+        throw new CommandError('Edit cancelled, no valid changes were saved.');
+      }
       text = edited;
       try {
         const changed = await save(session, target, original, parse(edited), flags);
@@ -63,17 +72,23 @@ async function editOne(session: Session, target: Target, flags: EditFlags): Prom
           ? session.terminal.out(`${name} edited`)
           : session.terminal.err('Edit cancelled, no changes made.');
       } catch (error) {
-        if (!isServerError(error) && !(error instanceof CommandError)) throw error;
+        if (!isServerError(error) && !(error instanceof CommandError)) {
+          throw error;
+        }
         reason = `# ${errorText(error).replaceAll('\n', '\n# ')}\n#\n`;
         session.terminal.err(errorText(error));
       }
     }
   } catch (error) {
     keepsFile = text !== firstText;
-    if (keepsFile) session.terminal.err(`A copy of your changes has been stored to "${file.keep()}"`);
+    if (keepsFile) {
+      session.terminal.err(`A copy of your changes has been stored to "${file.keep()}"`);
+    }
     throw error;
   } finally {
-    if (!keepsFile) file.remove();
+    if (!keepsFile) {
+      file.remove();
+    }
   }
 }
 
@@ -103,12 +118,17 @@ async function save(
   edited: ApiObject,
   flags: EditFlags,
 ): Promise<boolean> {
-  if (edited?.metadata?.name !== name || edited.kind !== original.kind || edited.apiVersion !== original.apiVersion)
+  if (edited?.metadata?.name !== name || edited.kind !== original.kind || edited.apiVersion !== original.apiVersion) {
     throw new CommandError('At least one of apiVersion, kind and name was changed');
+  }
   // The patch of equal objects is not empty if a field has the strategy replace.
-  if (jsonEqual(original, edited) || patchBetween(original, edited) === undefined) return false;
+  if (jsonEqual(original, edited) || patchBetween(original, edited) === undefined) {
+    return false;
+  }
   const patch = patchBetween(original, recorded(flags.saveConfig === true ? withLastApplied(edited) : edited, flags));
-  if (patch === undefined) return false;
+  if (patch === undefined) {
+    return false;
+  }
   await session.client.patch<ApiObject>(resource, name, patch.body, {
     ...withoutUndefined({ namespace, subresource: flags.subresource }),
     type: patch.type,

@@ -12,7 +12,9 @@ import type { EventFlags } from './command.ts';
 
 export function events(context: Context, flags: EventFlags): Promise<void> {
   const unknown = flags.types?.find((type) => !['normal', 'warning'].includes(type.toLowerCase()));
-  if (unknown !== undefined) throw new CommandError(`valid --types are Normal or Warning, not "${unknown}"`);
+  if (unknown !== undefined) {
+    throw new CommandError(`valid --types are Normal or Warning, not "${unknown}"`);
+  }
   return withSession(context, flags, (session) => show(session, flags));
 }
 
@@ -33,18 +35,24 @@ async function show(session: Session, flags: EventFlags): Promise<void> {
     });
     const path = `${collectionPath(resources.events, namespace)}?${query}`;
     for await (const { type, object } of watchOnce<Event>(session, path, 'application/json')) {
-      if (type !== 'DELETED' && matchesTypes(object, flags)) yield object;
+      if (type !== 'DELETED' && matchesTypes(object, flags)) {
+        yield object;
+      }
     }
   };
   if (format.kind !== 'table') {
     const resource = await session.discovery.find('events');
     const printed = (event: Event) => ({ resource, object: { apiVersion: 'v1', kind: 'Event', ...event } });
-    if (flags.watch !== true) return session.terminal.write(printObjects(format, selected.map(printed), false));
+    if (flags.watch !== true) {
+      return session.terminal.write(printObjects(format, selected.map(printed), false));
+    }
     let separator = '';
     for (const events of [selected, changes()]) {
       for await (const event of events) {
         await session.terminal.write(separator + printObjects(format, [printed(event)], true));
-        if (format.kind === 'yaml') separator = '---\n';
+        if (format.kind === 'yaml') {
+          separator = '---\n';
+        }
       }
     }
     return;
@@ -56,20 +64,32 @@ async function show(session: Session, flags: EventFlags): Promise<void> {
     return;
   }
   const heading = ['LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE'];
-  if (flags.allNamespaces === true) heading.unshift('NAMESPACE');
+  if (flags.allNamespaces === true) {
+    heading.unshift('NAMESPACE');
+  }
   const aligner = new ColumnAligner();
   const rows = selected.map((event) => row(session, event, flags));
-  for (const line of aligner.align(flags.headers ? [heading, ...rows] : rows)) session.terminal.out(line);
-  if (flags.watch !== true) return;
+  for (const line of aligner.align(flags.headers ? [heading, ...rows] : rows)) {
+    session.terminal.out(line);
+  }
+  if (flags.watch !== true) {
+    return;
+  }
   for await (const event of changes()) {
-    for (const line of aligner.align([row(session, event, flags)])) session.terminal.out(line);
+    for (const line of aligner.align([row(session, event, flags)])) {
+      session.terminal.out(line);
+    }
   }
 }
 
 async function fieldSelector(session: Session, flags: EventFlags): Promise<{ readonly fieldSelector?: string }> {
-  if (flags.for === undefined) return {};
+  if (flags.for === undefined) {
+    return {};
+  }
   const [type = '', name = ''] = flags.for.split('/');
-  if (name === '') throw new CommandError('--for must be in resource/name form');
+  if (name === '') {
+    throw new CommandError('--for must be in resource/name form');
+  }
   const { kind } = await session.discovery.find(type);
   return { fieldSelector: `involvedObject.kind=${kind},involvedObject.name=${name}` };
 }

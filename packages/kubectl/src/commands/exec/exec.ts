@@ -13,7 +13,9 @@ import type { ExecFlags, TargetedExecFlags } from './command.ts';
 
 export function exec(context: Context, words: readonly string[], flags: TargetedExecFlags): Promise<void> {
   const command = words.slice(flags.filename === undefined ? 1 : 0);
-  if (command.length === 0) throw new CommandError('you must specify at least one command for the container');
+  if (command.length === 0) {
+    throw new CommandError('you must specify at least one command for the container');
+  }
   return withSession(context, flags, async (session) => {
     const pod = await runningPod(session, words.slice(0, -command.length), flags, 'exec into');
     const container = chooseValidContainer(pod, flags.container, noticePrinter(context, flags));
@@ -69,7 +71,9 @@ export async function attachOrLog(session: Session, pod: Pod, flags: StartedFlag
   try {
     await attachTo(session, pod, flags);
   } catch (error) {
-    if (!(error instanceof CommandError) || session.signal.aborted) throw error;
+    if (!(error instanceof CommandError) || session.signal.aborted) {
+      throw error;
+    }
     session.terminal.err(`warning: couldn't attach to pod/${name}, falling back to streaming logs: ${error.message}`);
     await printLog();
   }
@@ -77,7 +81,9 @@ export async function attachOrLog(session: Session, pod: Pod, flags: StartedFlag
 
 function noticePrinter(context: Context, flags: ExecFlags): (text: string) => void {
   return (text) => {
-    if (flags.quiet !== true) context.terminal.err(text);
+    if (flags.quiet !== true) {
+      context.terminal.err(text);
+    }
   };
 }
 
@@ -99,8 +105,9 @@ async function streamSession(
   command: readonly string[],
 ): Promise<void> {
   const { container = '', stdin = false, tty = false, quiet = false, detachKeys } = flags;
-  if (session.machine.streamContainer === undefined)
+  if (session.machine.streamContainer === undefined) {
     throw new CommandError(`${kind} cannot reach a container from here`);
+  }
   const code = await session.machine.streamContainer(session, {
     kind,
     pod,
@@ -112,7 +119,9 @@ async function streamSession(
     detachKeys,
   });
   if (code !== 0) {
-    if (flags.quiet !== true) session.terminal.err(`command terminated with exit code ${code}`);
+    if (flags.quiet !== true) {
+      session.terminal.err(`command terminated with exit code ${code}`);
+    }
     outcomeOf(session).exitCode = code;
   }
 }

@@ -15,8 +15,12 @@ const WIDTH = 80;
 
 export function explain(context: Context, text: string, flags: ExplainFlags): Promise<void> {
   const depthMax = parseInteger('--max-depth', flags.maxDepth);
-  if (depthMax < 0) throw new CommandError('--max-depth must be non-negative');
-  if (depthMax > 0 && flags.recursive !== true) throw new CommandError('--max-depth requires --recursive');
+  if (depthMax < 0) {
+    throw new CommandError('--max-depth must be non-negative');
+  }
+  if (depthMax > 0 && flags.recursive !== true) {
+    throw new CommandError('--max-depth requires --recursive');
+  }
   const levels = flags.recursive === true ? depthMax || Number.POSITIVE_INFINITY : undefined;
   return withSession(context, flags, async (session) => {
     // The type may have its group, as in `deployments.apps.spec`.
@@ -28,10 +32,11 @@ export function explain(context: Context, text: string, flags: ExplainFlags): Pr
     const resource = await findResource(session, type, flags.apiVersion);
     const api = await OpenApi.load(session, resource);
     const root = api.ofKind(resource);
-    if (root === undefined)
+    if (root === undefined) {
       throw new CommandError(
         `couldn't find resource for "${resource.group}/${resource.version}, Kind=${resource.kind}"`,
       );
+    }
     const lines = [
       ...(resource.group === '' ? [] : [`GROUP:      ${resource.group}`]),
       `KIND:       ${resource.kind}`,
@@ -50,7 +55,9 @@ async function findResource(
   apiVersion: string | undefined,
 ): Promise<DiscoveredResource> {
   const resource = await session.discovery.find(type);
-  if (apiVersion === undefined) return resource;
+  if (apiVersion === undefined) {
+    return resource;
+  }
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
   const found = (await session.discovery.all()).find(
     (candidate) => candidate.group === group && candidate.version === version && candidate.kind === resource.kind,
@@ -70,7 +77,9 @@ function lookUpField(
   let schema = root;
   for (const field of fields) {
     const next = ownValue(api.inner(schema).schema.properties, field);
-    if (next === undefined) throw new CommandError(`field "${field}" does not exist`);
+    if (next === undefined) {
+      throw new CommandError(`field "${field}" does not exist`);
+    }
     schema = next;
   }
   return { schema, last: fields.at(-1) };
@@ -102,9 +111,11 @@ function formatSchema(
   );
   if (inner.schema.properties !== undefined) {
     lines.push('FIELDS:');
-    if (levels !== undefined)
+    if (levels !== undefined) {
       lines.push(...formatFieldsRecursively(api, inner.schema, '  ', new Set([inner.name]), levels));
-    else lines.push(...formatFields(api, inner.schema));
+    } else {
+      lines.push(...formatFields(api, inner.schema));
+    }
   }
   return [...lines, ''];
 }

@@ -37,8 +37,9 @@ export class OpenApi {
     );
     const path = group === '' ? `api/${version}` : `apis/${group}/${version}`;
     const url = index.paths?.[path]?.serverRelativeURL;
-    if (url === undefined)
+    if (url === undefined) {
       throw new CommandError(`couldn't find resource for "${path}": the server has no OpenAPI document for it`);
+    }
     const document = await getJson<{
       readonly components?: { readonly schemas?: Readonly<Record<string, OpenApiSchema>> };
     }>(session.client, url);
@@ -56,20 +57,30 @@ export class OpenApi {
   /** Follows a `$ref`, and returns the target with its short name. */
   resolve(schema: OpenApiSchema): { readonly schema: OpenApiSchema; readonly name: string | undefined } {
     const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]?.$ref : undefined);
-    if (reference === undefined) return { schema, name: undefined };
+    if (reference === undefined) {
+      return { schema, name: undefined };
+    }
     const full = reference.split('/').at(-1) ?? '';
     const found = this.#schemas[full];
-    if (found === undefined) throw new CommandError(`the server's OpenAPI document lacks ${full}`);
+    if (found === undefined) {
+      throw new CommandError(`the server's OpenAPI document lacks ${full}`);
+    }
     return { schema: found, name: full.split('.').at(-1) };
   }
 
   /** The schema that has a field's subfields: for a list or map, that of its items. */
   inner(schema: OpenApiSchema): { readonly schema: OpenApiSchema; readonly name: string | undefined } {
     const resolved = this.resolve(schema);
-    if (resolved.name !== undefined) return resolved;
+    if (resolved.name !== undefined) {
+      return resolved;
+    }
     const { items, additionalProperties } = schema;
-    if (items !== undefined) return this.inner(items);
-    if (typeof additionalProperties === 'object') return this.inner(additionalProperties);
+    if (items !== undefined) {
+      return this.inner(items);
+    }
+    if (typeof additionalProperties === 'object') {
+      return this.inner(additionalProperties);
+    }
     return resolved;
   }
 
@@ -78,10 +89,15 @@ export class OpenApi {
     const { name, schema: resolved } = this.resolve(schema);
     // A named scalar, such as Time, is shown as its underlying type.
     const isScalar = resolved.type !== undefined && resolved.type !== 'object' && resolved.type !== 'array';
-    if (name !== undefined) return isScalar ? (resolved.type ?? name) : name;
-    if (schema.items !== undefined) return `[]${this.typeName(schema.items)}`;
-    if (typeof schema.additionalProperties === 'object')
+    if (name !== undefined) {
+      return isScalar ? (resolved.type ?? name) : name;
+    }
+    if (schema.items !== undefined) {
+      return `[]${this.typeName(schema.items)}`;
+    }
+    if (typeof schema.additionalProperties === 'object') {
       return `map[string]${this.typeName(schema.additionalProperties)}`;
+    }
     return schema.type === undefined ? 'Object' : schema.type === 'object' ? 'Object' : schema.type;
   }
 }

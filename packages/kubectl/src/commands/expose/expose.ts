@@ -33,8 +33,9 @@ export function expose(context: Context, args: readonly string[], flags: ExposeF
 }
 
 async function exposeOne(session: Session, target: Target, flags: ExposeFlags): Promise<void> {
-  if (!KINDS.includes(distinctKind(target.resource)))
+  if (!KINDS.includes(distinctKind(target.resource))) {
     throw new CommandError(`cannot expose a ${distinctKind(target.resource)}`);
+  }
   const object = await fetchTarget<Exposed>(session, target);
   const { type, clusterIp, externalIp, sessionAffinity } = flags;
   const labels = flags.labels === undefined ? object.metadata?.labels : parseLabelPairs(flags.labels);
@@ -67,10 +68,14 @@ function serviceSelector(
   { resource, name }: Target,
   flags: ExposeFlags,
 ): Readonly<Record<string, string>> {
-  if (flags.selector !== undefined) return parseLabelPairs(flags.selector.split(','));
+  if (flags.selector !== undefined) {
+    return parseLabelPairs(flags.selector.split(','));
+  }
   if (resource.kind === 'Pod') {
     const { labels } = object.metadata ?? {};
-    if (labels === undefined) throw new CommandError(`the pod has no labels and cannot be exposed`);
+    if (labels === undefined) {
+      throw new CommandError(`the pod has no labels and cannot be exposed`);
+    }
     return labels;
   }
   const { selector } = object.spec ?? {};
@@ -80,8 +85,9 @@ function serviceSelector(
     : (selector as LabelSelector | undefined)?.matchLabels;
   const hasExpressions =
     !hasMapSelector && ((selector as LabelSelector | undefined)?.matchExpressions ?? []).length > 0;
-  if (hasExpressions)
+  if (hasExpressions) {
     throw new CommandError(`couldn't convert expressions of ${resource.resource}/${name} to map-based selector format`);
+  }
   if (labels === undefined || Object.keys(labels).length === 0) {
     throw new CommandError(`invalid ${resource.kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
   }

@@ -25,8 +25,12 @@ See 'wherry get -h' for help and examples`;
 
 export function get(context: Context, args: readonly string[], flags: GetFlags): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (flags.raw !== undefined) return sendRaw(session, 'GET', flags.raw, {});
-    if (args.length === 0 && flags.filename === undefined) throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
+    if (flags.raw !== undefined) {
+      return sendRaw(session, 'GET', flags.raw, {});
+    }
+    if (args.length === 0 && flags.filename === undefined) {
+      throw new CommandError(NO_RESOURCE_MESSAGE, { plain: true });
+    }
     if (flags.labelColumns !== undefined && flags.output?.startsWith('custom-columns') === true) {
       throw new CommandError(`--label-columns option cannot be used with ${flags.output} printer`);
     }
@@ -36,22 +40,34 @@ export function get(context: Context, args: readonly string[], flags: GetFlags):
     if (isWatch && new Set(selections.map(({ resource }) => resource.resource)).size > 1) {
       throw new CommandError('you may only specify a single resource type');
     }
-    if (isWatch && selections.length > 1)
+    if (isWatch && selections.length > 1) {
       throw new CommandError('you may only watch a single resource or type of resource at a time');
-    if (flags.subresource !== undefined && selections.some(({ name }) => name === undefined))
+    }
+    if (flags.subresource !== undefined && selections.some(({ name }) => name === undefined)) {
       throw new CommandError('subresource cannot be used when bulk resources are specified');
-    if (flags.subresource !== undefined && isWatch) throw new CommandError('a subresource cannot be watched');
-    if (format.kind === 'table') return getTables(session, selections, flags, format.wide);
-    if (isWatch) return watchObjects(session, selections, flags, format);
+    }
+    if (flags.subresource !== undefined && isWatch) {
+      throw new CommandError('a subresource cannot be watched');
+    }
+    if (format.kind === 'table') {
+      return getTables(session, selections, flags, format.wide);
+    }
+    if (isWatch) {
+      return watchObjects(session, selections, flags, format);
+    }
     const errors = new ErrorReporter(context);
     const objects: PrintedObject[] = [];
     for (const selection of selections) {
       const found = await errors.attempt(() => fetchObjects(session, selection, flags));
       objects.push(...(found ?? []));
     }
-    if (flags.sortBy !== undefined) sortBy(objects, flags.sortBy, ({ object }) => object);
+    if (flags.sortBy !== undefined) {
+      sortBy(objects, flags.sortBy, ({ object }) => object);
+    }
     const single = selections.length === 1 && selections[0]?.name !== undefined;
-    if (objects.length === 0 && (single || flags.ignoreNotFound === true)) return;
+    if (objects.length === 0 && (single || flags.ignoreNotFound === true)) {
+      return;
+    }
     const options = { managedFields: flags.showManagedFields === true, headers: flags.headers };
     await context.terminal.write(printObjects(format, objects, single, options));
   });
@@ -90,21 +106,36 @@ async function getTables(
       const table = await errors.attempt(
         async () => (await ignoreNotFoundIfSet(flags, fetchTable(session, selection, flags))) ?? 'nothing',
       );
-      if (table === undefined) failed++;
-      else if (table !== 'nothing') found.push(table);
+      if (table === undefined) {
+        failed++;
+      } else if (table !== 'nothing') {
+        found.push(table);
+      }
     }
     const [first] = found;
-    if (first === undefined) continue;
+    if (first === undefined) {
+      continue;
+    }
     watched = first;
     const rows = found.flatMap((table) => table.rows);
-    if (rows.length === 0 || flags.watchOnly === true || flags.watch === true) continue;
-    if (flags.sortBy !== undefined) sortBy(rows, flags.sortBy, ({ object }) => object);
+    if (rows.length === 0 || flags.watchOnly === true || flags.watch === true) {
+      continue;
+    }
+    if (flags.sortBy !== undefined) {
+      sortBy(rows, flags.sortBy, ({ object }) => object);
+    }
     const cells = tableCells({ ...first, rows }, tableOptions(flags, group[0]?.resource, wide, showsKind));
-    if (printed++ > 0) session.terminal.out('');
-    for (const line of alignColumns(flags.headers ? cells : cells.slice(1))) session.terminal.out(line);
+    if (printed++ > 0) {
+      session.terminal.out('');
+    }
+    for (const line of alignColumns(flags.headers ? cells : cells.slice(1))) {
+      session.terminal.out(line);
+    }
   }
   if (flags.watch === true || flags.watchOnly === true) {
-    if (watched !== undefined) await watchTable(session, selections, flags, wide, watched);
+    if (watched !== undefined) {
+      await watchTable(session, selections, flags, wide, watched);
+    }
   } else if (printed === 0 && failed === 0 && flags.ignoreNotFound !== true) {
     session.terminal.err(
       flags.allNamespaces === true || selections.every(({ resource }) => !resource.namespaced)
@@ -121,7 +152,9 @@ async function fetchTable(session: Session, selection: Selection, flags: GetFlag
 
 function ignoreNotFoundIfSet<T>(flags: GetFlags, request: Promise<T>): Promise<T | undefined> {
   return request.catch((error: unknown) => {
-    if (flags.ignoreNotFound === true && error instanceof StatusError && error.reason === 'NotFound') return undefined;
+    if (flags.ignoreNotFound === true && error instanceof StatusError && error.reason === 'NotFound') {
+      return undefined;
+    }
     throw error;
   });
 }

@@ -22,10 +22,16 @@ export function requestPath(
   query: Readonly<Record<string, string>>,
 ): string {
   const parameters = new URLSearchParams(query);
-  if (name !== undefined) return `${objectPath(resource, name, namespace, flags.subresource)}?${parameters}`;
+  if (name !== undefined) {
+    return `${objectPath(resource, name, namespace, flags.subresource)}?${parameters}`;
+  }
   const options = listOptions(session, flags);
-  if (options.labelSelector !== undefined) parameters.set('labelSelector', options.labelSelector);
-  if (options.fieldSelector !== undefined) parameters.set('fieldSelector', options.fieldSelector);
+  if (options.labelSelector !== undefined) {
+    parameters.set('labelSelector', options.labelSelector);
+  }
+  if (options.fieldSelector !== undefined) {
+    parameters.set('fieldSelector', options.fieldSelector);
+  }
   return `${collectionPath(resource, options.namespace)}?${parameters}`;
 }
 
@@ -37,7 +43,9 @@ export function watchPath(
   query: Readonly<Record<string, string>>,
 ): string {
   const collection = { resource };
-  if (name === undefined) return requestPath(session, collection, flags, query);
+  if (name === undefined) {
+    return requestPath(session, collection, flags, query);
+  }
   const parameters = new URLSearchParams({ ...query, fieldSelector: `metadata.name=${name}` });
   return `${collectionPath(resource, namespace)}?${parameters}`;
 }

@@ -19,7 +19,9 @@ export async function watchTable(
   first: Table,
 ): Promise<void> {
   const [selection] = selections;
-  if (selection === undefined) return;
+  if (selection === undefined) {
+    return;
+  }
   const aligner = new ColumnAligner();
   let columns = first.columnDefinitions;
   let hasHeading = !flags.headers;
@@ -27,16 +29,24 @@ export async function watchTable(
     const cells = tableCells(table, tableOptions(flags, selection.resource, wide, flags.showKind === true));
     const withEvents =
       flags.outputWatchEvents === true ? cells.map((row, index) => [index === 0 ? 'EVENT' : type, ...row]) : cells;
-    if (withEvents.length === 1) return;
-    for (const line of aligner.align(hasHeading ? withEvents.slice(1) : withEvents)) session.terminal.out(line);
+    if (withEvents.length === 1) {
+      return;
+    }
+    for (const line of aligner.align(hasHeading ? withEvents.slice(1) : withEvents)) {
+      session.terminal.out(line);
+    }
     hasHeading = true;
   };
-  if (flags.watchOnly !== true) print(first, 'ADDED');
+  if (flags.watchOnly !== true) {
+    print(first, 'ADDED');
+  }
   const resourceVersion = first.metadata.resourceVersion ?? '';
   const changes = watchChanges<Table>(session, selection, flags, resourceVersion, TABLE_ACCEPT);
   for await (const { type, object } of changes) {
     // The server sends the column definitions only in the first event.
-    if ((object.columnDefinitions?.length ?? 0) > 0) columns = object.columnDefinitions;
+    if ((object.columnDefinitions?.length ?? 0) > 0) {
+      columns = object.columnDefinitions;
+    }
     print({ ...object, columnDefinitions: columns }, type);
   }
 }
@@ -49,7 +59,9 @@ export async function watchObjects(
   format: Exclude<OutputFormat, { readonly kind: 'table' }>,
 ): Promise<void> {
   const [selection] = selections;
-  if (selection === undefined) return;
+  if (selection === undefined) {
+    return;
+  }
   const { resource, name, namespace = session.namespace } = selection;
   const apiVersion = groupVersion(resource);
   let printed = 0;
@@ -57,8 +69,9 @@ export async function watchObjects(
     const whole = { apiVersion, kind: resource.kind, ...object };
     const isEvent = flags.outputWatchEvents === true && format.kind !== 'name';
     const typed = isEvent ? ({ type, object: withoutManagedFields(whole) } as ApiObject) : whole;
-    if (isEvent && format.kind === 'json')
+    if (isEvent && format.kind === 'json') {
       return session.terminal.write(`{"type":"${type}","object":${goJson(withoutManagedFields(whole))}}\n`);
+    }
     const separator = format.kind === 'yaml' && printed > 0 ? '---\n' : '';
     const options = { managedFields: flags.showManagedFields === true, headers: flags.headers && printed === 0 };
     printed++;
@@ -66,15 +79,23 @@ export async function watchObjects(
   };
   const request = name === undefined ? undefined : session.client.get(resource, name, { namespace });
   const single = await (request !== undefined && flags.ignoreNotFound === true ? unlessNotFound(request) : request);
-  if (name !== undefined && single === undefined) return;
+  if (name !== undefined && single === undefined) {
+    return;
+  }
   const { items, metadata } =
     single === undefined
       ? await session.client.list(resource, listOptions(session, flags))
       : { items: [single], metadata: single.metadata };
-  if (flags.watchOnly !== true) for (const item of items) await print(item, 'ADDED');
+  if (flags.watchOnly !== true) {
+    for (const item of items) {
+      await print(item, 'ADDED');
+    }
+  }
   const resourceVersion = metadata.resourceVersion ?? '';
   const changes = watchChanges<ApiObject>(session, selection, flags, resourceVersion, 'application/json');
-  for await (const { type, object } of changes) await print(object, type);
+  for await (const { type, object } of changes) {
+    await print(object, type);
+  }
 }
 
 /** @param resourceVersion of what has been printed */
@@ -91,8 +112,11 @@ async function* watchChanges<T extends ApiObject>(
   const path = watchPath(session, selection, flags, { watch: 'true', ...since, includeObject: includeObject(flags) });
   let isFirstState = selection.name !== undefined;
   for await (const change of watchOnce<T>(session, path, accept)) {
-    if (!isFirstState) yield change;
-    else if (change.object.metadata?.resourceVersion !== resourceVersion) yield { ...change, type: 'MODIFIED' };
+    if (!isFirstState) {
+      yield change;
+    } else if (change.object.metadata?.resourceVersion !== resourceVersion) {
+      yield { ...change, type: 'MODIFIED' };
+    }
     isFirstState = false;
   }
 }

@@ -23,7 +23,9 @@ export function change(context: Context, field: Field, args: readonly string[], 
   if (field === 'labels') {
     for (const [key, value] of changes) {
       const problems = labelValueProblems(value ?? '');
-      if (problems.length > 0) throw new CommandError(`invalid label value: "${key}=${value}": ${problems.join('; ')}`);
+      if (problems.length > 0) {
+        throw new CommandError(`invalid label value: "${key}=${value}": ${problems.join('; ')}`);
+      }
     }
   }
   if (changes.size === 0 && flags.list !== true) {
@@ -41,17 +43,22 @@ export function change(context: Context, field: Field, args: readonly string[], 
       await errors.attempt(async () => {
         const object = await fetchTarget(session, target);
         const changed = changes.size === 0 ? object : await changeOne(session, target, object, field, changes, flags);
-        if (flags.list === true) list(context, target, changed, field, targets.length > 1);
+        if (flags.list === true) {
+          list(context, target, changed, field, targets.length > 1);
+        }
       });
     }
   });
 }
 
 function list(context: Context, target: Target, object: ApiObject, field: Field, printsName: boolean): void {
-  if (printsName)
+  if (printsName) {
     context.terminal.out(`Listing ${field} for ${target.resource.kind}.${target.resource.group}/${target.name}:`);
+  }
   const indent = printsName ? ' ' : '';
-  for (const [key, value] of sortedEntries(object.metadata?.[field])) context.terminal.out(`${indent}${key}=${value}`);
+  for (const [key, value] of sortedEntries(object.metadata?.[field])) {
+    context.terminal.out(`${indent}${key}=${value}`);
+  }
 }
 
 async function changeOne(
@@ -96,15 +103,23 @@ async function changeOne(
         ? patchLocally(object, { type: 'merge', body })
         : await session.client.patch(resource, name, body, { ...options, type: 'merge' });
   }
-  if (flags.list !== true) await report(session, flags, resource, changed, doneText(field, effective));
+  if (flags.list !== true) {
+    await report(session, flags, resource, changed, doneText(field, effective));
+  }
   return changed;
 }
 
 function doneText(field: Field, effective: readonly (readonly [string, string | null])[]): string {
-  if (field === 'annotations') return 'annotated';
-  if (effective.length === 0) return 'not labeled';
+  if (field === 'annotations') {
+    return 'annotated';
+  }
+  if (effective.length === 0) {
+    return 'not labeled';
+  }
   const removed = effective.filter(([, value]) => value === null).length;
-  if (removed === 0) return 'labeled';
+  if (removed === 0) {
+    return 'labeled';
+  }
   return removed === effective.length ? 'unlabeled' : 'modified';
 }
 

@@ -29,12 +29,16 @@ export function logs(
   inline: string | undefined,
   given: LogFlags,
 ): Promise<void> {
-  if (inline !== undefined && given.container)
+  if (inline !== undefined && given.container) {
     throw new CommandError('only one of -c or an inline [CONTAINER] arg is allowed');
+  }
   const flags = inline === undefined ? given : { ...given, container: inline };
-  if (flags.allContainers === true && flags.container)
+  if (flags.allContainers === true && flags.container) {
     throw new CommandError(`--all-containers=true should not be specified with container name ${flags.container}`);
-  if (target !== undefined && flags.selector) throw new CommandError('only a selector (-l) or a POD name is allowed');
+  }
+  if (target !== undefined && flags.selector) {
+    throw new CommandError('only a selector (-l) or a POD name is allowed');
+  }
   if (target === undefined && !flags.selector) {
     throw new CommandError(
       "expected 'logs [-f] [-p] (POD | TYPE/NAME) [-c CONTAINER]'.\nPOD or TYPE/NAME is a required argument for the logs command\nSee 'wherry logs -h' for help and examples",
@@ -51,7 +55,9 @@ export function logs(
       return;
     }
     const all = target === undefined || flags.allPods === true;
-    if (pods.length > 1 && !all) context.terminal.err(`Found ${pods.length} pods, using pod/${first.metadata?.name}`);
+    if (pods.length > 1 && !all) {
+      context.terminal.err(`Found ${pods.length} pods, using pod/${first.metadata?.name}`);
+    }
     const sources = (all ? pods : [first]).flatMap((pod) => logSources(context, pod, flags));
     await copyAll(session, sources, flags);
   });
@@ -60,11 +66,15 @@ export function logs(
 /** Finds the pods. NotFound gets kubectl's message, which names the namespace. */
 async function findPods(session: Session, target: string | undefined, flags: LogFlags): Promise<readonly Pod[]> {
   try {
-    if (target !== undefined) return await podsOf(session, await podTarget(session, [target]), forLogs, flags);
+    if (target !== undefined) {
+      return await podsOf(session, await podTarget(session, [target]), forLogs, flags);
+    }
     const labelSelector = flags.selector ?? '';
     return (await session.client.list(resources.pods, { namespace: session.namespace, labelSelector })).items;
   } catch (error) {
-    if (!isNotFound(error)) throw error;
+    if (!isNotFound(error)) {
+      throw error;
+    }
     const { message } = error as Error;
     throw new CommandError(`error from server (NotFound): ${message} in namespace "${session.namespace}"`, {
       cause: error,
@@ -75,13 +85,19 @@ async function findPods(session: Session, target: string | undefined, flags: Log
 async function copyAll(session: Session, sources: readonly Source[], flags: LogFlags): Promise<void> {
   const copy = (source: Source): Promise<void> =>
     copyLog(session, source, logPath(source, flags), flags).catch((error: unknown) => {
-      if (session.signal.aborted) throw new Exit(INTERRUPTED_EXIT_CODE);
-      if (flags.ignoreErrors !== true) throw error;
+      if (session.signal.aborted) {
+        throw new Exit(INTERRUPTED_EXIT_CODE);
+      }
+      if (flags.ignoreErrors !== true) {
+        throw error;
+      }
       session.terminal.out(`error: ${describeError(error)}`);
     });
   if (flags.follow !== true) {
     // Sequentially, so that each container's lines stay together.
-    for (const source of sources) await copy(source);
+    for (const source of sources) {
+      await copy(source);
+    }
     return;
   }
   const requestsMax = parseInteger('--max-log-requests', flags.maxLogRequests);
@@ -101,10 +117,14 @@ async function untilServed(session: Session, copy: () => Promise<void>, flags: L
     try {
       return await copy();
     } catch (error) {
-      if (!(error instanceof StatusError)) throw error;
+      if (!(error instanceof StatusError)) {
+        throw error;
+      }
       terminal.err(error.message);
     }
-    if (clock.monotonicMs() + RETRY_MS > untilMs) throw new CommandError('context deadline exceeded');
+    if (clock.monotonicMs() + RETRY_MS > untilMs) {
+      throw new CommandError('context deadline exceeded');
+    }
     await clock.sleep(RETRY_MS, signal);
   }
 }
@@ -119,17 +139,35 @@ function logSources(context: Context, pod: Pod, flags: LogFlags): readonly Sourc
 
 function logPath({ pod, container }: Source, flags: LogFlags): string {
   const query = new URLSearchParams({ container });
-  if (flags.follow === true) query.set('follow', 'true');
-  if (flags.previous === true) query.set('previous', 'true');
-  if (flags.timestamps === true) query.set('timestamps', 'true');
-  if (flags.insecureSkipTlsVerifyBackend === true) query.set('insecureSkipTLSVerifyBackend', 'true');
+  if (flags.follow === true) {
+    query.set('follow', 'true');
+  }
+  if (flags.previous === true) {
+    query.set('previous', 'true');
+  }
+  if (flags.timestamps === true) {
+    query.set('timestamps', 'true');
+  }
+  if (flags.insecureSkipTlsVerifyBackend === true) {
+    query.set('insecureSkipTLSVerifyBackend', 'true');
+  }
   const tail = parseInteger('--tail', flags.tail ?? (flags.selector ? SELECTED_TAIL : '-1'));
-  if (tail !== -1) query.set('tailLines', String(tail));
-  if (tail < -1) throw new CommandError('--tail must be greater than or equal to -1');
-  if (parseInteger('--limit-bytes', flags.limitBytes ?? '0') !== 0) query.set('limitBytes', flags.limitBytes ?? '');
+  if (tail !== -1) {
+    query.set('tailLines', String(tail));
+  }
+  if (tail < -1) {
+    throw new CommandError('--tail must be greater than or equal to -1');
+  }
+  if (parseInteger('--limit-bytes', flags.limitBytes ?? '0') !== 0) {
+    query.set('limitBytes', flags.limitBytes ?? '');
+  }
   const sinceMs = durationMs('--since', flags.since ?? '0');
-  if (sinceMs !== 0) query.set('sinceSeconds', String(Math.ceil(sinceMs / 1000)));
-  if (flags.sinceTime !== undefined) query.set('sinceTime', flags.sinceTime);
+  if (sinceMs !== 0) {
+    query.set('sinceSeconds', String(Math.ceil(sinceMs / 1000)));
+  }
+  if (flags.sinceTime !== undefined) {
+    query.set('sinceTime', flags.sinceTime);
+  }
   const { name = '', namespace } = pod.metadata ?? {};
   return `${objectPath(resources.pods, name, namespace, 'log')}?${query}`;
 }
@@ -138,7 +176,9 @@ async function copyLog(session: Session, source: Source, path: string, flags: Lo
   const response = await session.client.raw({ method: 'GET', path, failsWhenBroken: true });
   const chunks = chunksOf(response.body);
   if (flags.prefix !== true && flags.allPods !== true) {
-    for await (const chunk of chunks) await session.terminal.write(chunk);
+    for await (const chunk of chunks) {
+      await session.terminal.write(chunk);
+    }
     return;
   }
   const prefix = Buffer.from(`[pod/${source.pod.metadata?.name}/${source.container}] `);
@@ -163,5 +203,7 @@ async function* withFinalNewline(chunks: AsyncIterable<Uint8Array>): AsyncGenera
     lastByte = chunk.at(-1) ?? lastByte;
     yield chunk;
   }
-  if (lastByte !== NEWLINE[0]) yield NEWLINE;
+  if (lastByte !== NEWLINE[0]) {
+    yield NEWLINE;
+  }
 }

@@ -15,10 +15,13 @@ import type { Session } from '../../session/session.ts';
 import type { PatchFlags } from './command.ts';
 
 export function patch(context: Context, args: readonly string[], flags: PatchFlags): Promise<void> {
-  if (flags.patch !== undefined && flags.patchFile !== undefined)
+  if (flags.patch !== undefined && flags.patchFile !== undefined) {
     throw new CommandError('cannot specify --patch and --patch-file together');
+  }
   const text = flags.patchFile === undefined ? flags.patch : decodeText(context.machine.readFile(flags.patchFile));
-  if (!text) throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
+  if (!text) {
+    throw new CommandError('must specify --patch or --patch-file containing the contents of the patch');
+  }
   const changes = parsePatch('--type', flags.type, text);
   return forEachTarget(context, args, flags, (session, target) => patchOne(session, target, changes, flags));
 }

@@ -54,12 +54,18 @@ export function portForward(
     const forwarding = { ...session, signal: ended, lose: () => lost.abort() };
     const servers: Server[] = [];
     try {
-      for (const port of ports) servers.push(...(await listenAll(forwarding, pod, port, addresses)));
+      for (const port of ports) {
+        servers.push(...(await listenAll(forwarding, pod, port, addresses)));
+      }
       await untilPodIsLost(forwarding, pod);
-      if (!session.signal.aborted) throw new CommandError('lost connection to pod');
+      if (!session.signal.aborted) {
+        throw new CommandError('lost connection to pod');
+      }
     } finally {
       lost.abort();
-      for (const server of servers) server.close();
+      for (const server of servers) {
+        server.close();
+      }
     }
   });
 }
@@ -81,16 +87,26 @@ async function untilPodIsLost({ client, clock, signal, terminal }: Forwarding, p
   do {
     try {
       const { items, metadata } = await client.list(resources.pods, selection);
-      if (isLost(items[0])) return;
+      if (isLost(items[0])) {
+        return;
+      }
       const resourceVersion = metadata.resourceVersion ?? '';
       for await (const { type, object } of client.watch(resources.pods, { ...selection, resourceVersion })) {
-        if (type === 'DELETED' || isLost(object)) return;
+        if (type === 'DELETED' || isLost(object)) {
+          return;
+        }
       }
     } catch (error) {
-      if (signal.aborted) return;
-      if (!isServerError(error)) return terminal.err(errorText(error));
+      if (signal.aborted) {
+        return;
+      }
+      if (!isServerError(error)) {
+        return terminal.err(errorText(error));
+      }
       // A user who may not watch the pod learns of its end from the next connection.
-      if (isForbidden(error)) await once(signal, 'abort');
+      if (isForbidden(error)) {
+        await once(signal, 'abort');
+      }
     }
   } while (await pause(clock, POLL_MS, signal));
 }
@@ -100,9 +116,12 @@ async function runningPod(session: Session, target: Target, flags: PortForwardFl
   for (;;) {
     const [pod] = await podsOf(session, target, forStreams, flags);
     const phase = pod.status?.phase;
-    if (phase === 'Running') return pod;
-    if (isPodTerminal(pod) || session.clock.monotonicMs() >= untilMs)
+    if (phase === 'Running') {
+      return pod;
+    }
+    if (isPodTerminal(pod) || session.clock.monotonicMs() >= untilMs) {
       throw new CommandError(`unable to forward port because pod is not running. Current status=${phase}`);
+    }
     await session.clock.sleep(POLL_MS, session.signal);
   }
 }
@@ -123,7 +142,9 @@ async function listenAll(
       servers.push(server);
       const bound = server.address();
       // If the port was chosen by the system, reuse it for the other addresses.
-      if (typeof bound === 'object' && bound !== null) local = bound.port;
+      if (typeof bound === 'object' && bound !== null) {
+        local = bound.port;
+      }
       const shown = address.includes(':') ? `[${address}]` : address;
       session.terminal.out(`Forwarding from ${shown}:${local} -> ${port.remote}`);
     } catch (error) {
@@ -164,10 +185,15 @@ async function forward(session: Forwarding, pod: Pod, port: ForwardedPort, local
   };
   const fail = (message: string): void => {
     // A client that has closed its connection causes errors that say nothing about the pod.
-    if (local.destroyed) return;
+    if (local.destroyed) {
+      return;
+    }
     session.terminal.err(`error: an error occurred forwarding ${port.local} -> ${port.remote}: ${message}`);
-    if (RESET.test(message)) end();
-    else session.lose();
+    if (RESET.test(message)) {
+      end();
+    } else {
+      session.lose();
+    }
   };
   onSocketError(remote, (error) => fail(error.message));
   remote.on('open', () => local.resume());
@@ -177,8 +203,12 @@ async function forward(session: Forwarding, pod: Pod, port: ForwardedPort, local
     // Strip the header, which may arrive alone or together with the first data.
     const payload = startedChannels.has(channel) ? data.subarray(1) : data.subarray(HEADER_BYTES);
     startedChannels.add(channel);
-    if (payload.length === 0) return;
-    if (channel === ERROR) return fail(payload.toString('utf8'));
+    if (payload.length === 0) {
+      return;
+    }
+    if (channel === ERROR) {
+      return fail(payload.toString('utf8'));
+    }
     writeOutput(remote, payload, local);
   });
   remote.on('close', () => local.end());
@@ -186,7 +216,9 @@ async function forward(session: Forwarding, pod: Pod, port: ForwardedPort, local
   // The protocol has no half-close, so the WebSocket stays open until the local socket is fully closed.
   local.on('close', () => remote.close());
   local.on('error', () => remote.terminate());
-  if (session.signal.aborted) return end();
+  if (session.signal.aborted) {
+    return end();
+  }
   session.signal.addEventListener('abort', end);
   local.on('close', () => session.signal.removeEventListener('abort', end));
 }

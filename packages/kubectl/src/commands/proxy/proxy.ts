@@ -21,18 +21,25 @@ import type { ProxyFlags } from './command.ts';
 
 export function proxy(context: Context, flags: ProxyFlags): Promise<void> {
   const accepts = requestFilter(flags);
-  if (!/^\d+$/.test(flags.port) || Number(flags.port) > 65_535) throw new CommandError(`invalid port "${flags.port}"`);
-  if (flags.disableFilter === true && flags.unixSocket === undefined)
+  if (!/^\d+$/.test(flags.port) || Number(flags.port) > 65_535) {
+    throw new CommandError(`invalid port "${flags.port}"`);
+  }
+  if (flags.disableFilter === true && flags.unixSocket === undefined) {
     context.terminal.err('Warning: without the filter, any web page that you open can use your credentials');
+  }
   const prefix = posix.join('/', flags.apiPrefix, '/');
   return withSession(context, flags, async (session) => {
     const serve = (request: IncomingMessage, response: ServerResponse, head?: Buffer): void => {
       const { url = '' } = request;
       const path = prefix.startsWith('/api') ? url : url.slice(prefix.length - 1);
       const fail = (error: unknown): void => refuse(response, 502, messageOf(error));
-      if (!url.startsWith(prefix)) refuse(response, 404, '404 page not found');
-      else if (!accepts(request, path)) refuse(response, 403, 'Forbidden');
-      else forward(session, request, path, response, head).catch(fail);
+      if (!url.startsWith(prefix)) {
+        refuse(response, 404, '404 page not found');
+      } else if (!accepts(request, path)) {
+        refuse(response, 403, 'Forbidden');
+      } else {
+        forward(session, request, path, response, head).catch(fail);
+      }
     };
     const sockets = new Set<Socket>();
     const server = createServer({ requestTimeout: 0, maxHeaderSize: HEADER_BYTES_MAX }, serve)
@@ -57,9 +64,13 @@ export function proxy(context: Context, flags: ProxyFlags): Promise<void> {
     context.terminal.out(
       `Starting to serve on ${flags.unixSocket ?? `${family === 'IPv6' ? `[${address}]` : address}:${port}`}`,
     );
-    if (!context.signal.aborted) await once(context.signal, 'abort');
+    if (!context.signal.aborted) {
+      await once(context.signal, 'abort');
+    }
     server.close();
-    for (const socket of sockets) socket.destroy();
+    for (const socket of sockets) {
+      socket.destroy();
+    }
   });
 }
 
@@ -78,7 +89,9 @@ function requestFilter(flags: ProxyFlags): (request: IncomingMessage, path: stri
   const rejectsPath = matcher(flags.rejectPaths);
   const rejectsMethod = matcher(flags.rejectMethods);
   return ({ headers, method = '' }, target) => {
-    if (flags.disableFilter === true) return true;
+    if (flags.disableFilter === true) {
+      return true;
+    }
     const path = percentDecode(target.split('?')[0] ?? '');
     const isAllowed = [path, posix.normalize(path)].every((form) => acceptsPath(form) && !rejectsPath(form));
     return isAllowed && !rejectsMethod(method) && acceptsHost((headers.host ?? '').replace(/:\d+$/, ''));
@@ -86,8 +99,11 @@ function requestFilter(flags: ProxyFlags): (request: IncomingMessage, path: stri
 }
 
 function refuse(response: ServerResponse, status: number, text: string): void {
-  if (response.headersSent) response.destroy();
-  else response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
+  if (response.headersSent) {
+    response.destroy();
+  } else {
+    response.writeHead(status, { 'content-type': 'text/plain; charset=utf-8' }).end(`${text}\n`);
+  }
 }
 
 /** @param head of an upgrade: the bytes after the request's headers */
@@ -120,10 +136,15 @@ async function forward(
   upstream.on('upgrade', (answer, socket, answerHead) => {
     request.socket.write(responseHead(`101 ${answer.statusMessage}`, answer.rawHeaders));
     socket.unshift(answerHead);
-    if (head !== undefined) socket.write(head);
+    if (head !== undefined) {
+      socket.write(head);
+    }
     pipeline(request.socket, socket, request.socket, () => {});
   });
   response.on('close', () => upstream.destroy());
-  if (head === undefined) request.pipe(upstream);
-  else upstream.end();
+  if (head === undefined) {
+    request.pipe(upstream);
+  } else {
+    upstream.end();
+  }
 }

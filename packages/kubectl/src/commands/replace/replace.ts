@@ -23,23 +23,35 @@ import { type Session, withSession } from '../../session/session.ts';
 import type { ReplaceFlags } from './command.ts';
 
 export async function replace(context: Context, flags: ReplaceFlags): Promise<void> {
-  if (flags.filename === undefined) throw new CommandError('must specify --filename to replace');
-  if (flags.force === true && flags.dryRun !== 'none')
+  if (flags.filename === undefined) {
+    throw new CommandError('must specify --filename to replace');
+  }
+  if (flags.force === true && flags.dryRun !== 'none') {
     throw new CommandError('--dry-run can not be used when --force is set');
-  if (flags.force !== true && (flags.gracePeriod !== '-1' || flags.timeout !== '0s'))
+  }
+  if (flags.force !== true && (flags.gracePeriod !== '-1' || flags.timeout !== '0s')) {
     throw new CommandError('--grace-period and --timeout must have --force specified');
+  }
   const { raw } = flags;
   if (raw !== undefined) {
-    if (flags.dryRun !== 'none') throw new CommandError('--raw does not take --dry-run');
+    if (flags.dryRun !== 'none') {
+      throw new CommandError('--raw does not take --dry-run');
+    }
     return withSession(context, flags, (session) => sendRaw(session, 'PUT', raw, flags));
   }
   const manifests = await loadManifests(context.machine, flags.filename, flags.recursive, context.environment);
-  if (manifests.length === 0) throw new CommandError('no objects passed to replace');
+  if (manifests.length === 0) {
+    throw new CommandError('no objects passed to replace');
+  }
   await withSession(context, flags, async (session) => {
     using errors = new ErrorReporter(context);
     const mapped = await mapManifests(session, manifests);
     // Delete all objects before creating any, so that related objects are replaced together.
-    if (flags.force === true) for (const item of mapped) await errors.attempt(() => removeOne(session, item, flags));
+    if (flags.force === true) {
+      for (const item of mapped) {
+        await errors.attempt(() => removeOne(session, item, flags));
+      }
+    }
     for (const item of mapped) {
       await errors.attempt(() => replaceOne(session, item, flags), `when replacing "${item.source}"`);
     }
@@ -53,8 +65,12 @@ async function removeOne(
 ): Promise<void> {
   const name = nameOf(object);
   const deleted = await unlessNotFound(deleteTarget(session, { resource, namespace, name }, deleteOptions(flags)));
-  if (deleted === undefined) return;
-  if (flags.output === undefined) session.terminal.out(`${qualifiedName(resource)} "${name}" deleted`);
+  if (deleted === undefined) {
+    return;
+  }
+  if (flags.output === undefined) {
+    session.terminal.out(`${qualifiedName(resource)} "${name}" deleted`);
+  }
   await waitUntilGone(session, deleted, deadlineAfter(session, flags.timeout));
 }
 

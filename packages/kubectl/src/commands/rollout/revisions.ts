@@ -79,7 +79,9 @@ export async function history(session: Session, target: Target, flags: RolloutFl
   const revisions = await listRevisions(session, target, await fetchTarget(session, target));
   const requested = parseInteger('--revision', flags.revision);
   const chosen = requested === 0 ? revisions : revisions.filter(({ number }) => number === requested);
-  if (requested !== 0 && chosen.length === 0) throw new CommandError(`unable to find the specified revision`);
+  if (requested !== 0 && chosen.length === 0) {
+    throw new CommandError(`unable to find the specified revision`);
+  }
   const format = parseOutput(flags.output, session.machine);
   if (format.kind !== 'table') {
     const type = await session.discovery.find(resource.kind === 'Deployment' ? 'replicasets' : 'controllerrevisions');
@@ -121,15 +123,22 @@ export async function undo(session: Session, target: Target, flags: RolloutFlags
   const requested = parseInteger('--to-revision', flags.toRevision);
   const found = requested === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === requested);
   if (found === undefined) {
-    if (requested !== 0) throw new CommandError(`unable to find specified revision ${requested} in history`);
-    if (resource.kind !== 'Deployment') throw new CommandError('no last revision to roll back to');
+    if (requested !== 0) {
+      throw new CommandError(`unable to find specified revision ${requested} in history`);
+    }
+    if (resource.kind !== 'Deployment') {
+      throw new CommandError('no last revision to roll back to');
+    }
     throw new CommandError(`no rollout history found for deployment "${name}"`);
   }
-  if (resource.kind === 'Deployment') return undoDeployment(session, target, owner, found, flags);
+  if (resource.kind === 'Deployment') {
+    return undoDeployment(session, target, owner, found, flags);
+  }
   // A ControllerRevision's data is the strategic merge patch that restores it.
   const patch = { type: 'strategic', body: (found.holder as ControllerRevision).data } as const;
-  if (goJson(typed(patchLocally(owner, patch))) === goJson(typed(owner)))
+  if (goJson(typed(patchLocally(owner, patch))) === goJson(typed(owner))) {
     return report(session, flags, resource, owner, skipped(found));
+  }
   await patchAndReport(session, target, flags, { object: owner, patch, done: 'rolled back' });
 }
 
@@ -142,8 +151,9 @@ async function undoDeployment(
 ): Promise<void> {
   const { [TEMPLATE_HASH]: _, ...labels } = found.template?.metadata?.labels ?? {};
   const template = { ...found.template, metadata: { ...found.template?.metadata, labels } };
-  if (goJson(template) === goJson(owner.spec?.template))
+  if (goJson(template) === goJson(owner.spec?.template)) {
     return report(session, flags, target.resource, owner, skipped(found));
+  }
   const kept = pick(owner.metadata?.annotations, (key) => ANNOTATIONS_TO_SKIP.includes(key));
   const restored = pick(found.holder.metadata?.annotations, (key) => !ANNOTATIONS_TO_SKIP.includes(key));
   const body = [

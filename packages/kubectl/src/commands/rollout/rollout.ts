@@ -28,11 +28,15 @@ export function rollout(
   flags: RolloutFlags,
 ): Promise<void> {
   return withSession(context, flags, async (session) => {
-    if (args.length === 0 && flags.filename === undefined) throw new CommandError('required resource not specified');
+    if (args.length === 0 && flags.filename === undefined) {
+      throw new CommandError('required resource not specified');
+    }
     const errors = new ErrorReporter(context);
     // A type without names selects all objects of that type.
     const targets = await resolveTargets(session, args, { ...flags, impliesAll: true });
-    if (targets.length === 0) context.terminal.err(`No resources found in ${session.namespace} namespace.`);
+    if (targets.length === 0) {
+      context.terminal.err(`No resources found in ${session.namespace} namespace.`);
+    }
     for (const target of targets) {
       await errors.attempt(() => subcommands[verb](session, target, flags));
     }
@@ -41,20 +45,29 @@ export function rollout(
 
 const status: Subcommand = async (session, target, flags) => {
   const wanted = parseInteger('--revision', flags.revision);
-  if (wanted < 0) throw new CommandError(`revision must be a positive integer: ${wanted}`);
+  if (wanted < 0) {
+    throw new CommandError(`revision must be a positive integer: ${wanted}`);
+  }
   const untilMs = deadlineAfter(session, flags.timeout);
   let lastMessage = '';
   const isComplete = (object: Workload | undefined): boolean => {
-    if (object === undefined) throw new CommandError('object has been deleted');
+    if (object === undefined) {
+      throw new CommandError('object has been deleted');
+    }
     const running = object.metadata?.annotations?.[REVISION];
-    if (wanted > 0 && distinctKind(target.resource) === 'Deployment' && wanted !== Number(running))
+    if (wanted > 0 && distinctKind(target.resource) === 'Deployment' && wanted !== Number(running)) {
       throw new CommandError(`desired revision (${wanted}) is different from the running revision (${running ?? 0})`);
+    }
     const { message, complete } = rolloutStatus(distinctKind(target.resource), object);
-    if (message !== lastMessage) session.terminal.out(message);
+    if (message !== lastMessage) {
+      session.terminal.out(message);
+    }
     lastMessage = message;
     return complete;
   };
-  if (isComplete(await fetchTarget<Workload>(session, target)) || String(flags.watch) === 'false') return;
+  if (isComplete(await fetchTarget<Workload>(session, target)) || String(flags.watch) === 'false') {
+    return;
+  }
   await watchUntil(session, target, { untilMs }, isComplete);
 };
 

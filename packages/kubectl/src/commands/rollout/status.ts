@@ -27,42 +27,53 @@ export function rolloutStatus(kind: string, object: Deployment & DaemonSet & Sta
 
 function deploymentStatus({ metadata, spec, status }: Deployment): RolloutStatus {
   const name = metadata?.name ?? '';
-  if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0))
+  if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0)) {
     return pending('Waiting for deployment spec update to be observed...');
+  }
   if (getCondition(status?.conditions, 'Progressing')?.reason === 'ProgressDeadlineExceeded') {
     throw new CommandError(`deployment "${name}" exceeded its progress deadline`);
   }
   const desired = spec?.replicas ?? 1;
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0 } = status ?? {};
   const waiting = (detail: string) => pending(`Waiting for deployment "${name}" rollout to finish: ${detail}...`);
-  if (updatedReplicas < desired) return waiting(`${updatedReplicas} out of ${desired} new replicas have been updated`);
-  if (replicas > updatedReplicas) return waiting(`${replicas - updatedReplicas} old replicas are pending termination`);
-  if (availableReplicas < updatedReplicas)
+  if (updatedReplicas < desired) {
+    return waiting(`${updatedReplicas} out of ${desired} new replicas have been updated`);
+  }
+  if (replicas > updatedReplicas) {
+    return waiting(`${replicas - updatedReplicas} old replicas are pending termination`);
+  }
+  if (availableReplicas < updatedReplicas) {
     return waiting(`${availableReplicas} of ${updatedReplicas} updated replicas are available`);
+  }
   return complete(`deployment "${name}" successfully rolled out`);
 }
 
 function daemonSetStatus({ metadata, spec, status }: DaemonSet): RolloutStatus {
   const name = metadata?.name ?? '';
-  if (spec?.updateStrategy?.type !== 'RollingUpdate')
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') {
     throw new CommandError('rollout status is only available for RollingUpdate strategy type');
-  if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0))
+  }
+  if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0)) {
     return pending('Waiting for daemon set spec update to be observed...');
+  }
   const { updatedNumberScheduled = 0, desiredNumberScheduled = 0, numberAvailable = 0 } = status ?? {};
   const waiting = (detail: string) => pending(`Waiting for daemon set "${name}" rollout to finish: ${detail}...`);
   if (updatedNumberScheduled < desiredNumberScheduled) {
     return waiting(`${updatedNumberScheduled} out of ${desiredNumberScheduled} new pods have been updated`);
   }
-  if (numberAvailable < desiredNumberScheduled)
+  if (numberAvailable < desiredNumberScheduled) {
     return waiting(`${numberAvailable} of ${desiredNumberScheduled} updated pods are available`);
+  }
   return complete(`daemon set "${name}" successfully rolled out`);
 }
 
 function statefulSetStatus({ metadata, spec, status }: StatefulSet): RolloutStatus {
-  if (spec?.updateStrategy?.type !== 'RollingUpdate')
+  if (spec?.updateStrategy?.type !== 'RollingUpdate') {
     throw new CommandError('rollout status is only available for RollingUpdate strategy type');
-  if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0))
+  }
+  if ((metadata?.generation ?? 0) > (status?.observedGeneration ?? 0)) {
     return pending('Waiting for statefulset spec update to be observed...');
+  }
   const desired = spec?.replicas ?? 1;
   const {
     readyReplicas = 0,
@@ -71,11 +82,14 @@ function statefulSetStatus({ metadata, spec, status }: StatefulSet): RolloutStat
     currentRevision = '',
     currentReplicas = 0,
   } = status ?? {};
-  if (readyReplicas < desired) return pending(`Waiting for ${desired - readyReplicas} pods to be ready...`);
+  if (readyReplicas < desired) {
+    return pending(`Waiting for ${desired - readyReplicas} pods to be ready...`);
+  }
   const partition = spec?.updateStrategy?.rollingUpdate?.partition;
   if (partition !== undefined) {
-    if (updatedReplicas >= desired - partition)
+    if (updatedReplicas >= desired - partition) {
       return complete(`partitioned roll out complete: ${updatedReplicas} new pods have been updated...`);
+    }
     return pending(
       `Waiting for partitioned roll out to finish: ${updatedReplicas} out of ${desired - partition} new pods have been updated...`,
     );

@@ -20,22 +20,29 @@ import type { RunFlags } from './command.ts';
 
 export async function run(context: Context, name: string, args: readonly string[], flags: RunFlags): Promise<void> {
   const isAttached = (flags.attach ?? flags.stdin) === true;
-  if (flags.rm === true && !isAttached) throw new CommandError('--rm should only be used for attached containers');
-  if (flags.tty === true && flags.stdin !== true)
+  if (flags.rm === true && !isAttached) {
+    throw new CommandError('--rm should only be used for attached containers');
+  }
+  if (flags.tty === true && flags.stdin !== true) {
     throw new CommandError('-i/--stdin is required for containers with -t/--tty=true');
-  if (flags.expose === true && flags.port === undefined)
+  }
+  if (flags.expose === true && flags.port === undefined) {
     throw new CommandError('--port must be set when exposing a service');
+  }
   if (!['Always', 'OnFailure', 'Never'].includes(flags.restart)) {
     throw new CommandError(`invalid restart policy: ${flags.restart}, valid values are: Always, OnFailure, Never`);
   }
-  if (!['Always', 'IfNotPresent', 'Never', undefined].includes(flags.imagePullPolicy))
+  if (!['Always', 'IfNotPresent', 'Never', undefined].includes(flags.imagePullPolicy)) {
     throw new CommandError(
       `invalid image pull policy: ${flags.imagePullPolicy}, valid values are: Always, IfNotPresent, Never`,
     );
-  if (!/^[\w][\w.:/@+[\]-]*$/.test(flags.image))
+  }
+  if (!/^[\w][\w.:/@+[\]-]*$/.test(flags.image)) {
     throw new CommandError(`invalid image name "${flags.image}": invalid reference format`);
-  if (isAttached && flags.dryRun !== 'none')
+  }
+  if (isAttached && flags.dryRun !== 'none') {
     throw new CommandError('--dry-run can’t be used with attached containers options (--attach, --stdin, or --tty)');
+  }
   await withSession(context, { ...flags, local: flags.dryRun === 'client' }, async (session) => {
     const create = async (object: ApiObject) => {
       const created = await createGenerated(session, flags, withGivenNamespace(session, object), 'wherry-run');
@@ -44,8 +51,12 @@ export async function run(context: Context, name: string, args: readonly string[
     const pod = await create(overridden(buildPod(name, args, flags), flags));
     const services = flags.expose === true ? [await create(buildService(name, flags))] : [];
     const reported = isAttached ? [] : [pod, ...services];
-    for (const { resource, object } of reported) await report(context, flags, resource, object, 'created');
-    if (!isAttached) return;
+    for (const { resource, object } of reported) {
+      await report(context, flags, resource, object, 'created');
+    }
+    if (!isAttached) {
+      return;
+    }
     try {
       await attachOrPrintLogs(session, pod.object as Pod, flags);
     } finally {
@@ -54,8 +65,12 @@ export async function run(context: Context, name: string, args: readonly string[
         const target = { ...one, name: nameOf(one.object) };
         // With a signal of its own, the request is also sent after Ctrl-C.
         await unlessNotFound(deleteTarget(session, target, { signal: new AbortController().signal }));
-        if (flags.quiet !== true) session.terminal.out(`${qualifiedName(one.resource)} "${target.name}" deleted`);
-        if (!session.signal.aborted) await waitUntilGone(session, target, Number.POSITIVE_INFINITY);
+        if (flags.quiet !== true) {
+          session.terminal.out(`${qualifiedName(one.resource)} "${target.name}" deleted`);
+        }
+        if (!session.signal.aborted) {
+          await waitUntilGone(session, target, Number.POSITIVE_INFINITY);
+        }
       }
     }
   });
@@ -113,16 +128,26 @@ async function attachOrPrintLogs(session: Session, pod: Pod, flags: RunFlags): P
   };
   const started = await waitUntil((current) => isPodTerminal(current) || isPodReady(current));
   await attachOrLog(session, started, { ...flags, container, beginsWithLog: true }, isPodTerminal(started));
-  if (flags.leaveStdinOpen === true) return;
-  if (flags.restart === 'OnFailure') await waitUntil(({ status }) => status?.phase === 'Succeeded');
-  if (flags.restart === 'Never') propagateFailure(session, await waitUntil(isPodTerminal));
+  if (flags.leaveStdinOpen === true) {
+    return;
+  }
+  if (flags.restart === 'OnFailure') {
+    await waitUntil(({ status }) => status?.phase === 'Succeeded');
+  }
+  if (flags.restart === 'Never') {
+    propagateFailure(session, await waitUntil(isPodTerminal));
+  }
 }
 
 /** Makes the exit code of a failed pod's first container this process's. */
 function propagateFailure(session: Session, pod: Pod): void {
-  if (pod.status?.phase !== 'Failed') return;
+  if (pod.status?.phase !== 'Failed') {
+    return;
+  }
   const { exitCode = 0, reason = '', message = '' } = pod.status.containerStatuses?.[0]?.state?.terminated ?? {};
-  if (exitCode === 0) throw new CommandError(`pod ${objectKey(pod)} failed with unknown exit code`);
+  if (exitCode === 0) {
+    throw new CommandError(`pod ${objectKey(pod)} failed with unknown exit code`);
+  }
   session.terminal.err(`pod ${objectKey(pod)} terminated (${reason})\n${message}`.trimEnd());
   outcomeOf(session).exitCode = exitCode;
 }

@@ -36,8 +36,12 @@ export function scale(context: Context, args: readonly string[], flags: ScaleFla
   return withSession(context, flags, async (session) => {
     const errors = new ErrorReporter(context);
     const targets = await resolveTargets(session, args, flags);
-    if (targets.length === 0) throw new CommandError('no objects passed to scale');
-    for (const target of targets) await errors.attempt(() => scaleOne(session, target, replicas, flags));
+    if (targets.length === 0) {
+      throw new CommandError('no objects passed to scale');
+    }
+    for (const target of targets) {
+      await errors.attempt(() => scaleOne(session, target, replicas, flags));
+    }
   });
 }
 
@@ -48,21 +52,29 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   // As kubectl, it prints the object that it has read. Only in the built-in kinds does it know the field of the replicas.
   const { spec } = object as { readonly spec?: object };
   const scaled = ['', 'apps'].includes(resource.group) ? { ...object, spec: { ...spec, replicas } } : object;
-  if (flags.dryRun === 'client') return report(session, flags, resource, scaled, 'scaled');
+  if (flags.dryRun === 'client') {
+    return report(session, flags, resource, scaled, 'scaled');
+  }
   let { resourceVersion } = flags;
   if (expected !== -1) {
     const current = await getJson<Scale>(session.client, objectPath(resource, name, namespace, 'scale'));
     const actual = current.spec?.replicas ?? 0;
-    if (expected !== actual) throw new CommandError(`Expected replicas to be ${expected}, was ${actual}`);
+    if (expected !== actual) {
+      throw new CommandError(`Expected replicas to be ${expected}, was ${actual}`);
+    }
     // The precondition must still hold at the write.
     resourceVersion ??= current.metadata?.resourceVersion;
   }
   const options = { ...writeOptions(flags, namespace), type: 'merge' } as const;
   const patch = { metadata: { resourceVersion }, spec: { replicas } };
   await session.client.patch(resource, name, patch, { ...options, subresource: 'scale' });
-  if (flags.changeCause !== undefined) await session.client.patch(resource, name, recorded({}, flags), options);
+  if (flags.changeCause !== undefined) {
+    await session.client.patch(resource, name, recorded({}, flags), options);
+  }
   const untilMs = deadlineAfter(session, flags.timeout);
-  if (Number.isFinite(untilMs) && flags.dryRun === 'none') await waitUntilScaled(session, target, replicas, untilMs);
+  if (Number.isFinite(untilMs) && flags.dryRun === 'none') {
+    await waitUntilScaled(session, target, replicas, untilMs);
+  }
   await report(session, flags, resource, scaled, 'scaled');
 }
 

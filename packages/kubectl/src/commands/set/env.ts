@@ -30,15 +30,19 @@ export async function setEnv(context: Context, args: readonly string[], flags: S
     return forEachTarget(context, names, flags, async (session, target) => {
       for (const container of selectContainers(podSpecOf(await fetchTarget(session, target)), flags.containers)) {
         context.terminal.out(`# ${target.resource.kind} ${target.name}, container ${container.name}`);
-        for (const item of envOf(container)) context.terminal.out(variableText(item));
+        for (const item of envOf(container)) {
+          context.terminal.out(variableText(item));
+        }
       }
     });
   }
-  if (variables.length + removed.length === 0)
+  if (variables.length + removed.length === 0) {
     throw new CommandError('at least one environment variable must be provided');
+  }
   await changePodSpecs(context, names, flags, 'env updated', (spec) => {
-    if (selectContainers(spec, flags.containers).length === 0)
+    if (selectContainers(spec, flags.containers).length === 0) {
       context.terminal.err(`Warning: there are no containers matching "${flags.containers}"`);
+    }
     return changeContainers(spec, flags.containers, (container) => ({ env: envOf(container) }));
   });
 }
@@ -70,13 +74,18 @@ export function changedEnv(
 /** The variables of --from. */
 async function references(context: Context, flags: SetEnvFlags): Promise<readonly EnvVar[]> {
   const { from, keys } = flags;
-  if (from === undefined && keys !== undefined)
+  if (from === undefined && keys !== undefined) {
     throw new CommandError('when specifying --keys, a configmap or secret must be provided with --from');
-  if (from === undefined) return [];
+  }
+  if (from === undefined) {
+    return [];
+  }
   return withSession(context, flags, async (session) => {
     const [target] = await resolveTargets(session, [from], {});
     const field = ownValue({ ConfigMap: 'configMapKeyRef', Secret: 'secretKeyRef' }, target?.resource.kind ?? '');
-    if (target === undefined || field === undefined) throw new CommandError('unsupported resource specified in --from');
+    if (target === undefined || field === undefined) {
+      throw new CommandError('unsupported resource specified in --from');
+    }
     const { data = {} } = await fetchTarget<ConfigMap>(session, target);
     return Object.keys(data)
       .sort()
@@ -90,10 +99,17 @@ async function references(context: Context, flags: SetEnvFlags): Promise<readonl
 
 function variableText({ name, value, valueFrom }: EnvVar): string {
   const { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef } = valueFrom ?? {};
-  if (configMapKeyRef !== undefined)
+  if (configMapKeyRef !== undefined) {
     return `# ${name} from configmap ${configMapKeyRef.name}, key ${configMapKeyRef.key}`;
-  if (secretKeyRef !== undefined) return `# ${name} from secret ${secretKeyRef.name}, key ${secretKeyRef.key}`;
-  if (fieldRef !== undefined) return `# ${name} from field path ${fieldRef.fieldPath}`;
-  if (resourceFieldRef !== undefined) return `# ${name} from resource field ${resourceFieldRef.resource}`;
+  }
+  if (secretKeyRef !== undefined) {
+    return `# ${name} from secret ${secretKeyRef.name}, key ${secretKeyRef.key}`;
+  }
+  if (fieldRef !== undefined) {
+    return `# ${name} from field path ${fieldRef.fieldPath}`;
+  }
+  if (resourceFieldRef !== undefined) {
+    return `# ${name} from resource field ${resourceFieldRef.resource}`;
+  }
   return `${name}=${value ?? ''}`;
 }

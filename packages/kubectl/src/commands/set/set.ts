@@ -20,8 +20,12 @@ const POD_SPEC_PATHS: Readonly<Record<string, readonly string[]>> = {
 
 export function setImage(context: Context, args: readonly string[], flags: SetFlags): Promise<void> {
   const images = new Map(args.filter((arg) => arg.includes('=')).map(splitPair));
-  if (images.size === 0) throw new CommandError('at least one image update is required');
-  if ([...images.values()].includes('')) throw new CommandError('invalid image format: an image must not be empty');
+  if (images.size === 0) {
+    throw new CommandError('at least one image update is required');
+  }
+  if ([...images.values()].includes('')) {
+    throw new CommandError('invalid image format: an image must not be empty');
+  }
   if (images.has('*') && images.size > 1) {
     throw new CommandError(
       'all containers are already specified by *, but saw more than one container_name=container_image pairs',
@@ -30,20 +34,24 @@ export function setImage(context: Context, args: readonly string[], flags: SetFl
   const names = args.filter((arg) => !arg.includes('='));
   return changePodSpecs(context, names, flags, 'image updated', (spec) => {
     const unknown = [...images.keys()].find((key) => selectContainers(spec, key).length === 0);
-    if (unknown !== undefined) throw new CommandError(`unable to find container named "${unknown}"`);
+    if (unknown !== undefined) {
+      throw new CommandError(`unable to find container named "${unknown}"`);
+    }
     return changeContainers(spec, '*', ({ name }) => withoutUndefined({ image: images.get(name) ?? images.get('*') }));
   });
 }
 
 export function setResources(context: Context, args: readonly string[], flags: SetResourcesFlags): Promise<void> {
-  if (!flags.limits && !flags.requests)
+  if (!flags.limits && !flags.requests) {
     throw new CommandError('you must specify an update to requests or limits (in the form of --requests/--limits)');
+  }
   const amounts = (text = '') => parseLabelPairs(text.split(','));
   const limits = amounts(flags.limits);
   const requests = amounts(flags.requests);
   return changePodSpecs(context, args, flags, 'resource requirements updated', (spec) => {
-    if (selectContainers(spec, flags.containers).length === 0)
+    if (selectContainers(spec, flags.containers).length === 0) {
       throw new CommandError(`unable to find container named ${flags.containers}`);
+    }
     return changeContainers(spec, flags.containers, ({ resources }) => ({
       resources: {
         ...resources,
@@ -56,8 +64,9 @@ export function setResources(context: Context, args: readonly string[], flags: S
 
 export function setServiceAccount(context: Context, args: readonly string[], flags: SetFlags): Promise<void> {
   const name = args.at(-1);
-  if (name === undefined || (args.length < 2 && flags.filename === undefined))
+  if (name === undefined || (args.length < 2 && flags.filename === undefined)) {
     throw new CommandError('serviceaccount is required');
+  }
   return changePodSpecs(context, args.slice(0, -1), flags, 'serviceaccount updated', (spec) => ({
     ...spec,
     serviceAccountName: name,
@@ -66,13 +75,15 @@ export function setServiceAccount(context: Context, args: readonly string[], fla
 
 export function setSubject(context: Context, args: readonly string[], flags: SetFlags & SubjectFlags): Promise<void> {
   const added = subjectsOf(flags);
-  if (added.length === 0)
+  if (added.length === 0) {
     throw new CommandError('you must specify at least one value of user, group or serviceaccount');
+  }
   // Here --user names subjects, not a user of the kubeconfig.
   return changeObjects<RoleBinding>(context, args, flags, 'subjects updated', (binding) => {
     const { kind = '', subjects = [] } = binding;
-    if (!kind.endsWith('RoleBinding'))
+    if (!kind.endsWith('RoleBinding')) {
       throw new CommandError('setting subjects is only supported for RoleBinding/ClusterRoleBinding');
+    }
     const isNew = (one: Subject) => !subjects.some((old) => jsonEqual({ ...old }, { ...one }));
     return { ...binding, subjects: [...subjects, ...added.filter(isNew)] };
   });
@@ -90,8 +101,9 @@ export function changeObjects<T extends ApiObject>(
     const object = typed(await fetchTarget<T>(session, target));
     const patch = patchBetween(object, typed(recorded(change(object), flags)));
     // With --local the output is the result, and must not lose an object.
-    if (patch !== undefined || session.isLocal)
+    if (patch !== undefined || session.isLocal) {
       await patchAndReport(session, target, flags, { object, patch, manager: 'wherry-set', done });
+    }
   });
 }
 
@@ -116,8 +128,12 @@ const podSpecPath = ({ kind = '' }: ApiObject): readonly string[] =>
 
 export function podSpecOf(object: ApiObject): PodSpec {
   let spec = object as Json | undefined;
-  for (const key of podSpecPath(object)) spec = isObject(spec) ? spec[key] : undefined;
-  if (isObject(spec) && isList(spec['containers'])) return spec as unknown as PodSpec;
+  for (const key of podSpecPath(object)) {
+    spec = isObject(spec) ? spec[key] : undefined;
+  }
+  if (isObject(spec) && isList(spec['containers'])) {
+    return spec as unknown as PodSpec;
+  }
   throw new CommandError(`${object.kind?.toLowerCase()}/${object.metadata?.name} has no pod template`);
 }
 
@@ -130,8 +146,12 @@ export function selectContainers(spec: PodSpec, patterns: string): readonly Cont
 /** Knows `*`, `?` and classes such as `[a-c]`. */
 function globPattern(glob: string): RegExp {
   const source = glob.replace(/\[[!^]?[\w-]+\]|\W/g, (part) => {
-    if (part.length > 1) return part.replace('!', '^');
-    if (part === '*') return '.*';
+    if (part.length > 1) {
+      return part.replace('!', '^');
+    }
+    if (part === '*') {
+      return '.*';
+    }
     return part === '?' ? '.' : `\\${part}`;
   });
   return new RegExp(`^${source}$`);

@@ -12,8 +12,9 @@ import { changedTaints, parseTaints, type TaintChanges } from './taints.ts';
 export function taint(context: Context, type: string, args: readonly string[], flags: TaintFlags): Promise<void> {
   const isChange = (arg: string) => /[=:]|-$/.test(arg);
   const changes = parseTaints(args.filter(isChange));
-  if (changes.set.length + changes.removed.length === 0)
+  if (changes.set.length + changes.removed.length === 0) {
     throw new CommandError('at least one taint update is required');
+  }
   const names = args.filter((arg) => !isChange(arg));
   return forEachTarget(context, [type, ...names], flags, (session, target) =>
     taintOne(session, target, changes, flags),
@@ -21,8 +22,9 @@ export function taint(context: Context, type: string, args: readonly string[], f
 }
 
 async function taintOne(session: Session, target: Target, changes: TaintChanges, flags: TaintFlags): Promise<void> {
-  if (distinctKind(target.resource) !== 'Node')
+  if (distinctKind(target.resource) !== 'Node') {
     throw new CommandError(`invalid resource type ${target.resource.resource}, only node types are supported`);
+  }
   const node = await fetchTarget<Node>(session, target);
   const taints = changedTaints(target.name, node.spec?.taints ?? [], changes, flags.overwrite === true);
   // Taints have no merge key, so the patch replaces the list. As kubectl's it has no resourceVersion, since controllers

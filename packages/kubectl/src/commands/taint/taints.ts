@@ -17,17 +17,24 @@ export function parseTaints(args: readonly string[]): TaintChanges {
     const isRemoval = arg.endsWith('-');
     const [left = '', effect, ...more] = (isRemoval ? arg.slice(0, -1) : arg).split(':');
     const [key = '', value, ...rest] = left.split('=');
-    if (key === '' || more.length + rest.length > 0) throw new CommandError(`invalid taint spec: ${arg}`);
+    if (key === '' || more.length + rest.length > 0) {
+      throw new CommandError(`invalid taint spec: ${arg}`);
+    }
     if (effect !== undefined && !EFFECTS.includes(effect)) {
       throw new CommandError(`invalid taint effect: ${effect}, unsupported taint effect`);
     }
-    if (isRemoval) removed.push({ key, effect });
-    else if (effect === undefined) throw new CommandError(`invalid taint spec: ${arg}`);
-    else set.push({ key, effect, ...(value === undefined ? {} : { value }) });
+    if (isRemoval) {
+      removed.push({ key, effect });
+    } else if (effect === undefined) {
+      throw new CommandError(`invalid taint spec: ${arg}`);
+    } else {
+      set.push({ key, effect, ...(value === undefined ? {} : { value }) });
+    }
   }
   for (const [index, { key, effect }] of set.entries()) {
-    if (set.slice(0, index).some((one) => one.key === key && one.effect === effect))
+    if (set.slice(0, index).some((one) => one.key === key && one.effect === effect)) {
       throw new CommandError(`duplicated taints with the same key and effect: ${key}:${effect}`);
+    }
     if (removed.some((one) => one.key === key && (one.effect ?? effect) === effect)) {
       throw new CommandError(
         `can not both modify and remove the following taint(s) in the same command: ${key}:${effect}`,

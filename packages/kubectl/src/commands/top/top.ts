@@ -93,14 +93,18 @@ async function fetchMetrics<T extends ApiObject>(
   flags: TopFlags,
 ): Promise<readonly T[]> {
   const served = (await session.discovery.all()).find(({ group, resource }) => group === GROUP && resource === type);
-  if (served === undefined) throw new CommandError('Metrics API not available');
+  if (served === undefined) {
+    throw new CommandError('Metrics API not available');
+  }
   if (flags.sortBy !== undefined && flags.sortBy !== 'cpu' && flags.sortBy !== 'memory') {
     throw new CommandError('--sort-by accepts only cpu or memory');
   }
   const { version, kind, namespaced } = served;
   const resource: Resource<T> = { group: GROUP, version, resource: type, kind, namespaced };
   const scope = namespaced && flags.allNamespaces !== true ? scopeOf(session.namespace) : {};
-  if (name !== undefined) return [await session.client.get(resource, name, scope)];
+  if (name !== undefined) {
+    return [await session.client.get(resource, name, scope)];
+  }
   const selectors = withoutUndefined({ labelSelector: flags.selector, fieldSelector: flags.fieldSelector });
   return (await session.client.list(resource, { ...scope, ...selectors })).items;
 }
@@ -122,7 +126,9 @@ function print(context: Context, heading: readonly string[], rows: readonly Row[
   const cells = rows.map((row) => row.cells);
   // kubectl pads the last column too.
   const lines = (flags.headers ? [heading, ...cells] : cells).map((line) => [...line, '']);
-  for (const line of alignColumns(lines)) context.terminal.out(line);
+  for (const line of alignColumns(lines)) {
+    context.terminal.out(line);
+  }
 }
 
 /** A quantity in billionths; zero if it is missing. */

@@ -39,23 +39,30 @@ export function wait(context: Context, args: readonly string[], flags: WaitFlags
       targets = await resolveTargets(session, args, flags);
       return targets.length > 0 || !isCreation;
     });
-    if (targets.length === 0 && !isDeletion) throw new CommandError('no matching resources found');
+    if (targets.length === 0 && !isDeletion) {
+      throw new CommandError('no matching resources found');
+    }
     const errors = new ErrorReporter(context);
     for (const target of targets) {
       await errors.attempt(async () => {
         const request = fetchTarget(session, target);
         const first = await (isDeletion || isCreation ? unlessNotFound(request) : request);
-        if (first === undefined && !isCreation) return;
+        if (first === undefined && !isCreation) {
+          return;
+        }
         const progress = new Progress(conditions);
         if (!progress.advance(first)) {
-          if (timeoutMs === 0)
+          if (timeoutMs === 0) {
             throw new CommandError(`condition not met for ${target.resource.resource}/${target.name}`);
+          }
           await watchUntil(session, target, { untilMs, awaited: conditionOn(target) }, (state) =>
             progress.advance(state),
           );
         }
         // kubectl prints the object once for each condition.
-        for (const _ of conditions) await printMet(session, target, progress.lastSeen, flags);
+        for (const _ of conditions) {
+          await printMet(session, target, progress.lastSeen, flags);
+        }
       });
     }
   });
@@ -78,7 +85,9 @@ class Progress {
     for (const next of [...this.#unmet]) {
       // A new object with the same name shows that the old one was deleted.
       const state = next.kind === 'delete' && isReplaced ? undefined : object;
-      if (!isMet(next, state)) return false;
+      if (!isMet(next, state)) {
+        return false;
+      }
       this.#unmet.shift();
     }
     return true;
@@ -92,8 +101,9 @@ async function printMet(
   flags: WaitFlags,
 ): Promise<void> {
   const format = parseOutput(flags.output, machine);
-  if (format.kind === 'table' || object === undefined)
+  if (format.kind === 'table' || object === undefined) {
     return terminal.out(`${displayName(resource, name)} condition met`);
+  }
   // The items of a list may lack these.
   const typed = { apiVersion: groupVersion(resource), kind: resource.kind, ...object };
   await terminal.write(printObjects(format, [{ resource, object: typed }], true));

@@ -52,17 +52,25 @@ export function attemptText(
 }
 
 function describeOutcome({ nodeName, nodes, preemption, waitsFor }: PlacementAttempt): string {
-  if (waitsFor !== undefined) return `no node was tried: ${waitsFor}`;
+  if (waitsFor !== undefined) {
+    return `no node was tried: ${waitsFor}`;
+  }
   if (nodeName !== undefined) {
-    if (nodes.evaluated === 1 && nodes.all > 1) return `${nodeName}, the only candidate node`;
+    if (nodes.evaluated === 1 && nodes.all > 1) {
+      return `${nodeName}, the only candidate node`;
+    }
     const seen = nodes.evaluated < nodes.all ? `, of ${nodes.evaluated} evaluated` : '';
-    if (nodes.feasible === 1) return `${nodeName}, the only node that fits${seen}`;
+    if (nodes.feasible === 1) {
+      return `${nodeName}, the only node that fits${seen}`;
+    }
     return `${nodeName}, the best of ${nodes.feasible} nodes that fit${seen}`;
   }
   // The reasons are already in the pod's condition and events.
   const refused = nodes.all === 1 ? 'the only node cannot take it' : `none of ${nodes.all} nodes can take it`;
   const none = nodes.all === 0 ? 'there are no nodes' : refused;
-  if (preemption === undefined) return none;
+  if (preemption === undefined) {
+    return none;
+  }
   const { victims, nodeName: nominated } = preemption;
   return `${none}; it preempts ${victims.join(', ')} on ${nominated}`;
 }
@@ -72,7 +80,9 @@ function scoreRows(
   rowsMax: number,
   width = Number.POSITIVE_INFINITY,
 ): readonly string[] {
-  if (scores === undefined) return [];
+  if (scores === undefined) {
+    return [];
+  }
   const best = scores.totals
     .map((total, index) => ({ total, index, node: scores.nodes[index] ?? '' }))
     // On a tie, the chosen node comes first.
@@ -94,7 +104,9 @@ function scoreRows(
 }
 
 function refusalRows({ refusals }: PlacementAttempt, rowsMax: number): readonly string[] {
-  if (refusals.length === 0) return [];
+  if (refusals.length === 0) {
+    return [];
+  }
   const rows = refusals
     .slice(0, rowsMax)
     .map(({ node, plugin, reasons, numbers }) => [

@@ -14,10 +14,14 @@ const NO_RECORD =
   'No scheduler has a record of choosing this node. Either the pod named it, or the record is gone: a scheduler keeps only its latest attempts, and none after a restart.';
 
 export function why(context: Context, words: readonly string[], flags: WhyFlags, open: OpenWhySite): Promise<void> {
-  if (flags.output !== undefined && flags.output !== 'json') throw new CommandError('why knows only -o json');
+  if (flags.output !== undefined && flags.output !== 'json') {
+    throw new CommandError('why knows only -o json');
+  }
   return withSession(context, flags, async (session) => {
     const [target, ...more] = await parseSelection(isPodName(words) ? ['pods', ...words] : words, session.discovery);
-    if (target?.name === undefined || more.length > 0) throw new CommandError('why explains one object: name it');
+    if (target?.name === undefined || more.length > 0) {
+      throw new CommandError('why explains one object: name it');
+    }
     const { resource, name } = target;
     const scope = resource.namespaced ? { namespace: session.namespace } : {};
     const object = await session.client.get(resource, name, scope);
@@ -73,9 +77,13 @@ function attemptLines(context: Context, attempts: readonly PlacementAttempt[], f
 /** The scheduling state from the Pod object, which is available even if no scheduler responds. */
 function describeScheduling({ metadata, spec, status }: Pod): string {
   const name = `Pod ${metadata?.namespace}/${metadata?.name}`;
-  if (spec?.nodeName) return `${name} is on ${spec.nodeName}`;
+  if (spec?.nodeName) {
+    return `${name} is on ${spec.nodeName}`;
+  }
   const gates = (spec?.schedulingGates ?? []).map((gate) => gate.name);
-  if (gates.length > 0) return `${name} waits until its scheduling gates are removed: ${gates.join(', ')}`;
+  if (gates.length > 0) {
+    return `${name} waits until its scheduling gates are removed: ${gates.join(', ')}`;
+  }
   const condition = getCondition(status?.conditions, 'PodScheduled');
   return `${name} has no node${condition?.message ? `: ${condition.message}` : ' yet'}`;
 }
@@ -98,9 +106,13 @@ async function fetchAttempts(
       const response = await transport.request({ method: 'GET', path, signal: session.signal });
       const text = (await readBody(response)).toString('utf8');
       const body = JSON.parse(text) as { attempts?: readonly PlacementAttempt[]; message?: string };
-      if (body.attempts === undefined) throw new Error(body.message ?? `it answers ${response.status}`);
+      if (body.attempts === undefined) {
+        throw new Error(body.message ?? `it answers ${response.status}`);
+      }
       const attempts = body.attempts.filter((attempt) => attempt.uid === uid);
-      if (attempts.length > 0) return attempts;
+      if (attempts.length > 0) {
+        return attempts;
+      }
     } catch (error) {
       const cause = messageOf(error);
       session.terminal.err(`Warning: scheduler ${server} returned no attempts: ${cause}`);

@@ -35,7 +35,9 @@ export function renewAtMs(
   template: CertificateTemplate,
   random: number,
 ): number {
-  if (certificate === undefined || !satisfies(certificate, template)) return Number.NEGATIVE_INFINITY;
+  if (certificate === undefined || !satisfies(certificate, template)) {
+    return Number.NEGATIVE_INFINITY;
+  }
   const { notBeforeMs, notAfterMs } = certificate;
   return notBeforeMs + (notAfterMs - notBeforeMs) * (LIFE_SHARE_MIN + LIFE_SHARE_SPREAD * random);
 }

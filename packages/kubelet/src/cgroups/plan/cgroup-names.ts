@@ -35,7 +35,9 @@ export function sliceNames(parents: readonly string[]): CgroupNames {
     },
     podUid: (folder) => {
       const at = folder.lastIndexOf(BEFORE_UID);
-      if (at < 0 || !folder.endsWith(SUFFIX)) return undefined;
+      if (at < 0 || !folder.endsWith(SUFFIX)) {
+        return undefined;
+      }
       return folder.slice(at + BEFORE_UID.length, -SUFFIX.length).replaceAll('_', '-');
     },
   };

@@ -25,7 +25,9 @@ export const SHARES_MAX = 262_144;
 
 /** Converts millicores to CPU shares. */
 export function cpuShares(millis: number): number {
-  if (millis === 0) return SHARES_MIN;
+  if (millis === 0) {
+    return SHARES_MIN;
+  }
   return sharesWithin(Math.floor((millis * 1024) / 1000));
 }
 
@@ -36,7 +38,9 @@ export function sharesWithin(shares: number): number {
 
 /** CPU quota for each period; a limit below one millisecond would starve the container for good. */
 export function cpuQuotaMicros(millis: number): number {
-  if (millis === 0) return 0;
+  if (millis === 0) {
+    return 0;
+  }
   return Math.max(QUOTA_MICROS_MIN, Math.floor((millis * PERIOD_MICROS) / 1000));
 }
 

@@ -25,7 +25,9 @@ export interface PodCgroup {
 export function podCgroup(pod: Pod): PodCgroup {
   const qos = qosClass(pod);
   const none = { cpuQuotaMicros: 0, memoryBytes: 0 };
-  if (qos === 'BestEffort') return { qos, limits: { cpuShares: SHARES_MIN, ...none } };
+  if (qos === 'BestEffort') {
+    return { qos, limits: { cpuShares: SHARES_MIN, ...none } };
+  }
   const limits = podLimits(pod);
   const limited = (name: string) => (isLimited(pod, name) ? (limits[name] ?? 0) : 0);
   return {
@@ -40,7 +42,9 @@ export function podCgroup(pod: Pod): PodCgroup {
 
 function isLimited({ spec }: Pod, name: string): boolean {
   const isSet = (limits: Readonly<Record<string, string>> | undefined) => (amounts(limits)[name] ?? 0) > 0;
-  if (isSet(spec?.resources?.limits)) return true;
+  if (isSet(spec?.resources?.limits)) {
+    return true;
+  }
   return allContainers(spec).every(({ resources }) => isSet(resources?.limits));
 }
 
@@ -73,21 +77,37 @@ export function cgroupFiles(version: CgroupVersion, limits: CgroupUpdate): reado
     files.push({ controller, name, text: String(value) });
   const { cpuShares: shares, cpuQuotaMicros: quota, memoryBytes, processes } = limits;
   if (version === 1) {
-    if (shares !== undefined) add('cpu', 'cpu.shares', shares);
-    if (quota !== undefined) add('cpu', 'cpu.cfs_quota_us', quota || -1);
-    if (memoryBytes !== undefined) add('memory', 'memory.limit_in_bytes', memoryBytes || -1);
+    if (shares !== undefined) {
+      add('cpu', 'cpu.shares', shares);
+    }
+    if (quota !== undefined) {
+      add('cpu', 'cpu.cfs_quota_us', quota || -1);
+    }
+    if (memoryBytes !== undefined) {
+      add('memory', 'memory.limit_in_bytes', memoryBytes || -1);
+    }
   } else {
-    if (shares !== undefined) add('cpu', 'cpu.weight', weightOfShares(shares));
-    if (quota !== undefined) add('cpu', 'cpu.max', `${quota || 'max'} ${PERIOD_MICROS}`);
-    if (memoryBytes !== undefined) add('memory', 'memory.max', memoryBytes || 'max');
+    if (shares !== undefined) {
+      add('cpu', 'cpu.weight', weightOfShares(shares));
+    }
+    if (quota !== undefined) {
+      add('cpu', 'cpu.max', `${quota || 'max'} ${PERIOD_MICROS}`);
+    }
+    if (memoryBytes !== undefined) {
+      add('memory', 'memory.max', memoryBytes || 'max');
+    }
   }
-  if (processes !== undefined) add('pids', 'pids.max', processes || 'max');
+  if (processes !== undefined) {
+    add('pids', 'pids.max', processes || 'max');
+  }
   return files;
 }
 
 /** Upstream's conversion from shares (2 … 262144) to weights (1 … 10000). */
 export function weightOfShares(shares: number): number {
-  if (shares >= SHARES_MAX) return 10_000;
+  if (shares >= SHARES_MAX) {
+    return 10_000;
+  }
   return 1 + Math.floor(((shares - SHARES_MIN) * 9_999) / (SHARES_MAX - SHARES_MIN));
 }
 
@@ -154,7 +174,9 @@ export function podResize(wanted: CgroupLimits, actual: CgroupState): PodResize 
     shown(wanted.cpuShares) === shown(actual.cpuShares) &&
     isSameQuota(wanted, actual, quotaStepMicros) &&
     pages(wanted) === pages(actual);
-  if (isSame) return undefined;
+  if (isSame) {
+    return undefined;
+  }
   const before = {
     cpuShares: Math.max(wanted.cpuShares, actual.cpuShares),
     cpuQuotaMicros: larger(wanted.cpuQuotaMicros, actual.cpuQuotaMicros),

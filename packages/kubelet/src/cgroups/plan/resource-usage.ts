@@ -66,7 +66,9 @@ const LIMIT_BYTES_MAX = 2 ** 62;
 /** @param mountInfo `/proc/self/mountinfo` */
 export function cgroupMounts(mountInfo: string): readonly CgroupMount[] {
   return parseMountTable(mountInfo).flatMap(({ type, options, root, point: path }) => {
-    if (type === 'cgroup2') return [{ controllers: [], root, path }];
+    if (type === 'cgroup2') {
+      return [{ controllers: [], root, path }];
+    }
     return type === 'cgroup' ? [{ controllers: options, root, path }] : [];
   });
 }
@@ -103,7 +105,9 @@ export function cgroupPaths(mounts: readonly CgroupMount[], processGroups: strin
 export function rootCgroups(mounts: readonly CgroupMount[]): CgroupPaths | undefined {
   const cpu = mounts.find(({ controllers }) => controllers.includes('cpuacct'));
   const memory = mounts.find(({ controllers }) => controllers.includes('memory'));
-  if (cpu !== undefined && memory !== undefined) return { version: 1, cpu: cpu.path, memory: memory.path };
+  if (cpu !== undefined && memory !== undefined) {
+    return { version: 1, cpu: cpu.path, memory: memory.path };
+  }
   const unified = mounts.find(({ controllers }) => controllers.length === 0);
   return unified && { version: 2, path: unified.path };
 }
@@ -180,7 +184,9 @@ export function parseCpuNanosV2(stat: string): number {
  * @returns undefined without a limit
  */
 export function parseThrottling(quota: string, stat: string): Throttling | undefined {
-  if (!/^\d/.test(quota)) return undefined;
+  if (!/^\d/.test(quota)) {
+    return undefined;
+  }
   const numbers = parseFlatKeyed(stat);
   const nanos = numbers.get('throttled_time') ?? (numbers.get('throttled_usec') ?? 0) * 1000;
   const periods = numbers.get('nr_periods') ?? 0;
@@ -229,7 +235,9 @@ export interface InterfaceCounters {
 export function interfaceCounters(netDev: string): readonly InterfaceCounters[] {
   return netDev.split('\n').flatMap((line) => {
     const [name = '', counters] = line.split(':');
-    if (counters === undefined || name.trim() === 'lo') return [];
+    if (counters === undefined || name.trim() === 'lo') {
+      return [];
+    }
     const numbers = counters.trim().split(/\s+/).map(Number);
     const [rxBytes = 0, rxPackets = 0, rxErrors = 0, rxDropped = 0, , , , , ...sent] = numbers;
     const [txBytes = 0, txPackets = 0, txErrors = 0, txDropped = 0] = sent;

@@ -13,7 +13,9 @@ export function parseLabels(flags: readonly string[]): Readonly<Record<string, s
 /** @throws Error with upstream's message for labels that a node may not give itself */
 export function checkOwnLabels(labels: Readonly<Record<string, string>>): void {
   const forbidden = Object.keys(labels).filter(isForbiddenNodeLabel).sort();
-  if (forbidden.length === 0) return;
+  if (forbidden.length === 0) {
+    return;
+  }
   throw new Error(
     `failed to validate kubelet flags: unknown 'kubernetes.io' or 'k8s.io' labels specified with --node-labels: [${forbidden.join(' ')}]`,
   );
@@ -36,7 +38,9 @@ export function parseTaint(flag: string): Taint {
 /** @throws Error for a taint that the API server would refuse */
 export function checkTaint({ key, value = '' }: Taint): void {
   const [problem] = [...qualifiedNameProblems(key), ...labelValueProblems(value)];
-  if (problem !== undefined) throw new Error(`invalid taint "${key}": ${problem}`);
+  if (problem !== undefined) {
+    throw new Error(`invalid taint "${key}": ${problem}`);
+  }
 }
 
 /**
@@ -46,11 +50,14 @@ export function checkTaint({ key, value = '' }: Taint): void {
 export function parseNodeIps(flag: string): readonly string[] {
   const ips = listOf(flag);
   const invalid = ips.find((ip) => parseIp(ip) === undefined);
-  if (invalid !== undefined) throw new Error(`bad --node-ip "${flag}": could not parse "${invalid}"`);
+  if (invalid !== undefined) {
+    throw new Error(`bad --node-ip "${flag}": could not parse "${invalid}"`);
+  }
   const addresses = ips.map(canonicalIp);
   const families = new Set(addresses.map(familyOf));
-  if (ips.length === 0 || families.size !== ips.length)
+  if (ips.length === 0 || families.size !== ips.length) {
     throw new Error(`bad --node-ip "${flag}": must contain either a single IP or a dual-stack pair of IPs`);
+  }
   return addresses;
 }
 
@@ -59,8 +66,12 @@ export function parseNodeIps(flag: string): readonly string[] {
  * @throws Error with upstream's message
  */
 export function isExternalProvider(flag = ''): boolean {
-  if (flag === '') return false;
-  if (flag === 'external') return true;
+  if (flag === '') {
+    return false;
+  }
+  if (flag === 'external') {
+    return true;
+  }
   throw new Error(
     `cloud provider "${flag}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`,
   );

@@ -30,7 +30,9 @@ export function offerDevices(
   for (const [podUid, containers] of assignments) {
     for (const [container, held] of containers) {
       const isBefore = podUid === request.podUid && request.predecessors.includes(container);
-      for (const id of held.get(request.resource) ?? []) (isBefore ? inherited : taken).add(id);
+      for (const id of held.get(request.resource) ?? []) {
+        (isBefore ? inherited : taken).add(id);
+      }
     }
   }
   const available = healthy.filter((id) => !taken.has(id));
@@ -43,7 +45,9 @@ export function chooseDevices(
   count: number,
   preferred: readonly string[],
 ): readonly string[] | undefined {
-  if (available.length < count) return undefined;
+  if (available.length < count) {
+    return undefined;
+  }
   const wanted = [...mustInclude, ...preferred.filter((id) => available.includes(id)), ...available];
   return [...new Set(wanted)].slice(0, count);
 }

@@ -66,7 +66,9 @@ describe('parseThresholds', () => {
 
 it('isMet compares with an amount or a share', () => {
   const [memory, disk] = parseThresholds(['memory.available<100Mi', 'nodefs.available<10%']);
-  if (memory === undefined || disk === undefined) throw new Error('two thresholds expected');
+  if (memory === undefined || disk === undefined) {
+    throw new Error('two thresholds expected');
+  }
   expect(isMet(memory, observed({}))).toBe(false);
   expect(isMet(memory, observed({ 'memory.available': { available: 99 * mib, capacity: 4000 * mib } }))).toBe(true);
   expect(isMet(disk, observed({}))).toBe(false);
@@ -83,7 +85,9 @@ function uses(name: string, memoryMib: number, requestMib: number, priority = 0)
 
 describe('rankForEviction', () => {
   const [memory] = parseThresholds(['memory.available<100Mi']);
-  if (memory === undefined) throw new Error('a threshold expected');
+  if (memory === undefined) {
+    throw new Error('a threshold expected');
+  }
 
   it('ranks pods above their request first, then by priority, then by the excess', () => {
     const pods = [

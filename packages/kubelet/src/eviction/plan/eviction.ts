@@ -65,15 +65,20 @@ export function parseThresholds(flags: readonly string[], graces?: readonly stri
   const periods = graces && new Map(graces.map(parseGracePeriod));
   return flags.flatMap((text) => {
     const [name = '', value = ''] = text.split('<');
-    if (ignoredSignals.includes(name)) return [];
+    if (ignoredSignals.includes(name)) {
+      return [];
+    }
     const signal = parseSignal(name);
     if (signal === undefined || value === '' || (value.endsWith('%') && !/^[+-]?(\d+\.?\d*|\.\d+)%$/.test(value))) {
       throw new Error(`Cannot read eviction threshold "${text}": write <signal><<quantity or percentage>`);
     }
-    if (value === '0%' || value === '100%') return [];
+    if (value === '0%' || value === '100%') {
+      return [];
+    }
     const graceMs = periods === undefined ? 0 : periods.get(name);
-    if (graceMs === undefined)
+    if (graceMs === undefined) {
       throw new Error(`grace period must be specified for the soft eviction threshold ${name}`);
+    }
     return [{ signal, ...(name !== signal && { alias: name }), min: parseMinimum(name, value), graceMs }];
   });
 }
@@ -81,11 +86,15 @@ export function parseThresholds(flags: readonly string[], graces?: readonly stri
 function parseMinimum(name: string, value: string): Threshold['min'] {
   if (!value.endsWith('%')) {
     const amount = quantityToNumber(value);
-    if (amount < 0) throw new Error(`eviction threshold ${name} must be positive: ${value}`);
+    if (amount < 0) {
+      throw new Error(`eviction threshold ${name} must be positive: ${value}`);
+    }
     return { amount };
   }
   const share = Number(value.slice(0, -1)) / 100;
-  if (share >= 0 && share <= 1) return { share };
+  if (share >= 0 && share <= 1) {
+    return { share };
+  }
   throw new Error(`eviction percentage threshold ${name} must be ${share < 0 ? '>= 0%' : '<= 100%'}: ${value}`);
 }
 
@@ -95,10 +104,13 @@ export function isKnownSignal(name: string): boolean {
 
 function parseGracePeriod(text: string): readonly [name: string, ms: number] {
   const [name = '', value = ''] = text.split('=');
-  if (!isKnownSignal(name)) throw new Error(`unsupported eviction signal ${name}`);
+  if (!isKnownSignal(name)) {
+    throw new Error(`unsupported eviction signal ${name}`);
+  }
   const ms = parseDuration(value);
-  if (ms === undefined || ms < 0)
+  if (ms === undefined || ms < 0) {
     throw new Error(`Cannot read the eviction grace period of ${name}: write it as 1m30s`);
+  }
   return [name, ms];
 }
 
@@ -114,7 +126,9 @@ export type Observations = Readonly<Record<Signal, Observation>>;
  * @param pods usage of the cgroup of all pods; undefined or without a limit if that is not enforced
  */
 export function memoryObservation(machine: Observation, pods: MemoryUsage | undefined): Observation {
-  if (pods?.limitBytes === undefined) return machine;
+  if (pods?.limitBytes === undefined) {
+    return machine;
+  }
   const available = Math.max(0, pods.limitBytes - pods.workingSetBytes);
   return available < machine.available ? { available, capacity: pods.limitBytes } : machine;
 }
@@ -153,8 +167,12 @@ export interface PodUsage {
 }
 
 function usedOf(usage: PodUsage, resource: SignalInfo['resource']): number {
-  if (resource === 'memory') return usage.memoryBytes;
-  if (resource === 'ephemeral-storage') return usage.diskBytes;
+  if (resource === 'memory') {
+    return usage.memoryBytes;
+  }
+  if (resource === 'ephemeral-storage') {
+    return usage.diskBytes;
+  }
   return resource === 'inodes' ? usage.inodes : usage.processes;
 }
 
@@ -191,13 +209,19 @@ export function pressureMessage(usage: PodUsage, threshold: Threshold, observed:
     );
   }
   for (const { name, memoryBytes, diskBytes } of usage.containers) {
-    if (resource !== 'memory' && resource !== 'ephemeral-storage') break;
+    if (resource !== 'memory' && resource !== 'ephemeral-storage') {
+      break;
+    }
     // Ephemeral containers have no requests, and are not named.
     const spec = containersWithResources(usage.pod).find((container) => container.name === name);
-    if (spec === undefined) continue;
+    if (spec === undefined) {
+      continue;
+    }
     const request = spec.resources?.requests?.[resource] ?? '0';
     const used = resource === 'memory' ? memoryBytes : diskBytes;
-    if (used <= quantityValue(request)) continue;
+    if (used <= quantityValue(request)) {
+      continue;
+    }
     parts.push(
       `Container ${name} was using ${text(used)}, request is ${request}, has larger consumption of ${resource}. `,
     );
@@ -220,7 +244,9 @@ export function diskLimitViolation({
 }: PodUsage): { readonly signal: (typeof limitSignals)[number]; readonly message: string } | undefined {
   for (const { name, emptyDir } of pod.spec?.volumes ?? []) {
     const limit = emptyDir?.sizeLimit;
-    if (limit === undefined || parseQuantity(limit).nano <= 0n) continue;
+    if (limit === undefined || parseQuantity(limit).nano <= 0n) {
+      continue;
+    }
     if ((emptyDirs.get(name) ?? 0) > quantityValue(limit)) {
       return {
         signal: 'emptydirfs.limit',

@@ -8,8 +8,12 @@ import { formatIpNumber, parseIpBlock } from '@wherry/formats';
  */
 export function hollowAddress(network: string, index: number): string {
   const block = parseIpBlock(network);
-  if (block?.family !== 'IPv4') throw new RangeError(`Cannot read network "${network}": write an IPv4 CIDR`);
+  if (block?.family !== 'IPv4') {
+    throw new RangeError(`Cannot read network "${network}": write an IPv4 CIDR`);
+  }
   const { first, size } = block;
-  if (index + 1 >= size) throw new RangeError(`Cannot give node ${index + 1} an address: network ${network} is full`);
+  if (index + 1 >= size) {
+    throw new RangeError(`Cannot give node ${index + 1} an address: network ${network} is full`);
+  }
   return formatIpNumber('IPv4', first + BigInt(index + 1));
 }

@@ -52,7 +52,9 @@ const never = Number.POSITIVE_INFINITY;
 
 /** `never` and Go's durations, not negative; undefined for anything else. */
 function parseBehaviourDuration(text: string): number | undefined {
-  if (text === 'never') return never;
+  if (text === 'never') {
+    return never;
+  }
   const ms = parseDuration(text);
   return ms === undefined || ms < 0 ? undefined : ms;
 }
@@ -109,13 +111,17 @@ export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDef
     runMs: isInitContainer(pod, container) ? INIT_RUN_MS : regularRunMs,
     exitCode: 0,
   };
-  if (!hasOwnAnnotations(pod)) return fallback;
+  if (!hasOwnAnnotations(pod)) {
+    return fallback;
+  }
   const annotated = (setting: string): string | undefined => hollowAnnotation(pod, setting, container);
   const read: Partial<Record<keyof HollowBehaviour, number>> = {};
   for (const [setting, field] of Object.entries(durations)) {
     const text = annotated(setting);
     const ms = text === undefined ? undefined : parseBehaviourDuration(text);
-    if (ms !== undefined) read[field] = ms;
+    if (ms !== undefined) {
+      read[field] = ms;
+    }
   }
   const code = parseExitCode(annotated('exit-code') ?? '');
   return {
@@ -128,13 +134,18 @@ export function hollowBehaviour(pod: Pod, container: string, defaults: HollowDef
 
 /** One message for each invalid annotation. */
 export function hollowAnnotationErrors(pod: Pod): readonly string[] {
-  if (!hasOwnAnnotations(pod)) return [];
+  if (!hasOwnAnnotations(pod)) {
+    return [];
+  }
   const names = everyContainer(pod).map(({ name }) => name);
   return Object.entries(pod.metadata?.annotations ?? {}).flatMap(([key, text]) => {
-    if (!key.startsWith(PREFIX)) return [];
+    if (!key.startsWith(PREFIX)) {
+      return [];
+    }
     const [setting = '', container] = splitOnce(key.slice(PREFIX.length));
-    if (container !== undefined && !names.includes(container))
+    if (container !== undefined && !names.includes(container)) {
       return [`annotation ${key}: the pod has no container "${container}"`];
+    }
     if (Object.hasOwn(durations, setting)) {
       return parseBehaviourDuration(text) === undefined
         ? [`annotation ${key}: "${text}" is neither a duration nor "never"`]
@@ -144,8 +155,9 @@ export function hollowAnnotationErrors(pod: Pod): readonly string[] {
       const known = [...Object.keys(durations), ...others].join(', ');
       return [`annotation ${key}: hollow nodes know only ${known}`];
     }
-    if (usages.includes(setting))
+    if (usages.includes(setting)) {
       return isUsage(text) ? [] : [`annotation ${key}: "${text}" is not a non-negative quantity`];
+    }
     const isBad = setting === 'exit-code' && parseExitCode(text) === undefined;
     return isBad ? [`annotation ${key}: "${text}" is not an exit code from 0 to 255`] : [];
   });
@@ -159,15 +171,21 @@ function splitOnce(text: string): readonly (string | undefined)[] {
 /** The result of a probe at a container's age, and how long that result stays the same. */
 export function hollowProbeResult(kind: ProbeKind, behaviour: HollowBehaviour, ageMs: number): ProbeResult {
   const failing = failureWindows(kind, behaviour).find(({ fromMs, toMs }) => ageMs >= fromMs && ageMs < toMs);
-  if (failing !== undefined) return { kind: 'failure', output: `hollow container ${failing.problem}` };
+  if (failing !== undefined) {
+    return { kind: 'failure', output: `hollow container ${failing.problem}` };
+  }
   const next = failureWindows(kind, behaviour).filter(({ fromMs, toMs }) => fromMs > ageMs && toMs > fromMs);
   return { kind: 'success', output: '', sameForMs: Math.min(never, ...next.map(({ fromMs }) => fromMs - ageMs)) };
 }
 
 function failureWindows(kind: ProbeKind, behaviour: HollowBehaviour) {
   const { readyAfterMs, unreadyAfterMs, unreadyForMs, unhealthyAfterMs } = behaviour;
-  if (kind === 'liveness') return [{ fromMs: unhealthyAfterMs, toMs: never, problem: 'is unhealthy' }];
+  if (kind === 'liveness') {
+    return [{ fromMs: unhealthyAfterMs, toMs: never, problem: 'is unhealthy' }];
+  }
   const starting = { fromMs: 0, toMs: readyAfterMs, problem: 'is not ready yet' };
-  if (kind === 'startup') return [starting];
+  if (kind === 'startup') {
+    return [starting];
+  }
   return [starting, { fromMs: unreadyAfterMs, toMs: unreadyAfterMs + unreadyForMs, problem: 'is not ready now' }];
 }

@@ -37,7 +37,9 @@ function recoveredContainers(
   sandboxId: string,
 ): RuntimeContainer[] {
   const { containerID, state, lastState, restartCount } = status;
-  if (containerID === undefined) return [];
+  if (containerID === undefined) {
+    return [];
+  }
   const base: RuntimeContainer = {
     id: bareId(containerID),
     podUid: pod.metadata.uid,
@@ -58,7 +60,9 @@ function recoveredContainers(
     const now: RuntimeContainer = { ...base, phase: 'running', createdAtMs: startedAtMs, startedAtMs };
     return before?.containerID === undefined || restartCount === 0 ? [now] : [now, ended(previous, before)];
   }
-  if (state?.terminated?.containerID !== undefined) return [ended(base, state.terminated)];
+  if (state?.terminated?.containerID !== undefined) {
+    return [ended(base, state.terminated)];
+  }
   // The container waits for a restart, so its last run is the newest one.
   return before?.containerID === undefined ? [] : [ended(base, before)];
 }
@@ -67,7 +71,9 @@ function recoveredContainers(
 export function recoveredPod(pod: BoundPod): RuntimePod | undefined {
   const { uid, name, namespace } = pod.metadata;
   const { podIPs = [] } = pod.status ?? {};
-  if (isPodTerminal(pod)) return undefined;
+  if (isPodTerminal(pod)) {
+    return undefined;
+  }
   const sandboxId = uid.replaceAll('-', '').repeat(2);
   const statuses = everyStatus(pod);
   const containers = everyContainer(pod).flatMap((spec) => {
@@ -75,7 +81,9 @@ export function recoveredPod(pod: BoundPod): RuntimePod | undefined {
     return status === undefined ? [] : recoveredContainers(pod, spec, status, sandboxId);
   });
   const hostNetwork = pod.spec?.hostNetwork === true;
-  if (containers.length === 0 && (podIPs.length === 0 || hostNetwork)) return undefined;
+  if (containers.length === 0 && (podIPs.length === 0 || hostNetwork)) {
+    return undefined;
+  }
   const sandbox = {
     id: sandboxId,
     podUid: uid,

@@ -15,7 +15,9 @@ export function hollowUsage(pod: Pod, container: string): HollowUsage {
   const requests = allContainers(pod.spec).find(({ name }) => name === container)?.resources?.requests ?? {};
   const read = (setting: string, resource: string, numberOf: (quantity: string) => number): number => {
     const annotated = hollowAnnotation(pod, setting, container);
-    if (annotated !== undefined && isUsage(annotated)) return numberOf(annotated);
+    if (annotated !== undefined && isUsage(annotated)) {
+      return numberOf(annotated);
+    }
     const requested = requests[resource];
     return requested === undefined ? 0 : numberOf(requested) * SHARE_OF_REQUESTS;
   };

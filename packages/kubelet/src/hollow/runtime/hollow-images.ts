@@ -23,20 +23,30 @@ export class HollowImages {
   }
 
   add(reference: string): void {
-    if (this.#present.has(reference)) return;
+    if (this.#present.has(reference)) {
+      return;
+    }
     const id = `hollow:${reference}`;
     this.#present.set(reference, { id, reference: id, names: [reference], sizeBytes: IMAGE_SIZE_BYTES, user: '' });
   }
 
   remove(id: string): void {
-    for (const [name, image] of this.#present) if (image.id === id) this.#present.delete(name);
+    for (const [name, image] of this.#present) {
+      if (image.id === id) {
+        this.#present.delete(name);
+      }
+    }
   }
 
   /** @throws RuntimeError */
   async pull(reference: string, ms: number, failure: string | undefined, signal?: AbortSignal): Promise<void> {
-    if (ms > 0) await this.#clock.sleep(ms, signal);
+    if (ms > 0) {
+      await this.#clock.sleep(ms, signal);
+    }
     const message = failure ?? this.#pullFailure(reference);
-    if (message !== undefined) throw new RuntimeError('refused', message);
+    if (message !== undefined) {
+      throw new RuntimeError('refused', message);
+    }
     this.add(reference);
   }
 }

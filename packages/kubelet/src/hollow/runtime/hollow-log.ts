@@ -20,11 +20,15 @@ export interface ContainerLog {
 
 /** One line for the container's start and one for its exit. */
 export function hollowLines(pod: PodIdentity, container: RuntimeContainer): readonly LogLine[] {
-  if (container.startedAtMs === undefined) return [];
+  if (container.startedAtMs === undefined) {
+    return [];
+  }
   const { name, image, startedAtMs, finishedAtMs, exitCode } = container;
   const subject = `container "${name}" of pod "${pod.namespace}/${pod.name}"`;
   const began = { atMs: startedAtMs, text: `hollow: simulated ${subject} started; image ${image} is not run` };
-  if (finishedAtMs === undefined) return [began];
+  if (finishedAtMs === undefined) {
+    return [began];
+  }
   return [began, { atMs: finishedAtMs, text: `hollow: simulated ${subject} ended with exit code ${exitCode ?? 0}` }];
 }
 

@@ -73,7 +73,9 @@ export class HollowRuntime implements Runtime {
     this.#options = options;
     this.#defaults = { ...builtInDefaults, ...options.defaults };
     this.#images = new HollowImages(options.clock, (reference) => {
-      if (options.missingImages?.has(reference)) return `manifest for ${reference} not found: manifest unknown`;
+      if (options.missingImages?.has(reference)) {
+        return `manifest for ${reference} not found: manifest unknown`;
+      }
       return options.pullFailure?.(reference);
     });
   }
@@ -82,24 +84,32 @@ export class HollowRuntime implements Runtime {
     this.source = pods;
     for (const pod of pods.list()) {
       const found = recoveredPod(pod);
-      if (found !== undefined && !this.#pods.has(found.uid)) this.#adopt(found);
+      if (found !== undefined && !this.#pods.has(found.uid)) {
+        this.#adopt(found);
+      }
     }
   }
 
   #adopt(found: RuntimePod): void {
     const { uid, name, namespace } = found;
     const pod = this.#ensurePod({ uid, name, namespace });
-    for (const sandbox of found.sandboxes) this.#storeSandbox(pod, sandbox);
+    for (const sandbox of found.sandboxes) {
+      this.#storeSandbox(pod, sandbox);
+    }
     for (const container of found.containers) {
       this.#storeContainer(pod, container);
       this.#images.add(container.image);
-      if (container.phase === 'running') this.scheduleExit(pod.identity, container);
+      if (container.phase === 'running') {
+        this.scheduleExit(pod.identity, container);
+      }
     }
   }
 
   #ensurePod(identity: PodIdentity): HollowPod {
     const known = this.#pods.get(identity.uid);
-    if (known !== undefined) return known;
+    if (known !== undefined) {
+      return known;
+    }
     const pod: HollowPod = { identity, sandboxes: new Map(), containers: new Map() };
     this.#pods.set(identity.uid, pod);
     return pod;
@@ -161,16 +171,23 @@ export class HollowRuntime implements Runtime {
     return new Promise((resolve) => {
       const stop = () => {
         this.#watchers.delete(onHint);
-        for (const timer of this.#exitTimers.values()) timer.cancel();
+        for (const timer of this.#exitTimers.values()) {
+          timer.cancel();
+        }
         resolve();
       };
-      if (signal.aborted) stop();
-      else signal.addEventListener('abort', stop, { once: true });
+      if (signal.aborted) {
+        stop();
+      } else {
+        signal.addEventListener('abort', stop, { once: true });
+      }
     });
   }
 
   #hint(podUid: string, id: string, action: 'start' | 'die' | 'destroy'): void {
-    for (const watcher of this.#watchers) watcher({ kind: 'container', podUid, id, action });
+    for (const watcher of this.#watchers) {
+      watcher({ kind: 'container', podUid, id, action });
+    }
   }
 
   /** 64 hexadecimal digits, as a real engine gives. */
@@ -197,7 +214,9 @@ export class HollowRuntime implements Runtime {
   async startSandbox(id: string): Promise<number> {
     const pod = this.#owners.get(id);
     const sandbox = pod?.sandboxes.get(id);
-    if (pod === undefined || sandbox === undefined) throw new RuntimeError('refused', `No such container: ${id}`);
+    if (pod === undefined || sandbox === undefined) {
+      throw new RuntimeError('refused', `No such container: ${id}`);
+    }
     pod.sandboxes.set(id, { ...sandbox, ready: true, pid: 1 });
     this.#hint(pod.identity.uid, id, 'start');
     return 1;
@@ -206,12 +225,16 @@ export class HollowRuntime implements Runtime {
   async stopSandbox(id: string): Promise<void> {
     const pod = this.#owners.get(id);
     const sandbox = pod?.sandboxes.get(id);
-    if (pod === undefined || sandbox === undefined || !sandbox.ready) return;
+    if (pod === undefined || sandbox === undefined || !sandbox.ready) {
+      return;
+    }
     const { pid: _, ...rest } = sandbox;
     pod.sandboxes.set(id, { ...rest, ready: false });
     this.#hint(pod.identity.uid, id, 'die');
     for (const container of pod.containers.values()) {
-      if (container.sandboxId === id && container.phase === 'running') this.exit(container.id, KILLED_EXIT_CODE);
+      if (container.sandboxId === id && container.phase === 'running') {
+        this.exit(container.id, KILLED_EXIT_CODE);
+      }
     }
   }
 
@@ -259,7 +282,9 @@ export class HollowRuntime implements Runtime {
   /** Schedules the container's exit relative to its start time, so that it survives a restart of this process. */
   protected scheduleExit(identity: PodIdentity, container: RuntimeContainer): void {
     const { runMs, exitCode } = this.#behaviour(identity, container.name);
-    if (!Number.isFinite(runMs)) return;
+    if (!Number.isFinite(runMs)) {
+      return;
+    }
     const { clock } = this.#options;
     const leftMs = (container.startedAtMs ?? clock.now()) + runMs - clock.now();
     const timer = clock.setTimer(Math.max(0, leftMs), () => this.exit(container.id, exitCode));
@@ -268,7 +293,9 @@ export class HollowRuntime implements Runtime {
 
   async stopContainer(id: string, graceMs: number): Promise<void> {
     const found = this.#lookUp(id);
-    if (found === undefined || found.container.phase !== 'running') return;
+    if (found === undefined || found.container.phase !== 'running') {
+      return;
+    }
     const { stopMs } = this.#behaviour(found.pod.identity, found.container.name);
     await this.#options.clock.sleep(Math.min(graceMs, stopMs));
     this.exit(id, stopMs > graceMs ? KILLED_EXIT_CODE : 0);
@@ -278,7 +305,9 @@ export class HollowRuntime implements Runtime {
   exit(id: string, exitCode: number, reason = exitCode === 0 ? 'Completed' : 'Error', message?: string): void {
     this.#cancelExit(id);
     const found = this.#lookUp(id);
-    if (found === undefined || found.container.phase === 'exited') return;
+    if (found === undefined || found.container.phase === 'exited') {
+      return;
+    }
     const { pod, container } = found;
     const finishedAtMs = this.#options.clock.now();
     const startedAtMs = container.startedAtMs ?? finishedAtMs;
@@ -295,12 +324,16 @@ export class HollowRuntime implements Runtime {
   async remove(id: string): Promise<void> {
     this.#cancelExit(id);
     const pod = this.#owners.get(id);
-    if (pod === undefined) return;
+    if (pod === undefined) {
+      return;
+    }
     this.#owners.delete(id);
     this.#used.delete(id);
     pod.containers.delete(id);
     pod.sandboxes.delete(id);
-    if (pod.containers.size === 0 && pod.sandboxes.size === 0) this.#pods.delete(pod.identity.uid);
+    if (pod.containers.size === 0 && pod.sandboxes.size === 0) {
+      this.#pods.delete(pod.identity.uid);
+    }
     this.#hint(pod.identity.uid, id, 'destroy');
   }
 
@@ -312,7 +345,9 @@ export class HollowRuntime implements Runtime {
 
   protected find(id: string): { readonly pod: HollowPod; readonly container: RuntimeContainer } {
     const found = this.#lookUp(id);
-    if (found === undefined) throw new RuntimeError('not-found', `No such container: ${id}`);
+    if (found === undefined) {
+      throw new RuntimeError('not-found', `No such container: ${id}`);
+    }
     return found;
   }
 
@@ -366,7 +401,9 @@ export class HollowRuntime implements Runtime {
     const { pod } = this.find(containerId);
     const read = () => {
       const container = this.#lookUp(containerId)?.container;
-      if (container === undefined) return { lines: [], dropped: 0, isRunning: false };
+      if (container === undefined) {
+        return { lines: [], dropped: 0, isRunning: false };
+      }
       return { ...this.logOf(pod.identity, container), isRunning: container.phase === 'running' };
     };
     return Promise.resolve(readLog(read, options, this.#options.clock, signal));
@@ -380,7 +417,9 @@ export class HollowRuntime implements Runtime {
 
   usage(id: string): ResourceUsage | undefined {
     const found = this.#lookUp(id);
-    if (found?.container.phase !== 'running') return undefined;
+    if (found?.container.phase !== 'running') {
+      return undefined;
+    }
     const { pod, container } = found;
     const atMs = this.#options.clock.now();
     const before = this.#used.get(id) ?? { atMs: container.startedAtMs ?? atMs, cpuNanos: 0 };

@@ -70,7 +70,9 @@ export function mountAt(table: readonly MountEntry[], path: string): MountEntry 
   let found: MountEntry | undefined;
   for (const entry of table) {
     const covers = entry.point === '/' || path === entry.point || path.startsWith(`${entry.point}/`);
-    if (covers && (found === undefined || entry.point.length >= found.point.length)) found = entry;
+    if (covers && (found === undefined || entry.point.length >= found.point.length)) {
+      found = entry;
+    }
   }
   return found;
 }

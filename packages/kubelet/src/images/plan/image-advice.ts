@@ -21,7 +21,9 @@ export function imageAdvice({ reference, policy, policyField, onNode, canLoad }:
     return policy === 'Always' ? `The node has image "${text}". To use it, ${change}` : undefined;
   }
   // A loaded image has lost the digest that its registry gave it.
-  if (onNode === 'forbidden' || !canLoad || digest !== undefined) return undefined;
+  if (onNode === 'forbidden' || !canLoad || digest !== undefined) {
+    return undefined;
+  }
   const load = `The node does not share the images of your Docker engine. If "${text}" is among them, run "wherry image load ${text}"`;
   return policy === 'Always' ? `${load}, and ${change}` : load;
 }

@@ -19,7 +19,9 @@ export interface ImageGcPolicy {
 
 /** Bytes to free; 0 below the high threshold. */
 export function bytesToFree(usedBytes: number, capacityBytes: number, { high, low }: ImageGcPolicy): number {
-  if (high >= 1 || capacityBytes === 0 || usedBytes / capacityBytes < high) return 0;
+  if (high >= 1 || capacityBytes === 0 || usedBytes / capacityBytes < high) {
+    return 0;
+  }
   return Math.ceil(usedBytes - capacityBytes * low);
 }
 
@@ -37,7 +39,9 @@ export function imagesToRemove(
   const chosen: ImageInfo[] = [];
   let freed = 0;
   for (const { image } of removable) {
-    if (freed >= wantedBytes) break;
+    if (freed >= wantedBytes) {
+      break;
+    }
     chosen.push(image);
     freed += image.sizeBytes;
   }

@@ -27,9 +27,15 @@ export function parseImageReference(name: string): ImageReference | undefined {
   const first = parts[0] ?? '';
   const hasRegistry = parts.length > 1 && (first.includes('.') || first.includes(':') || first === 'localhost');
   const components = hasRegistry ? parts.slice(1) : parts;
-  if (!components.every((part) => component.test(part))) return undefined;
-  if (tag !== undefined && !tagPattern.test(tag)) return undefined;
-  if (digest !== undefined && !digestPattern.test(digest)) return undefined;
+  if (!components.every((part) => component.test(part))) {
+    return undefined;
+  }
+  if (tag !== undefined && !tagPattern.test(tag)) {
+    return undefined;
+  }
+  if (digest !== undefined && !digestPattern.test(digest)) {
+    return undefined;
+  }
   const registry = hasRegistry && first !== 'index.docker.io' ? first : 'docker.io';
   const library = registry === 'docker.io' && components.length === 1 ? 'library/' : '';
   const effective = tag ?? (digest === undefined ? 'latest' : undefined);
@@ -50,6 +56,8 @@ export type PullPolicy = 'Always' | 'IfNotPresent' | 'Never';
 
 /** The API server defaults the policy. The rule by tag covers specs that bypassed it. */
 export function pullPolicy(image: string, given: string | undefined): PullPolicy {
-  if (given === 'Always' || given === 'IfNotPresent' || given === 'Never') return given;
+  if (given === 'Always' || given === 'IfNotPresent' || given === 'Never') {
+    return given;
+  }
   return parseImageReference(image)?.tag === 'latest' ? 'Always' : 'IfNotPresent';
 }

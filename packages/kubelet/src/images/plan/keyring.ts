@@ -17,7 +17,9 @@ const decoded = (base64: string): string => new TextDecoder().decode(decodeBase6
 
 /** The secret's Docker configuration, in base64. As upstream, its type decides the key, and other types have none. */
 export function dockerConfigOf({ type, data }: Secret): string | undefined {
-  if (type === 'kubernetes.io/dockerconfigjson') return data?.['.dockerconfigjson'];
+  if (type === 'kubernetes.io/dockerconfigjson') {
+    return data?.['.dockerconfigjson'];
+  }
   return type === 'kubernetes.io/dockercfg' ? data?.['.dockercfg'] : undefined;
 }
 
@@ -31,7 +33,9 @@ export function credentialsIn(base64: string): {
 } {
   const config: unknown = attempt(() => JSON.parse(decoded(base64)));
   const auths = isObject(config) ? (field(config, 'auths') ?? config) : undefined;
-  if (!isObject(auths)) return { credentials: [], isMalformed: true };
+  if (!isObject(auths)) {
+    return { credentials: [], isMalformed: true };
+  }
   const entries = Object.entries(auths).flatMap(([server, entry]) =>
     isObject(entry) ? parseEntry(server, entry) : [],
   );
@@ -60,8 +64,12 @@ function parseEntry(
   const auth = field(entry, 'auth') ?? '';
   const username = field(entry, 'username') ?? '';
   const password = field(entry, 'password') ?? '';
-  if (typeof auth !== 'string' || typeof username !== 'string' || typeof password !== 'string') return ['malformed'];
-  if (auth === '') return username === '' && password === '' ? [] : [{ server, username, password }];
+  if (typeof auth !== 'string' || typeof username !== 'string' || typeof password !== 'string') {
+    return ['malformed'];
+  }
+  if (auth === '') {
+    return username === '' && password === '' ? [] : [{ server, username, password }];
+  }
   const pair = attempt(() => decoded(auth)) ?? '';
   const colon = pair.indexOf(':');
   return [colon === -1 ? 'malformed' : { server, username: pair.slice(0, colon), password: pair.slice(colon + 1) }];
@@ -111,12 +119,18 @@ function labelsAndPort(host: string): { readonly labels: readonly string[]; read
 function matches(glob: string, text: string): boolean {
   const [first = '', ...middle] = glob.split('*');
   const last = middle.pop();
-  if (last === undefined) return glob === text;
-  if (!text.startsWith(first)) return false;
+  if (last === undefined) {
+    return glob === text;
+  }
+  if (!text.startsWith(first)) {
+    return false;
+  }
   let at = first.length;
   for (const part of middle) {
     const found = text.indexOf(part, at);
-    if (found === -1) return false;
+    if (found === -1) {
+      return false;
+    }
     at = found + part.length;
   }
   return text.slice(at).endsWith(last);

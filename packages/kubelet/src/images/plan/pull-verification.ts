@@ -20,7 +20,9 @@ export const defaultVerification: PullVerification = { policy: 'NeverVerifyPrelo
 /** @throws Error for an unknown name */
 export function verificationPolicyOf(name: string): PullVerification['policy'] {
   const policy = verificationPolicies.find((known) => known === name);
-  if (policy === undefined) throw new Error(`unknown image pull credential verification policy: ${name}`);
+  if (policy === undefined) {
+    throw new Error(`unknown image pull credential verification policy: ${name}`);
+  }
   return policy;
 }
 
@@ -53,9 +55,15 @@ export function allowlistProblem(pattern: string): string | undefined {
   if (prefix.includes('*')) {
     return `not a valid wildcard pattern, only patterns ending with '/*' are allowed: ${pattern}`;
   }
-  if (prefix !== pattern) return prefix === '/' ? 'at least registry hostname is required' : undefined;
+  if (prefix !== pattern) {
+    return prefix === '/' ? 'at least registry hostname is required' : undefined;
+  }
   const image = parseImageReference(pattern);
-  if (image === undefined) return `failed to parse as an image name: ${pattern}`;
-  if (pattern === `${image.registry}/${image.repository}`) return undefined;
+  if (image === undefined) {
+    return `failed to parse as an image name: ${pattern}`;
+  }
+  if (pattern === `${image.registry}/${image.repository}`) {
+    return undefined;
+  }
   return `neither tag nor digest is accepted in an image reference: ${pattern}`;
 }

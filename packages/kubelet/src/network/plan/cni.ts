@@ -34,10 +34,15 @@ export function parseNetwork(fileName: string, text: string): CniNetwork {
   const parsed = JSON.parse(text) ?? {};
   const { name, cniVersion } = parsed;
   const plugins = fileName.endsWith('.conflist') ? parsed.plugins : [parsed];
-  if (typeof name !== 'string' || !/^[a-z0-9][\w.-]*$/i.test(name)) throw new Error('no valid name');
-  if (!Array.isArray(plugins) || plugins.length === 0) throw new Error('no plugins in list');
-  if (!plugins.every((plugin) => typeof plugin?.type === 'string' && /^[^/]+$/.test(plugin.type)))
+  if (typeof name !== 'string' || !/^[a-z0-9][\w.-]*$/i.test(name)) {
+    throw new Error('no valid name');
+  }
+  if (!Array.isArray(plugins) || plugins.length === 0) {
+    throw new Error('no plugins in list');
+  }
+  if (!plugins.every((plugin) => typeof plugin?.type === 'string' && /^[^/]+$/.test(plugin.type))) {
     throw new Error("missing or invalid 'type' of a plugin");
+  }
   return { name, cniVersion, plugins };
 }
 
@@ -65,12 +70,18 @@ export function routesBetweenNodes({ plugins }: CniNetwork): boolean {
 export type HostPortRequest = Omit<HostPort, 'podIp'>;
 
 export function requestedHostPorts(pod: BoundPod): readonly HostPortRequest[] {
-  if (pod.spec?.hostNetwork === true) return [];
+  if (pod.spec?.hostNetwork === true) {
+    return [];
+  }
   return (pod.spec?.containers ?? []).flatMap((container) =>
     (container.ports ?? []).flatMap(({ hostPort, hostIP: hostIp = '', containerPort, protocol: name = 'TCP' }) => {
       const protocol = name.toLowerCase();
-      if (hostPort === undefined || hostPort === 0) return [];
-      if (protocol !== 'tcp' && protocol !== 'udp' && protocol !== 'sctp') return [];
+      if (hostPort === undefined || hostPort === 0) {
+        return [];
+      }
+      if (protocol !== 'tcp' && protocol !== 'udp' && protocol !== 'sctp') {
+        return [];
+      }
       return [{ protocol, hostIp, hostPort, containerPort }];
     }),
   );
@@ -79,10 +90,16 @@ export function requestedHostPorts(pod: BoundPod): readonly HostPortRequest[] {
 /** Bits a second. Upstream: pkg/util/bandwidth/utils.go. */
 function rateOf(pod: BoundPod, direction: string): number | undefined {
   const text = pod.metadata.annotations?.[`kubernetes.io/${direction}-bandwidth`];
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   const rate = quantityValue(text);
-  if (rate < 1e3) throw new Error('resource is unreasonably small (< 1kbit)');
-  if (rate > 1e15) throw new Error('resource is unreasonably large (> 1Pbit)');
+  if (rate < 1e3) {
+    throw new Error('resource is unreasonably small (< 1kbit)');
+  }
+  if (rate > 1e15) {
+    throw new Error('resource is unreasonably large (> 1Pbit)');
+  }
   return rate;
 }
 

@@ -33,9 +33,15 @@ export function parseResolvConf(text: string): ResolverConfig {
       .replace(/[#;].*$/, '')
       .trim()
       .split(/\s+/);
-    if (keyword === 'nameserver' && values[0] !== undefined) nameservers.push(values[0]);
-    if (keyword === 'search') searches = values;
-    if (keyword === 'options') options = [...options, ...values];
+    if (keyword === 'nameserver' && values[0] !== undefined) {
+      nameservers.push(values[0]);
+    }
+    if (keyword === 'search') {
+      searches = values;
+    }
+    if (keyword === 'options') {
+      options = [...options, ...values];
+    }
   }
   const domains = searches.map((name) => name.replace(/\.$/, '')).filter((name) => name !== '');
   return { nameservers: nameservers.filter(isReachable), searches: domains, options };
@@ -55,7 +61,9 @@ export interface TruncatedResolver {
 export function truncateResolver({ nameservers: given, searches: all, options }: ResolverConfig): TruncatedResolver {
   const nameservers = given.slice(0, NAMESERVERS_MAX);
   const searches = all.slice(0, SEARCHES_MAX).filter((name) => name.length <= DOMAIN_CHARS_MAX);
-  while (searches.join(' ').length > SEARCH_CHARS_MAX) searches.pop();
+  while (searches.join(' ').length > SEARCH_CHARS_MAX) {
+    searches.pop();
+  }
   const problem = (limit: string, omitted: string, line: string, applied: readonly string[]) => ({
     limit,
     message: `${limit} limits were exceeded, some ${omitted} have been omitted, the applied ${line} line is: ${applied.join(' ')}`,
@@ -76,8 +84,9 @@ export function wantsClusterDns({ spec }: BoundPod): boolean {
 export function podResolver(pod: BoundPod, cluster: ClusterDns, host: ResolverConfig): ResolverConfig {
   const spec = pod.spec;
   let base: ResolverConfig;
-  if (spec?.dnsPolicy === 'None') base = { nameservers: [], searches: [], options: [] };
-  else if (!wantsClusterDns(pod) || cluster.nameservers.length === 0) {
+  if (spec?.dnsPolicy === 'None') {
+    base = { nameservers: [], searches: [], options: [] };
+  } else if (!wantsClusterDns(pod) || cluster.nameservers.length === 0) {
     // The cluster's DNS runs beside the host's loopback resolver, and forwards to it.
     base = host.nameservers.length > 0 ? host : { ...host, nameservers: cluster.nameservers };
   } else {
@@ -98,8 +107,12 @@ export function podResolver(pod: BoundPod, cluster: ClusterDns, host: ResolverCo
 
 export function formatResolvConf(config: ResolverConfig): string {
   const lines = config.nameservers.map((nameserver) => `nameserver ${nameserver}`);
-  if (config.searches.length > 0) lines.unshift(`search ${config.searches.join(' ')}`);
-  if (config.options.length > 0) lines.push(`options ${config.options.join(' ')}`);
+  if (config.searches.length > 0) {
+    lines.unshift(`search ${config.searches.join(' ')}`);
+  }
+  if (config.options.length > 0) {
+    lines.push(`options ${config.options.join(' ')}`);
+  }
   return `${lines.join('\n')}\n`;
 }
 
@@ -117,7 +130,9 @@ export function podHostname(
 ): { readonly hostname: string; readonly domain: string } {
   const spec = pod.spec;
   // The override replaces hostname, subdomain and pod name (KEP-4762).
-  if (spec?.hostnameOverride !== undefined) return { hostname: cutHostname(spec.hostnameOverride), domain: '' };
+  if (spec?.hostnameOverride !== undefined) {
+    return { hostname: cutHostname(spec.hostnameOverride), domain: '' };
+  }
   const { name, namespace } = pod.metadata;
   const hostname = spec?.hostname || cutHostname(name);
   const subdomain = spec?.subdomain;
@@ -125,7 +140,9 @@ export function podHostname(
 }
 
 function aliasLines(aliases: readonly HostAlias[] | undefined): string {
-  if (aliases === undefined || aliases.length === 0) return '';
+  if (aliases === undefined || aliases.length === 0) {
+    return '';
+  }
   const lines = aliases.map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`);
   return `\n# Entries added by HostAliases.\n${lines.join('')}`;
 }

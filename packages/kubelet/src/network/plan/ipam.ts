@@ -25,7 +25,9 @@ const NOT_FOR_PODS = 3;
 export function podRange(cidr: string): PodRange | undefined {
   const block = parseIpBlock(cidr);
   const family = kernelFamilyOf(cidr);
-  if (block === undefined || block.size <= NOT_FOR_PODS) return undefined;
+  if (block === undefined || block.size <= NOT_FOR_PODS) {
+    return undefined;
+  }
   const network = block.first;
   return {
     family,
@@ -54,7 +56,9 @@ export function nextAddresses(
   for (let step = 0; step < size; step++) {
     const offset = BigInt(FIRST_POD + ((start + step) % size));
     const addresses = ranges.map(({ family, network }) => formatIpNumber(family.name, network + offset));
-    if (!addresses.some((address) => taken.has(address))) return addresses;
+    if (!addresses.some((address) => taken.has(address))) {
+      return addresses;
+    }
   }
   return undefined;
 }

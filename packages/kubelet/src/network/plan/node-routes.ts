@@ -44,8 +44,14 @@ export function routesToNodes(nodes: readonly Node[], ownName: string, family: K
   const routes: NodeRoute[] = [];
   for (const node of nodes) {
     const via = internalIp(node, family);
-    if (node.metadata?.name === ownName || isLoopbackNode(node) || via === undefined) continue;
-    for (const cidr of podCidrsOf(node)) if (kernelFamilyOf(cidr) === family) routes.push({ cidr, via });
+    if (node.metadata?.name === ownName || isLoopbackNode(node) || via === undefined) {
+      continue;
+    }
+    for (const cidr of podCidrsOf(node)) {
+      if (kernelFamilyOf(cidr) === family) {
+        routes.push({ cidr, via });
+      }
+    }
   }
   return routes.sort((left, right) => (left.cidr < right.cidr ? -1 : 1));
 }
@@ -95,7 +101,9 @@ export function withoutForeign(routes: readonly NodeRoute[], json: string): read
 export function ownRange({ cidr }: PodRange, json: string): string {
   const isThere = marked(json).some(({ type, dst }) => type === 'unreachable' && dst === cidr);
   const hasBridgeRoute = entriesOf(json).some(({ type, dst }) => type === undefined && dst === cidr);
-  if (hasBridgeRoute) return isThere ? `route del unreachable ${cidr} proto ${ROUTE_PROTOCOL}` : '';
+  if (hasBridgeRoute) {
+    return isThere ? `route del unreachable ${cidr} proto ${ROUTE_PROTOCOL}` : '';
+  }
   return isThere ? '' : `route replace unreachable ${cidr} proto ${ROUTE_PROTOCOL}`;
 }
 

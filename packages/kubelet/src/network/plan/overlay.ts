@@ -28,7 +28,9 @@ export function connectedNetworks(json: string): readonly string[] {
 
 /** Marks the routes whose gateway is on no link of this node. Without any link known, none is marked. */
 export function throughOverlay(routes: readonly NodeRoute[], connected: readonly string[]): readonly NodeRoute[] {
-  if (connected.length === 0) return routes;
+  if (connected.length === 0) {
+    return routes;
+  }
   return routes.map((route) => (connected.some((cidr) => contains(cidr, route.via)) ? route : { ...route, far: true }));
 }
 
@@ -40,12 +42,16 @@ export function overlayLinkChanges(links: readonly Link[], own: PodRange, linkMt
   const { overlayDevice: device, overlayBytes, bits } = own.family;
   const present = links.find(({ name }) => name === device);
   const removal = present === undefined ? [] : [`link del ${device}`];
-  if (linkMtu === undefined) return removal.join();
+  if (linkMtu === undefined) {
+    return removal.join();
+  }
   const address = tunnelAddress(own.cidr);
   const mtu = linkMtu - overlayBytes;
   const mac = hardwareAddress(address);
   const isUsable = present?.isUp && present.hardwareAddress === mac && present.addresses.includes(address);
-  if (isUsable) return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
+  if (isUsable) {
+    return present.mtu === mtu ? '' : `link set ${device} mtu ${mtu}`;
+  }
   return [
     ...removal,
     `link add ${device} address ${mac} type vxlan id ${VNI} dstport ${OVERLAY_PORT} nolearning`,
@@ -102,7 +108,9 @@ function entryChanges(table: string, present: readonly string[], wanted: readonl
  */
 function hardwareAddress(address: string): string {
   const octets = [0, 0, 0, 0];
-  for (const [at, byte] of (parseIp(address) ?? []).entries()) octets[at % 4] = (octets[at % 4] ?? 0) ^ byte;
+  for (const [at, byte] of (parseIp(address) ?? []).entries()) {
+    octets[at % 4] = (octets[at % 4] ?? 0) ^ byte;
+  }
   // 02 marks a locally administered address.
   return ['02', '57', ...octets.map((octet) => octet.toString(16).padStart(2, '0'))].join(':');
 }

@@ -16,7 +16,9 @@ export function withExtendedResources(
   const isExternal = (name: string) => isExtended(name) && !(name in (own.capacity ?? {}));
   const external = Object.fromEntries(Object.entries(known?.capacity ?? {}).filter(([name]) => isExternal(name)));
   const gone = Object.keys(known?.allocatable ?? {}).filter((name) => isExternal(name) && !(name in external));
-  if (Object.keys(external).length + gone.length === 0) return { status: own, patch: own };
+  if (Object.keys(external).length + gone.length === 0) {
+    return { status: own, patch: own };
+  }
   const allocatable = { ...own.allocatable, ...external };
   const status: NodeStatus = { ...own, capacity: { ...own.capacity, ...external }, allocatable };
   const deletions = Object.fromEntries(gone.map((name) => [name, null]));

@@ -60,7 +60,9 @@ export function nodeConditions(
 
 /** Compares without heartbeat times. Equal conditions need no write before the next periodic report. */
 export function sameConditions(left: readonly NodeCondition[] | undefined, right: readonly NodeCondition[]): boolean {
-  if (left === undefined || left.length !== right.length) return false;
+  if (left === undefined || left.length !== right.length) {
+    return false;
+  }
   return right.every((condition) => {
     const old = getCondition(left, condition.type);
     return old?.status === condition.status && old.reason === condition.reason && old.message === condition.message;
@@ -74,9 +76,15 @@ export function conditionEvents(
 ): readonly string[] {
   return next.flatMap((condition) => {
     const old = getCondition(previous, condition.type);
-    if (old?.status === condition.status) return [];
-    if (condition.type === 'Ready' && old === undefined && condition.status !== 'True') return [];
-    if (condition.type === 'Ready') return [condition.status === 'True' ? 'NodeReady' : 'NodeNotReady'];
+    if (old?.status === condition.status) {
+      return [];
+    }
+    if (condition.type === 'Ready' && old === undefined && condition.status !== 'True') {
+      return [];
+    }
+    if (condition.type === 'Ready') {
+      return [condition.status === 'True' ? 'NodeReady' : 'NodeNotReady'];
+    }
     return [(condition.reason ?? '').replace('Kubelet', 'Node')];
   });
 }

@@ -45,7 +45,9 @@ export class AllocationCheckpoints {
    */
   async record(pod: BoundPod, isActuated: boolean): Promise<void> {
     await this.#allocated.set(pod.metadata.uid, allContainers(pod.spec));
-    if (isActuated) await this.#actuated.set(pod.metadata.uid, everyContainer(pod));
+    if (isActuated) {
+      await this.#actuated.set(pod.metadata.uid, everyContainer(pod));
+    }
   }
 
   forget(podUid: string): void {
@@ -56,7 +58,9 @@ export class AllocationCheckpoints {
   retain(isKept: (podUid: string) => boolean): void {
     for (const { entries } of [this.#allocated, this.#actuated]) {
       for (const uid of entries.keys()) {
-        if (!isKept(uid)) entries.delete(uid);
+        if (!isKept(uid)) {
+          entries.delete(uid);
+        }
       }
     }
   }
@@ -76,9 +80,13 @@ class ResourceCheckpoint {
   async read(): Promise<void> {
     try {
       const text = await this.#file.read();
-      if (text === undefined) return;
+      if (text === undefined) {
+        return;
+      }
       const { data, checksum } = JSON.parse(text);
-      if (checksum !== checksumOf(`(string)${data}`)) throw new Error(CORRUPT_CHECKPOINT);
+      if (checksum !== checksumOf(`(string)${data}`)) {
+        throw new Error(CORRUPT_CHECKPOINT);
+      }
       this.entries = new Map(Object.entries(JSON.parse(data).entries ?? {}));
     } catch (cause) {
       const advice = `please drain this node and delete pod resource information checkpoint file "${this.#file.path}"`;
@@ -91,7 +99,9 @@ class ResourceCheckpoint {
 
   async set(podUid: string, containers: readonly Container[]): Promise<void> {
     const ContainerResources = Object.fromEntries(containers.map(({ name, resources }) => [name, resources ?? {}]));
-    if (jsonEqual(this.entries.get(podUid)?.ContainerResources, ContainerResources)) return;
+    if (jsonEqual(this.entries.get(podUid)?.ContainerResources, ContainerResources)) {
+      return;
+    }
     this.entries.set(podUid, { ContainerResources });
     this.#isSaved = false;
     try {
@@ -105,7 +115,9 @@ class ResourceCheckpoint {
 
   /** Pods that wait for their turn together share one write. */
   async #write(): Promise<void> {
-    if (this.#isSaved) return;
+    if (this.#isSaved) {
+      return;
+    }
     this.#isSaved = true;
     const data = JSON.stringify({ entries: Object.fromEntries(this.entries) });
     try {

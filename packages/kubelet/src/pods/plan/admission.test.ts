@@ -141,6 +141,8 @@ describe('admissionRejection', () => {
     const all = { node, others: reservations, allowedUnsafeSysctls: [], hasAppArmor: false, pressures: [], ...room };
     const rejection = admissionRejection(asked, reservationOf(asked), all);
     expect(rejection?.reason).toBe(reason);
-    if (message !== undefined) expect(rejection?.message).toBe(message);
+    if (message !== undefined) {
+      expect(rejection?.message).toBe(message);
+    }
   });
 });

@@ -61,7 +61,9 @@ export function reservationOf(pod: Pod): Reservation {
 }
 
 function conflicts(left: HostPort, right: HostPort): boolean {
-  if (left.port !== right.port || left.protocol !== right.protocol) return false;
+  if (left.port !== right.port || left.protocol !== right.protocol) {
+    return false;
+  }
   return left.ip === right.ip || left.ip === ANY_ADDRESS || right.ip === ANY_ADDRESS;
 }
 
@@ -90,9 +92,13 @@ export function findShortages(
     const requested = requests[resource] ?? 0;
     const capacity = capacities[resource] ?? (resource.startsWith('hugepages-') ? 0 : undefined);
     // An extended resource that the node does not advertise is a cluster-level resource.
-    if (requested === 0 || capacity === undefined) continue;
+    if (requested === 0 || capacity === undefined) {
+      continue;
+    }
     const used = others.reduce((sum, other) => sum + (other.requests[resource] ?? 0), 0);
-    if (requested > capacity - used) shortages.push({ resource, requested, used, capacity });
+    if (requested > capacity - used) {
+      shortages.push({ resource, requested, used, capacity });
+    }
   }
   return shortages;
 }
@@ -116,7 +122,9 @@ function wantsAppArmor(pod: Pod): boolean {
 /** Rejections that no preemption could resolve. */
 function unsupported(pod: Pod, { node, hasAppArmor, allowedUnsafeSysctls }: AdmissionContext): Rejection | undefined {
   const sysctl = forbiddenSysctl(pod, allowedUnsafeSysctls);
-  if (sysctl !== undefined) return { reason: 'SysctlForbidden', message: `forbidden sysctl: ${sysctl}` };
+  if (sysctl !== undefined) {
+    return { reason: 'SysctlForbidden', message: `forbidden sysctl: ${sysctl}` };
+  }
   if (wantsAppArmor(pod) && !hasAppArmor) {
     return { reason: 'AppArmor', message: 'Cannot enforce AppArmor: AppArmor is not enabled on the host' };
   }
@@ -138,10 +146,14 @@ function unsupported(pod: Pod, { node, hasAppArmor, allowedUnsafeSysctls }: Admi
 
 /** Memory pressure alone rejects only BestEffort pods. Any other pressure rejects all pods that are not critical. */
 function pressureRejection(pod: Pod, pressures: readonly string[]): Rejection | undefined {
-  if (pressures.length === 0 || isCriticalPod(pod)) return undefined;
+  if (pressures.length === 0 || isCriticalPod(pod)) {
+    return undefined;
+  }
   if (pressures.length === 1 && pressures[0] === 'MemoryPressure') {
     const taint = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
-    if (podQosClass(pod) !== 'BestEffort' || toleratesTaint(pod.spec?.tolerations, taint)) return undefined;
+    if (podQosClass(pod) !== 'BestEffort' || toleratesTaint(pod.spec?.tolerations, taint)) {
+      return undefined;
+    }
   }
   return { reason: 'Evicted', message: `The node had condition: [${pressures.join(' ')}]. ` };
 }
@@ -154,7 +166,9 @@ export function admissionRejection(
 ): Rejection | undefined {
   const { node, others } = context;
   const rejection = pressureRejection(pod, context.pressures) ?? unsupported(pod, context);
-  if (rejection !== undefined) return rejection;
+  if (rejection !== undefined) {
+    return rejection;
+  }
   const [shortage] = findShortages(reservation.requests, others, node);
   const outOf = shortage && { reason: `OutOf${shortage.resource}`, message: shortageMessage(shortage) };
   const failed = failedPredicate(pod, reservation, context);

@@ -66,7 +66,9 @@ const lost = {
 const removed = { reason: RESTARTING_ALL, message: 'The container is removed because RestartAllContainers in place' };
 
 function mountStatuses({ volumeMounts }: Container): Pick<ContainerStatus, 'volumeMounts'> {
-  if (volumeMounts === undefined) return {};
+  if (volumeMounts === undefined) {
+    return {};
+  }
   return {
     volumeMounts: volumeMounts.map(({ name, mountPath, readOnly }) => ({
       name,
@@ -100,7 +102,9 @@ function absentStatus(
     const lastState = { terminated: { ...removed, exitCode: 137 } };
     return { ...kept, restartCount: old.restartCount + 1, state: { waiting: removed }, lastState };
   }
-  if (old?.state?.terminated !== undefined) return { ...old, ready: old.ready && isInit };
+  if (old?.state?.terminated !== undefined) {
+    return { ...old, ready: old.ready && isInit };
+  }
   if (isInit && inputs.initialized && !isSidecar(container)) {
     const message =
       'Unable to get init container status from container runtime and pod has been initialized, treat it as exited normally';
@@ -177,11 +181,15 @@ function withStartFailure(
   inputs: StatusInputs,
 ) {
   const failure = inputs.startFailures.get(container.name);
-  if (failure === undefined || !shouldContainerBeStarted(pod, container, inputs.runtime)) return status;
+  if (failure === undefined || !shouldContainerBeStarted(pod, container, inputs.runtime)) {
+    return status;
+  }
   const latest = latestContainer(inputs.runtime, container.name);
   const exited = latest?.phase === 'exited';
   if (isInit && exited && !isSidecar(container)) {
-    if (!initContainerRestartsAfter(pod, container, latest.exitCode ?? 1)) return status;
+    if (!initContainerRestartsAfter(pod, container, latest.exitCode ?? 1)) {
+      return status;
+    }
   }
   return {
     ...status,
@@ -191,12 +199,16 @@ function withStartFailure(
 }
 
 function hasStarted(container: Container, latest: RuntimeContainer | undefined, probes: ProbeStatuses): boolean {
-  if (latest?.phase !== 'running') return false;
+  if (latest?.phase !== 'running') {
+    return false;
+  }
   return container.startupProbe === undefined || probes.startup(latest.id) === 'success';
 }
 
 function isReady(container: Container, latest: RuntimeContainer | undefined, probes: ProbeStatuses): boolean {
-  if (latest === undefined || !hasStarted(container, latest, probes)) return false;
+  if (latest === undefined || !hasStarted(container, latest, probes)) {
+    return false;
+  }
   return container.readinessProbe === undefined || probes.readiness(latest.id) === 'success';
 }
 

@@ -38,8 +38,12 @@ function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeConta
   const name = container.name;
   if (container.startupProbe !== undefined) {
     const startup = probes.startup(status.id);
-    if (startup === undefined) return { why: `waiting for the startup probe of ${name}` };
-    if (startup === 'failure') return restart(containerKill('Init container', status, 'startup-probe'), false);
+    if (startup === undefined) {
+      return { why: `waiting for the startup probe of ${name}` };
+    }
+    if (startup === 'failure') {
+      return restart(containerKill('Init container', status, 'startup-probe'), false);
+    }
   }
   if (!isHashOf(status.specHash, container)) {
     return restart(containerKill('Init container', status, 'definition-changed'), true);
@@ -48,7 +52,9 @@ function stepRunningSidecar(pod: Pod, container: Container, status: RuntimeConta
     return restart(containerKill('Init container', status, 'liveness-probe'), true);
   }
   const resize = containerResize(pod, container, status);
-  if (resize?.needsRestart === true) return restart(containerKill('Container', status, 'resize'), true);
+  if (resize?.needsRestart === true) {
+    return restart(containerKill('Container', status, 'resize'), true);
+  }
   const update = resize === undefined ? {} : { update: { id: status.id, name, cgroup: resize.cgroup } };
   return { startNext: true, why: `sidecar ${name} has started`, ...update };
 }
@@ -60,15 +66,21 @@ function stepInitContainer(pod: Pod, container: Container, status: RuntimeContai
     case 'created':
       return { startSelf: true, why: `init container ${name} was created but never started` };
     case 'running': {
-      if (restartable) return stepRunningSidecar(pod, container, status, probes);
+      if (restartable) {
+        return stepRunningSidecar(pod, container, status, probes);
+      }
       const why = `init container ${name} is running`;
       const resize = containerResize(pod, container, status);
       return resize === undefined ? { why } : { why, update: { id: status.id, name, cgroup: resize.cgroup } };
     }
     case 'exited': {
       const exitCode = status.exitCode ?? 1;
-      if (restartable) return { startSelf: true, why: `sidecar ${name} exited` };
-      if (exitCode === 0) return { startNext: true, why: `init container ${name} completed` };
+      if (restartable) {
+        return { startSelf: true, why: `sidecar ${name} exited` };
+      }
+      if (exitCode === 0) {
+        return { startNext: true, why: `init container ${name} completed` };
+      }
       const why = `init container ${name} failed with exit code ${exitCode}`;
       return initContainerRestartsAfter(pod, container, exitCode) ? { startSelf: true, why } : { podFailed: true, why };
     }
@@ -94,24 +106,40 @@ export function computeInitActions(pod: Pod, all: RuntimePod, probes: ProbeStatu
   const reasons: string[] = [];
   for (let index = containers.length - 1; index >= 0; index--) {
     const container = containers[index];
-    if (container === undefined) continue;
+    if (container === undefined) {
+      continue;
+    }
     const restartable = isSidecar(container);
-    if (laterSeen && !restartable) continue;
+    if (laterSeen && !restartable) {
+      continue;
+    }
     const status = latestContainer(runtime, container.name);
     if (status === undefined) {
-      if (laterSeen) start.push(container.name);
+      if (laterSeen) {
+        start.push(container.name);
+      }
       continue;
     }
     const step = stepInitContainer(pod, container, status, probes);
-    if (step.podFailed === true)
+    if (step.podFailed === true) {
       return { initialized: false, podFailed: true, kill, update: [], start: [], why: step.why };
-    if (step.startSelf === true) start.push(container.name);
-    if (step.kill !== undefined) kill.push(step.kill);
-    if (step.update !== undefined) update.push(step.update);
+    }
+    if (step.startSelf === true) {
+      start.push(container.name);
+    }
+    if (step.kill !== undefined) {
+      kill.push(step.kill);
+    }
+    if (step.update !== undefined) {
+      update.push(step.update);
+    }
     if (step.startNext === true && !laterSeen) {
       const next = containers[index + 1];
-      if (next === undefined) initialized = true;
-      else start.push(next.name);
+      if (next === undefined) {
+        initialized = true;
+      } else {
+        start.push(next.name);
+      }
     }
     reasons.push(step.why);
     laterSeen = true;

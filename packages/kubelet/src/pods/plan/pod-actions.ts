@@ -63,20 +63,32 @@ export interface SandboxDecision {
 /** Whether the pod needs a (new) sandbox. */
 export function decideSandbox(pod: Pod, runtime: RuntimePod): SandboxDecision {
   const latest = runtime.sandboxes[0];
-  if (latest === undefined) return { create: true, attempt: 0, why: 'no sandbox exists' };
+  if (latest === undefined) {
+    return { create: true, attempt: 0, why: 'no sandbox exists' };
+  }
   const next = { create: true, attempt: latest.attempt + 1, sandboxId: latest.id };
   const readyCount = runtime.sandboxes.filter((sandbox) => sandbox.ready).length;
-  if (readyCount > 1) return { ...next, why: 'more than one sandbox is ready' };
-  if (!latest.ready) return { ...next, why: 'the sandbox is not ready' };
+  if (readyCount > 1) {
+    return { ...next, why: 'more than one sandbox is ready' };
+  }
+  if (!latest.ready) {
+    return { ...next, why: 'the sandbox is not ready' };
+  }
   const hostNetwork = pod.spec?.hostNetwork === true;
-  if (latest.hostNetwork !== hostNetwork) return { ...next, why: 'the network namespace mode changed' };
-  if (!hostNetwork && latest.ips === undefined) return { ...next, why: 'the sandbox has no address' };
+  if (latest.hostNetwork !== hostNetwork) {
+    return { ...next, why: 'the network namespace mode changed' };
+  }
+  if (!hostNetwork && latest.ips === undefined) {
+    return { ...next, why: 'the sandbox has no address' };
+  }
   return { create: false, attempt: latest.attempt, sandboxId: latest.id, why: 'the sandbox is ready' };
 }
 
 /** Whether a pod whose sandbox is gone starts again: one container that would be restarted is enough. */
 function mayRunAgain(pod: Pod, runtime: RuntimePod): boolean {
-  if (shouldRestartOnFailure(pod)) return true;
+  if (shouldRestartOnFailure(pod)) {
+    return true;
+  }
   return (pod.spec?.containers ?? []).some((container) =>
     restartsAfterExit(pod, container, latestContainer(runtime, container.name)?.exitCode ?? KILLED_EXIT_CODE),
   );
@@ -114,9 +126,13 @@ function planNewSandbox(pod: Pod, runtime: RuntimePod, sandbox: SandboxDecision)
   }
 
   const start = containersForNewSandbox(pod, runtime);
-  if (start.length === 0) return { ...base, createSandbox: false, why: 'all containers have completed' };
+  if (start.length === 0) {
+    return { ...base, createSandbox: false, why: 'all containers have completed' };
+  }
   const firstInit = pod.spec?.initContainers?.[0];
-  if (firstInit !== undefined) return { ...base, startInit: [firstInit.name] };
+  if (firstInit !== undefined) {
+    return { ...base, startInit: [firstInit.name] };
+  }
   return { ...base, start };
 }
 
@@ -134,8 +150,12 @@ function decideContainer(
 ): ContainerDecision {
   const latest = latestContainer(runtime, container.name);
   if (latest === undefined || latest.phase !== 'running') {
-    if (!shouldContainerBeStarted(pod, container, runtime)) return { kind: 'leave' };
-    if (latest?.phase !== 'unknown') return { kind: 'start' };
+    if (!shouldContainerBeStarted(pod, container, runtime)) {
+      return { kind: 'leave' };
+    }
+    if (latest?.phase !== 'unknown') {
+      return { kind: 'start' };
+    }
     return { kind: 'start', kill: containerKill('Container', latest, 'unknown-state') };
   }
 
@@ -145,12 +165,20 @@ function decideContainer(
   if (!isHashOf(latest.specHash, container)) {
     return { kind: 'kill', kill: kill('definition-changed'), restart: true };
   }
-  if (probes.liveness(latest.id) === 'failure') return { kind: 'kill', kill: kill('liveness-probe'), restart };
-  if (probes.startup(latest.id) === 'failure') return { kind: 'kill', kill: kill('startup-probe'), restart };
+  if (probes.liveness(latest.id) === 'failure') {
+    return { kind: 'kill', kill: kill('liveness-probe'), restart };
+  }
+  if (probes.startup(latest.id) === 'failure') {
+    return { kind: 'kill', kill: kill('startup-probe'), restart };
+  }
 
   const resize = containerResize(pod, container, latest);
-  if (resize === undefined) return { kind: 'keep' };
-  if (resize.needsRestart) return { kind: 'start', kill: kill('resize') };
+  if (resize === undefined) {
+    return { kind: 'keep' };
+  }
+  if (resize.needsRestart) {
+    return { kind: 'start', kill: kill('resize') };
+  }
   return { kind: 'keep', update: { id: latest.id, name, cgroup: resize.cgroup } };
 }
 
@@ -164,7 +192,9 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
       reset: containersToReset(pod, runtime),
     };
   }
-  if (sandbox.create) return planNewSandbox(pod, runtime, sandbox);
+  if (sandbox.create) {
+    return planNewSandbox(pod, runtime, sandbox);
+  }
 
   const group = runtime.sandboxes[0]?.cgroup;
   const resize = group && podResize(podCgroup(pod).limits, group);
@@ -180,7 +210,9 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
   const terminating = { ...base, killPod: true, update: [], startInit: [], start: [], startEphemeral: [] };
 
   const init = computeInitActions(pod, runtime, probes);
-  if (init.podFailed) return { ...terminating, why: init.why, kill: [] };
+  if (init.podFailed) {
+    return { ...terminating, why: init.why, kill: [] };
+  }
   if (!init.initialized) {
     const { why, kill, update } = init;
     return { ...base, why, killPod: false, kill, update, startInit: init.start, start: [] };
@@ -199,17 +231,23 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
     const decision = decideContainer(pod, container, runtime, probes);
     if (decision.kind === 'keep') {
       kept++;
-      if (decision.update !== undefined) update.push(decision.update);
+      if (decision.update !== undefined) {
+        update.push(decision.update);
+      }
     }
     if (decision.kind === 'start') {
       start.push(container.name);
-      if (decision.kill !== undefined) kill.push(decision.kill);
+      if (decision.kill !== undefined) {
+        kill.push(decision.kill);
+      }
       reasons.push(decision.kill?.message ?? `${container.name} is not running`);
     }
     if (decision.kind === 'kill') {
       const { message } = decision.kill;
       kill.push(decision.restart ? { ...decision.kill, message: `${message}, will be restarted` } : decision.kill);
-      if (decision.restart) start.push(container.name);
+      if (decision.restart) {
+        start.push(container.name);
+      }
       reasons.push(message);
     }
   }
@@ -219,9 +257,15 @@ export function computePodActions(pod: Pod, runtime: RuntimePod, probes: ProbeSt
     return { ...terminating, why: 'all containers have completed', kill };
   }
 
-  if (base.startEphemeral.length > 0) reasons.push(`debugging with ${base.startEphemeral.join(', ')}`);
-  if (update.length > 0) reasons.push(`resizing ${update.map(({ name }) => name).join(', ')}`);
-  if (resize !== undefined) reasons.push('resizing the pod');
+  if (base.startEphemeral.length > 0) {
+    reasons.push(`debugging with ${base.startEphemeral.join(', ')}`);
+  }
+  if (update.length > 0) {
+    reasons.push(`resizing ${update.map(({ name }) => name).join(', ')}`);
+  }
+  if (resize !== undefined) {
+    reasons.push('resizing the pod');
+  }
   const why = [...reasons, ...(init.start.length > 0 ? [init.why] : [])].join('; ') || 'nothing to do';
   return { ...base, why, killPod: false, kill, update, startInit: init.start, start };
 }

@@ -31,22 +31,30 @@ function names(list: readonly string[]): string {
 }
 
 function terminalCondition(type: string, phase: PodPhase): ConditionState | undefined {
-  if (phase === 'Failed') return { type, status: 'False', reason: 'PodFailed' };
-  if (phase === 'Succeeded') return { type, status: 'False', reason: 'PodCompleted' };
+  if (phase === 'Failed') {
+    return { type, status: 'False', reason: 'PodFailed' };
+  }
+  if (phase === 'Succeeded') {
+    return { type, status: 'False', reason: 'PodCompleted' };
+  }
   return undefined;
 }
 
 function containersReady(pod: Pod, inputs: ConditionInputs): ConditionState {
   const type = 'ContainersReady';
   const terminal = terminalCondition(type, inputs.phase);
-  if (terminal !== undefined) return terminal;
+  if (terminal !== undefined) {
+    return terminal;
+  }
   const wanted = [...(pod.spec?.initContainers ?? []).filter(isSidecar), ...(pod.spec?.containers ?? [])].map(
     ({ name }) => name,
   );
   const statuses = new Map([...inputs.init, ...inputs.regular].map((status) => [status.name, status]));
   const unknown = wanted.filter((name) => !statuses.has(name));
   const unready = wanted.filter((name) => statuses.has(name) && !statuses.get(name)?.ready);
-  if (unknown.length === 0 && unready.length === 0) return { type, status: 'True' };
+  if (unknown.length === 0 && unready.length === 0) {
+    return { type, status: 'True' };
+  }
   const parts = [
     ...(unknown.length > 0 ? [`containers with unknown status: ${names(unknown)}`] : []),
     ...(unready.length > 0 ? [`containers with unready status: ${names(unready)}`] : []),
@@ -55,7 +63,9 @@ function containersReady(pod: Pod, inputs: ConditionInputs): ConditionState {
 }
 
 function podReady(pod: Pod, containers: ConditionState): ConditionState {
-  if (containers.status !== 'True') return { ...containers, type: 'Ready' };
+  if (containers.status !== 'True') {
+    return { ...containers, type: 'Ready' };
+  }
   const problems: string[] = [];
   for (const gate of pod.spec?.readinessGates ?? []) {
     const condition = getCondition(pod.status?.conditions, gate.conditionType);
@@ -65,34 +75,44 @@ function podReady(pod: Pod, containers: ConditionState): ConditionState {
       problems.push(`the status of pod readiness gate "${gate.conditionType}" is not "True", but ${condition.status}`);
     }
   }
-  if (problems.length === 0) return { type: 'Ready', status: 'True' };
+  if (problems.length === 0) {
+    return { type: 'Ready', status: 'True' };
+  }
   return { type: 'Ready', status: 'False', reason: 'ReadinessGatesNotReady', message: problems.join(', ') };
 }
 
 function podInitialized(pod: Pod, inputs: ConditionInputs): ConditionState {
   const type = 'Initialized';
   const containers = pod.spec?.initContainers ?? [];
-  if (inputs.phase === 'Succeeded') return { type, status: 'True', reason: 'PodCompleted' };
+  if (inputs.phase === 'Succeeded') {
+    return { type, status: 'True', reason: 'PodCompleted' };
+  }
   // Once a regular container has started, the pod stays initialized even while a sidecar restarts.
   const begun = inputs.regular.some(
     (status) => status.state?.running !== undefined || status.state?.terminated !== undefined,
   );
   // It also stays so while its init containers run again, in a new sandbox or after a restart of all containers.
-  if (begun || getCondition(pod.status?.conditions, type)?.status === 'True') return { type, status: 'True' };
+  if (begun || getCondition(pod.status?.conditions, type)?.status === 'True') {
+    return { type, status: 'True' };
+  }
   const incomplete = containers
     .filter((container) => {
       const status = inputs.init.find((candidate) => candidate.name === container.name);
       return isSidecar(container) ? status?.started !== true : status?.ready !== true;
     })
     .map((container) => container.name);
-  if (incomplete.length === 0) return { type, status: 'True' };
+  if (incomplete.length === 0) {
+    return { type, status: 'True' };
+  }
   const message = `containers with incomplete status: ${names(incomplete)}`;
   return { type, status: 'False', reason: 'ContainersNotInitialized', message };
 }
 
 function readyToStartContainers({ sandbox }: ConditionInputs): ConditionState {
   const type = 'PodReadyToStartContainers';
-  if (sandbox === 'ready') return { type, status: 'True' };
+  if (sandbox === 'ready') {
+    return { type, status: 'True' };
+  }
   const message = sandbox === 'none' ? 'no pod sandbox exists' : 'pod sandbox is not ready';
   return { type, status: 'False', reason: 'PodSandboxNotReady', message };
 }
@@ -100,8 +120,12 @@ function readyToStartContainers({ sandbox }: ConditionInputs): ConditionState {
 function allContainersRestarting({ phase, isResetting }: ConditionInputs): ConditionState {
   const type = 'AllContainersRestarting';
   const terminal = terminalCondition(type, phase);
-  if (terminal !== undefined) return terminal;
-  if (!isResetting) return { type, status: 'False' };
+  if (terminal !== undefined) {
+    return terminal;
+  }
+  if (!isResetting) {
+    return { type, status: 'False' };
+  }
   const message = 'container exited with restart policy rule';
   return { type, status: 'True', reason: 'RestartAllContainersStarted', message };
 }

@@ -19,9 +19,15 @@ export function decodePod(manifest: Json, file: string): Pod {
   }
   const { group = '', version = '' } = parseGroupVersion(String(apiVersion)) ?? {};
   const schema = facts.ofKind(group, version, String(kind));
-  if (schema === undefined) throw notAPod(file, `no kind "${kind}" is registered for version "${apiVersion}"`);
-  if (kind !== 'Pod') throw notAPod(file, `invalid pod: it is a ${kind}`);
+  if (schema === undefined) {
+    throw notAPod(file, `no kind "${kind}" is registered for version "${apiVersion}"`);
+  }
+  if (kind !== 'Pod') {
+    throw notAPod(file, `invalid pod: it is a ${kind}`);
+  }
   const { object, error } = decodeObject(schema, structuredClone(manifest), { fieldValidation: 'Ignore' });
-  if (error !== undefined) throw notAPod(file, error);
+  if (error !== undefined) {
+    throw notAPod(file, error);
+  }
   return object;
 }

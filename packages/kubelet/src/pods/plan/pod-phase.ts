@@ -32,7 +32,9 @@ function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]) {
     const last = status?.lastState?.terminated;
     if (isSidecar(container)) {
       if (state?.running !== undefined) {
-        if (status?.started !== true) tally.sidecarPending++;
+        if (status?.started !== true) {
+          tally.sidecarPending++;
+        }
         tally.running++;
       } else if (state?.waiting !== undefined) {
         if (last === undefined) {
@@ -46,9 +48,13 @@ function tallyInit(pod: Pod, statuses: readonly ContainerStatus[]) {
       continue;
     }
     if (state?.terminated !== undefined) {
-      if (isFinalFailure(pod, container, state.terminated)) tally.failed++;
+      if (isFinalFailure(pod, container, state.terminated)) {
+        tally.failed++;
+      }
     } else if (state?.waiting !== undefined && last !== undefined) {
-      if (isFinalFailure(pod, container, last)) tally.failed++;
+      if (isFinalFailure(pod, container, last)) {
+        tally.failed++;
+      }
     } else {
       tally.pending++;
     }
@@ -61,19 +67,29 @@ function tallyRegular(pod: Pod, statuses: readonly ContainerStatus[]) {
   for (const container of pod.spec?.containers ?? []) {
     const status = statuses.find((candidate) => candidate.name === container.name);
     const state = status?.state;
-    if (state?.running !== undefined) tally.running++;
-    else if (state?.terminated !== undefined) {
+    if (state?.running !== undefined) {
+      tally.running++;
+    } else if (state?.terminated !== undefined) {
       tally.stopped++;
-      if (state.terminated.exitCode === 0) tally.succeeded++;
-      if (runsAgain(pod, container, state.terminated)) tally.restarting++;
+      if (state.terminated.exitCode === 0) {
+        tally.succeeded++;
+      }
+      if (runsAgain(pod, container, state.terminated)) {
+        tally.restarting++;
+      }
     } else if (state?.waiting !== undefined) {
       const last = status?.lastState?.terminated;
-      if (last === undefined) tally.waiting++;
-      else {
+      if (last === undefined) {
+        tally.waiting++;
+      } else {
         tally.stopped++;
-        if (runsAgain(pod, container, last)) tally.restarting++;
+        if (runsAgain(pod, container, last)) {
+          tally.restarting++;
+        }
       }
-    } else tally.unknown++;
+    } else {
+      tally.unknown++;
+    }
   }
   return tally;
 }
@@ -84,17 +100,29 @@ export function podPhase(pod: Pod, inputs: PhaseInputs): PodPhase {
   const running = regular.running + init.running;
   const waiting = regular.waiting + init.waiting;
   const unknown = regular.unknown + init.unknown;
-  if (init.failed > 0) return 'Failed';
+  if (init.failed > 0) {
+    return 'Failed';
+  }
   if (inputs.terminal && running === 0) {
     // A container that never ran has not succeeded either.
     return regular.succeeded === pod.spec?.containers.length ? 'Succeeded' : 'Failed';
   }
-  if (init.pending > 0) return 'Pending';
-  if (init.sidecarPending > 0 && !inputs.initialized) return 'Pending';
-  if (waiting > 0) return 'Pending';
-  if (running > 0 && unknown === 0) return 'Running';
+  if (init.pending > 0) {
+    return 'Pending';
+  }
+  if (init.sidecarPending > 0 && !inputs.initialized) {
+    return 'Pending';
+  }
+  if (waiting > 0) {
+    return 'Pending';
+  }
+  if (running > 0 && unknown === 0) {
+    return 'Running';
+  }
   if (running === 0 && regular.stopped > 0 && unknown === 0) {
-    if (regular.restarting > 0) return 'Running';
+    if (regular.restarting > 0) {
+      return 'Running';
+    }
     return regular.stopped === regular.succeeded ? 'Succeeded' : 'Failed';
   }
   return 'Pending';

@@ -37,10 +37,14 @@ export interface PodStatusInputs extends Omit<StatusInputs, 'initialized' | 'isR
 function initDone(pod: Pod, runtime: RuntimePod): boolean {
   const regular = pod.spec?.containers ?? [];
   const begun = regular.some((container) => latestContainer(runtime, container.name) !== undefined);
-  if (begun) return true;
+  if (begun) {
+    return true;
+  }
   return (pod.spec?.initContainers ?? []).every((container: Container) => {
     const latest = latestContainer(runtime, container.name);
-    if (isSidecar(container)) return latest?.phase === 'running';
+    if (isSidecar(container)) {
+      return latest?.phase === 'running';
+    }
     return latest?.phase === 'exited' && latest.exitCode === 0;
   });
 }
@@ -163,7 +167,9 @@ export function rejectedStatus(pod: Pod, rejection: Rejection, nowMs: number): P
  * unreachable API server.
  */
 export function withReported(pod: Pod, reported: PodStatus | undefined): Pod {
-  if (reported === undefined) return pod;
+  if (reported === undefined) {
+    return pod;
+  }
   const foreign = (pod.status?.conditions ?? []).filter(({ type }) => !getCondition(reported.conditions, type));
   // A terminal phase that another client set is final.
   const phase = wasTerminal(pod);
@@ -179,7 +185,9 @@ export function statusPatch(current: PodStatus | undefined, next: PodStatus): Pa
   const changed: Record<string, unknown> = {};
   for (const key of Object.keys(next) as (keyof PodStatus)[]) {
     const value = next[key];
-    if (key === 'conditions' || jsonEqual(current?.[key], value)) continue;
+    if (key === 'conditions' || jsonEqual(current?.[key], value)) {
+      continue;
+    }
     changed[key] = key === 'podIPs' || key === 'hostIPs' ? replaceAddresses(current?.[key], next[key]) : value;
   }
   const conditions = (next.conditions ?? []).filter((condition) => {
@@ -209,7 +217,9 @@ function replaceAddresses(
 }
 
 function dropNulls(value: object): object {
-  if (!Object.values(value).includes(null)) return value;
+  if (!Object.values(value).includes(null)) {
+    return value;
+  }
   return Object.fromEntries(Object.entries(value).filter(([, field]) => field !== null));
 }
 

@@ -21,7 +21,9 @@ export function podsToPreempt(critical: AdmittedPod, admitted: readonly Admitted
   );
   const candidates = admitted.filter(({ pod }) => mayPreempt(critical.pod, pod));
   const unmet = missingWithout(missing, candidates);
-  if (Object.keys(unmet).length > 0) return { unmet };
+  if (Object.keys(unmet).length > 0) {
+    return { unmet };
+  }
   const ofClass = (qos: QosClass) => candidates.filter(({ pod }) => podQosClass(pod) === qos);
   const bestEffort = ofClass('BestEffort');
   const burstable = ofClass('Burstable');
@@ -42,7 +44,9 @@ export function preemptionFailure(unmet: ResourceAmounts): Rejection {
 }
 
 function mayPreempt(critical: BoundPod, other: BoundPod): boolean {
-  if (!isCriticalPod(other)) return true;
+  if (!isCriticalPod(other)) {
+    return true;
+  }
   const own = critical.spec?.priority;
   const others = other.spec?.priority;
   return own !== undefined && others !== undefined && own > others;
@@ -68,7 +72,9 @@ function distance(missing: ResourceAmounts, victim: AdmittedPod): number {
 
 /** Takes the pod that leaves the least missing, and of equal ones the smallest, until nothing is missing. */
 function choose(candidates: readonly AdmittedPod[], missing: ResourceAmounts): readonly AdmittedPod[] {
-  if (Object.keys(missing).length === 0) return [];
+  if (Object.keys(missing).length === 0) {
+    return [];
+  }
   const [best, ...others] = candidates.toSorted(
     (left, right) =>
       distance(missing, left) - distance(missing, right) ||

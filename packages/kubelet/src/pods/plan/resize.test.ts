@@ -84,8 +84,11 @@ describe('containerResize', () => {
   ])('is $name', ({ running, expected }) => {
     const { cgroup, ...rest } = running;
     const resize = containerResize(pod, spec, cgroup === undefined ? rest : { ...rest, cgroup });
-    if (expected === undefined) expect(resize).toBeUndefined();
-    else expect(resize).toMatchObject({ ...expected, cgroup: { cpuShares: 1024, memoryBytes: 1 << 20 } });
+    if (expected === undefined) {
+      expect(resize).toBeUndefined();
+    } else {
+      expect(resize).toMatchObject({ ...expected, cgroup: { cpuShares: 1024, memoryBytes: 1 << 20 } });
+    }
   });
 
   it.each([

@@ -77,7 +77,9 @@ export function allocatedPod<P extends Pod>(pod: P, allocation: Allocation): P {
   const isAllocated = allContainers(pod.spec).every(({ name, resources }) =>
     isSameResources(allocation.get(name), resources),
   );
-  if (isAllocated || pod.spec === undefined) return pod;
+  if (isAllocated || pod.spec === undefined) {
+    return pod;
+  }
   const allocated = (container: Container): Container => {
     const resources = allocation.get(container.name);
     return resources === undefined ? container : { ...container, resources };
@@ -105,7 +107,9 @@ export function decideResize(
   node: Node,
 ): ResizeOutcome | undefined {
   const before = allocatedPod(pod, allocation);
-  if (before === pod) return undefined;
+  if (before === pod) {
+    return undefined;
+  }
   const kept = { allocation, reservation: reservationOf(before) };
   const reservation = reservationOf(pod);
   const [shortage] = findShortages(reservation.requests, others(), node);
@@ -122,7 +126,9 @@ export function stillPending(
   pod: Pod,
   nowMs: number,
 ): PendingResize {
-  if (known === undefined) return { ...refusal, asked: pod, sinceMs: nowMs };
+  if (known === undefined) {
+    return { ...refusal, asked: pod, sinceMs: nowMs };
+  }
   // `allocatedPod` returns the same object if the pod has these resources already.
   const isSame = allocatedPod(pod, desiredAllocation(known.asked)) === pod;
   return { ...refusal, asked: isSame ? known.asked : pod, sinceMs: known.sinceMs };
@@ -162,7 +168,9 @@ export function memoryLimitError(cuts: readonly MemoryLimitChange[]): string | u
       ({ subject, limitBytes, usageBytes }) =>
         `attempting to set ${subject} memory limit (${limitBytes}) below current usage (${usageBytes})`,
     );
-  if (refused.length === 0) return undefined;
+  if (refused.length === 0) {
+    return undefined;
+  }
   return `cannot decrease memory limits: ${refused.length === 1 ? refused[0] : `[${refused.join(', ')}]`}`;
 }
 
@@ -186,7 +194,9 @@ export function containerResize(
   running: RuntimeContainer,
 ): ContainerResize | undefined {
   const actual = running.cgroup;
-  if (actual === undefined) return undefined;
+  if (actual === undefined) {
+    return undefined;
+  }
   const cgroup = cgroupSettings(pod, container, Number.POSITIVE_INFINITY);
   const hasQuota = isSameQuota(actual, cgroup, running.quotaStepMicros ?? 1);
   const restartsFor = (resource: string) =>

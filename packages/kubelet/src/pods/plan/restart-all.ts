@@ -28,11 +28,17 @@ export function isMarkedRestarting(pod: Pod): boolean {
 
 /** Whether a restart of all containers has begun, or an exit asks for one. */
 export function shouldRestartAll(pod: Pod, runtime: RuntimePod): boolean {
-  if (isMarkedRestarting(pod)) return true;
+  if (isMarkedRestarting(pod)) {
+    return true;
+  }
   return allContainers(pod.spec).some((container) => {
-    if (container.restartPolicyRules === undefined) return false;
+    if (container.restartPolicyRules === undefined) {
+      return false;
+    }
     const run = latestContainer(runtime, container.name);
-    if (run?.phase !== 'exited') return false;
+    if (run?.phase !== 'exited') {
+      return false;
+    }
     const reported = everyStatus(pod).find(({ name }) => name === container.name)?.state?.terminated;
     return causesRestart(container, run.exitCode) || causesRestart(container, reported?.exitCode);
   });

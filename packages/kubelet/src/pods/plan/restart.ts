@@ -13,9 +13,13 @@ export function restartsAfterExit(pod: Pod, container: Container, exitCode: numb
 
 /** True if the container was never started, is in no known state, or its restart policy asks for another run. */
 export function shouldContainerBeStarted(pod: Pod, container: Container, runtime: RuntimePod): boolean {
-  if (pod.metadata?.deletionTimestamp !== undefined) return false;
+  if (pod.metadata?.deletionTimestamp !== undefined) {
+    return false;
+  }
   const latest = latestContainer(runtime, container.name);
-  if (latest === undefined) return true;
+  if (latest === undefined) {
+    return true;
+  }
   switch (latest.phase) {
     case 'running':
       return false;
@@ -29,7 +33,11 @@ export function shouldContainerBeStarted(pod: Pod, container: Container, runtime
 
 /** The restart policy of an init container: a pod's `Always` means `OnFailure` for it. */
 export function initContainerRestartsAfter(pod: Pod, container: Container, exitCode: number): boolean {
-  if (exitCode === 0) return false;
-  if (container.restartPolicy === undefined) return shouldRestartOnFailure(pod);
+  if (exitCode === 0) {
+    return false;
+  }
+  if (container.restartPolicy === undefined) {
+    return shouldRestartOnFailure(pod);
+  }
   return restartsAfterExit(pod, container, exitCode);
 }

@@ -26,13 +26,19 @@ export interface ManifestOrigin {
  */
 export function staticPod(document: Json, origin: ManifestOrigin): BoundPod {
   const manifest = decodePod(document, origin.file);
-  if (!manifest.metadata?.name) throw new Error('invalid pod: name is needed for the pod');
+  if (!manifest.metadata?.name) {
+    throw new Error('invalid pod: name is needed for the pod');
+  }
   const text = `${origin.nodeName} ${origin.file} ${JSON.stringify(document)}`;
   const pod = withDefaults(manifest, manifest.metadata.uid ?? fnv1a64(text) + fnv1a64(`again ${text}`), origin);
   const errors = staticPodErrors(pod);
-  if (errors.length > 0) throw new Error(`invalid pod: [${errors.map(fieldErrorText).join(' ')}]`);
+  if (errors.length > 0) {
+    throw new Error(`invalid pod: [${errors.map(fieldErrorText).join(' ')}]`);
+  }
   const resource = referencedResource(pod);
-  if (resource !== undefined) throw new Error(`static pods may not reference ${resource}`);
+  if (resource !== undefined) {
+    throw new Error(`static pods may not reference ${resource}`);
+  }
   return pod;
 }
 
@@ -95,7 +101,9 @@ export function isMirrorOf(mirror: BoundPod, pod: BoundPod): boolean {
 
 /** A static pod with the status that its mirror shows. The mirror of an earlier manifest does not count. */
 export function withMirror(pod: BoundPod, mirror: BoundPod | undefined): BoundPod {
-  if (mirror === undefined || !isMirrorOf(mirror, pod)) return pod;
+  if (mirror === undefined || !isMirrorOf(mirror, pod)) {
+    return pod;
+  }
   const { resourceVersion } = mirror.metadata;
   return {
     ...pod,

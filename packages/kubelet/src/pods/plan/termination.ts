@@ -31,7 +31,9 @@ export function terminationWaves(pod: Pod | undefined, runtime: RuntimePod): rea
   const running = runtime.containers.filter((container) => container.phase !== 'exited');
   const sidecars = (pod?.spec?.initContainers ?? []).filter(isSidecar).map((container: Container) => container.name);
   const waves: RuntimeContainer[][] = [running.filter((container) => !sidecars.includes(container.name))];
-  for (const name of sidecars.toReversed()) waves.push(running.filter((container) => container.name === name));
+  for (const name of sidecars.toReversed()) {
+    waves.push(running.filter((container) => container.name === name));
+  }
   return waves.filter((wave) => wave.length > 0);
 }
 
@@ -48,6 +50,8 @@ export interface DrainInputs {
  * sleep in each pod. The delay applies to pods that serve traffic and counts towards their grace period.
  */
 export function drainDelayMs(inputs: DrainInputs): number {
-  if (!inputs.ready || !inputs.selected) return 0;
+  if (!inputs.ready || !inputs.selected) {
+    return 0;
+  }
   return Math.min(inputs.drainMs, Math.floor(inputs.graceMs / 3));
 }

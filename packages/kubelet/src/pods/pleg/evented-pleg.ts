@@ -22,11 +22,17 @@ export class EventedPleg extends PodCache {
   }
 
   get problems(): readonly string[] {
-    if (this.#relistMs === undefined) return [];
+    if (this.#relistMs === undefined) {
+      return [];
+    }
     const nowMs = this.options.clock.monotonicMs();
-    if (this.#askedAtMs !== undefined && nowMs - this.#askedAtMs > RUNTIME_SILENCE.ms) return [RUNTIME_DOWN];
+    if (this.#askedAtMs !== undefined && nowMs - this.#askedAtMs > RUNTIME_SILENCE.ms) {
+      return [RUNTIME_DOWN];
+    }
     const silentMs = nowMs - this.#answeredAtMs;
-    if (silentMs < RELIST_THRESHOLD.ms) return [];
+    if (silentMs < RELIST_THRESHOLD.ms) {
+      return [];
+    }
     const seconds = Math.round(silentMs / 1000);
     const threshold = formatDuration(RELIST_THRESHOLD.ms);
     return [`PLEG is not healthy: pleg was last seen active ${seconds}s ago; threshold is ${threshold}`];
@@ -36,7 +42,9 @@ export class EventedPleg extends PodCache {
     const { scope, runtime, clock, logger } = this.options;
     const relistMs = this.#relistMs;
     scope.run('runtime events', (signal) => runtime.watch((hint) => this.#onHint(hint), signal));
-    if (relistMs === undefined) return;
+    if (relistMs === undefined) {
+      return;
+    }
     scope.run('runtime relist', async (signal) => {
       while (await pause(clock, relistMs, signal)) {
         try {
@@ -64,16 +72,24 @@ export class EventedPleg extends PodCache {
 
   #onHint(hint: RuntimeHint): void {
     if (hint.kind === 'resync') {
-      for (const { uid } of this.list()) this.options.onChange(uid);
+      for (const { uid } of this.list()) {
+        this.options.onChange(uid);
+      }
       return;
     }
     const pod = this.get(hint.podUid) ?? emptyRuntimePod(hint.podUid, '', '');
     const container = pod.containers.find((candidate) => candidate.id === hint.id);
     const sandbox = pod.sandboxes.find((candidate) => candidate.id === hint.id);
     // Most events echo our own actions, whose results have been read already.
-    if (hint.action === 'start' && (container?.phase === 'running' || sandbox?.ready === true)) return;
-    if (hint.action === 'die' && (container?.phase === 'exited' || sandbox?.ready === false)) return;
-    if (hint.action === 'destroy' && container === undefined && sandbox === undefined) return;
+    if (hint.action === 'start' && (container?.phase === 'running' || sandbox?.ready === true)) {
+      return;
+    }
+    if (hint.action === 'die' && (container?.phase === 'exited' || sandbox?.ready === false)) {
+      return;
+    }
+    if (hint.action === 'destroy' && container === undefined && sandbox === undefined) {
+      return;
+    }
     this.options.onChange(hint.podUid);
   }
 }

@@ -31,7 +31,9 @@ export class Pleg extends PodCache {
   get problems(): readonly string[] {
     const nowMs = this.options.clock.monotonicMs();
     const problems: string[] = [];
-    if (nowMs - this.#answeredAtMs >= RUNTIME_SILENCE.ms) problems.push(RUNTIME_DOWN);
+    if (nowMs - this.#answeredAtMs >= RUNTIME_SILENCE.ms) {
+      problems.push(RUNTIME_DOWN);
+    }
     const ageMs = Math.round(nowMs - this.#listedAtMs);
     if (ageMs > RELIST_THRESHOLD.ms) {
       const threshold = formatDuration(RELIST_THRESHOLD.ms);
@@ -62,7 +64,9 @@ export class Pleg extends PodCache {
     scope.run('runtime check', async (signal) => {
       while (await pause(clock, RUNTIME_CHECK_MS, signal)) {
         await this.#checkRuntime();
-        if (this.holdsSyncs) logger.warn({ err: this.problems.join(', ') }, 'Skipping pod synchronization');
+        if (this.holdsSyncs) {
+          logger.warn({ err: this.problems.join(', ') }, 'Skipping pod synchronization');
+        }
       }
     });
   }
@@ -98,9 +102,13 @@ export class Pleg extends PodCache {
       const current = listed.get(uid);
       const hasChanged = fingerprint(current) !== fingerprint(this.#records.get(uid));
       // The record stays as it is if the inspection fails, so the next relist tries again.
-      if (hasChanged && (await this.#inspect(pod))) this.#record(uid, current);
+      if (hasChanged && (await this.#inspect(pod))) {
+        this.#record(uid, current);
+      }
     }
-    for (const proceed of waiting) proceed();
+    for (const proceed of waiting) {
+      proceed();
+    }
   }
 
   /** As relistPod upstream, of the gate PLEGOnDemandRelist. If it fails, the worker waits for the next relist. */
@@ -114,9 +122,14 @@ export class Pleg extends PodCache {
 
   #record(uid: string, current: RuntimePod | undefined): void {
     const previous = this.#records.get(uid);
-    if (fingerprint(current) === fingerprint(previous)) return;
-    if (current === undefined) this.#records.delete(uid);
-    else this.#records.set(uid, current);
+    if (fingerprint(current) === fingerprint(previous)) {
+      return;
+    }
+    if (current === undefined) {
+      this.#records.delete(uid);
+    } else {
+      this.#records.set(uid, current);
+    }
     // A wake during a sync causes another, so a pod that starts is synced twice, a list apart.
     for (let events = eventCount(previous, current); events > 0; events--) {
       this.options.onChange(uid);

@@ -91,7 +91,9 @@ export abstract class PodCache {
   protected measureRelist<T>(relist: () => Promise<T>): Promise<T> {
     const { clock, timings } = this.options;
     const nowMs = clock.monotonicMs();
-    if (this.#relistedAtMs !== undefined) timings.relistInterval.observe((nowMs - this.#relistedAtMs) / 1000);
+    if (this.#relistedAtMs !== undefined) {
+      timings.relistInterval.observe((nowMs - this.#relistedAtMs) / 1000);
+    }
     this.#relistedAtMs = nowMs;
     return timed(clock, relist, (seconds) => timings.relist.observe(seconds));
   }
@@ -106,7 +108,9 @@ export abstract class PodCache {
     for (const pod of pods) {
       const changed = fingerprint(this.#pods.get(pod.uid)) !== fingerprint(pod);
       this.#store(pod);
-      if (changed) this.options.onChange(pod.uid);
+      if (changed) {
+        this.options.onChange(pod.uid);
+      }
     }
     for (const uid of gone) {
       this.options.counts.replace(this.#pods.get(uid), undefined);
@@ -123,14 +127,19 @@ export abstract class PodCache {
   #store(pod: RuntimePod): void {
     const present = pod.sandboxes.length > 0 || pod.containers.length > 0;
     this.options.counts.replace(this.#pods.get(pod.uid), present ? pod : undefined);
-    if (present) this.#pods.set(pod.uid, pod);
-    else this.#pods.delete(pod.uid);
+    if (present) {
+      this.#pods.set(pod.uid, pod);
+    } else {
+      this.#pods.delete(pod.uid);
+    }
   }
 }
 
 /** Equal for two reads of a pod between which no sandbox or container came, went or changed its phase. */
 export function fingerprint(pod: RuntimePod | undefined): string {
-  if (pod === undefined) return '';
+  if (pod === undefined) {
+    return '';
+  }
   const sandboxes = pod.sandboxes.map((sandbox) => `${sandbox.id}${sandbox.ready}`);
   const containers = pod.containers.map((container) => `${container.id}${container.phase}`);
   return [...sandboxes, ...containers].sort().join();

@@ -26,16 +26,26 @@ export class RunningCounts {
   }
 
   #add(pod: RuntimePod | undefined, sign: 1 | -1): void {
-    if (pod === undefined) return;
-    if (pod.sandboxes.some(({ ready }) => ready)) this.#running += sign;
-    for (const { phase } of pod.containers) this.#byPhase[phase] += sign;
+    if (pod === undefined) {
+      return;
+    }
+    if (pod.sandboxes.some(({ ready }) => ready)) {
+      this.#running += sign;
+    }
+    for (const { phase } of pod.containers) {
+      this.#byPhase[phase] += sign;
+    }
   }
 
   #publish(): void {
-    if (this.#published.get('pods') !== this.#running) this.#pods.set(this.#running);
+    if (this.#published.get('pods') !== this.#running) {
+      this.#pods.set(this.#running);
+    }
     this.#published.set('pods', this.#running);
     for (const [phase, count] of Object.entries(this.#byPhase)) {
-      if (this.#published.get(phase) !== count) this.#containers.set({ container_state: phase }, count);
+      if (this.#published.get(phase) !== count) {
+        this.#containers.set({ container_state: phase }, count);
+      }
       this.#published.set(phase, count);
     }
   }

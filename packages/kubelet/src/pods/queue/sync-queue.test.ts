@@ -81,7 +81,9 @@ describe('SyncQueue', () => {
     const busy = Promise.withResolvers<undefined>();
     answers = [() => busy.promise, () => busy.promise];
     const boxes = open(2);
-    for (const uid of ['a', 'b', 'c']) boxes.wake(uid);
+    for (const uid of ['a', 'b', 'c']) {
+      boxes.wake(uid);
+    }
     await clock.advance(1);
     expect(looks).toEqual(['a', 'b']);
     busy.resolve(undefined);

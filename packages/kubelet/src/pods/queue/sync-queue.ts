@@ -46,21 +46,31 @@ export class SyncQueue {
   }
 
   wake(podUid: string): void {
-    if (this.#options.scope.signal.aborted) return;
+    if (this.#options.scope.signal.aborted) {
+      return;
+    }
     const entry = this.#entries.get(podUid) ?? { state: 'idle', dirty: false, timer: undefined };
     this.#entries.set(podUid, entry);
-    if (entry.state === 'syncing') entry.dirty = true;
-    if (entry.state !== 'idle') return;
+    if (entry.state === 'syncing') {
+      entry.dirty = true;
+    }
+    if (entry.state !== 'idle') {
+      return;
+    }
     entry.state = 'queued';
     this.#waiting.set(podUid, podUid);
     this.#next();
   }
 
   #next(): void {
-    if (!this.#started) return;
+    if (!this.#started) {
+      return;
+    }
     while (this.#running < this.#options.concurrencyMax) {
       const uid = this.#waiting.shift();
-      if (uid === undefined) return;
+      if (uid === undefined) {
+        return;
+      }
       const entry = this.#entries.get(uid);
       assert(entry?.state === 'queued', () => `Pod ${uid} is next to be synced, but is ${entry?.state}`);
       this.#running++;
@@ -95,7 +105,9 @@ export class SyncQueue {
   }
 
   #scheduleNext(uid: string, entry: QueueEntry, afterMs: number | undefined): void {
-    if (this.#options.scope.signal.aborted) return;
+    if (this.#options.scope.signal.aborted) {
+      return;
+    }
     const soon = entry.dirty || (afterMs !== undefined && afterMs <= 0);
     entry.dirty = false;
     if (soon) {
@@ -113,7 +125,9 @@ export class SyncQueue {
   }
 
   #stop(): void {
-    for (const { timer } of this.#entries.values()) timer?.cancel();
+    for (const { timer } of this.#entries.values()) {
+      timer?.cancel();
+    }
     this.#entries.clear();
     this.#waiting.clear();
   }

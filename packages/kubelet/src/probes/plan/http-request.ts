@@ -29,10 +29,14 @@ export interface HttpResponse {
  * @throws Error if there is none
  */
 export function portNumber(container: Container, port: number | string): number {
-  if (typeof port === 'number') return port;
+  if (typeof port === 'number') {
+    return port;
+  }
   const named = container.ports?.find((candidate) => candidate.name === port)?.containerPort;
   const value = named ?? Number(port);
-  if (!Number.isInteger(value) || value <= 0 || value > 65_535) throw new Error(`port ${quote(port)} not found`);
+  if (!Number.isInteger(value) || value <= 0 || value > 65_535) {
+    throw new Error(`port ${quote(port)} not found`);
+  }
   return value;
 }
 
@@ -49,7 +53,9 @@ function requestTarget(given: string): string {
   const bytes = headerOfText(given);
   const [, path = '', query = ''] = /^(?:(?:[a-z][a-z\d+.-]*:)?\/\/[^/?#]+)?([^?#]*)([^#]*)/i.exec(bytes) ?? [];
   const rooted = (text: string) => (text === '' || text.startsWith('/') ? text : `/${text}`);
-  if (controlByte.test(bytes) || /%(?![\da-f]{2})/i.test(path)) return rooted(percentEncoded(bytes, escapedInPath));
+  if (controlByte.test(bytes) || /%(?![\da-f]{2})/i.test(path)) {
+    return rooted(percentEncoded(bytes, escapedInPath));
+  }
   const decoded = path.replace(/%(..)/g, (_, hex: string) => String.fromCharCode(Number.parseInt(hex, 16)));
   const escaped = validEncodedPath.test(path) ? path : percentEncoded(decoded, escapedInPath);
   return rooted(escaped) + percentEncoded(query, /[^!-~]/g);
@@ -99,7 +105,9 @@ export function httpRequest(
   purpose: 'probe' | 'lifecycle',
 ): HttpRequest {
   const host = action.host || podIp;
-  if (!/^[\w.:-]+$/.test(host)) throw new Error(`invalid host ${quote(host)}`);
+  if (!/^[\w.:-]+$/.test(host)) {
+    throw new Error(`invalid host ${quote(host)}`);
+  }
   return {
     scheme: (action.scheme ?? 'HTTP').toLowerCase(),
     host,
@@ -121,8 +129,12 @@ export function requestText({ host, port, target, headers }: HttpRequest): strin
   const all: readonly Header[] =
     headerValue(headers, 'Host') === undefined ? [['Host', formatHostPort(host, port)], ...headers] : headers;
   const lines = all.map(([name, value]) => {
-    if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name)) throw new Error(`net/http: invalid header field name ${quote(name)}`);
-    if (/[^\t -~\x80-\uffff]/.test(value)) throw new Error(`net/http: invalid header field value for ${quote(name)}`);
+    if (!/^[\w!#$%&'*+.^`|~-]+$/.test(name)) {
+      throw new Error(`net/http: invalid header field name ${quote(name)}`);
+    }
+    if (/[^\t -~\x80-\uffff]/.test(value)) {
+      throw new Error(`net/http: invalid header field value for ${quote(name)}`);
+    }
     return `${name}: ${value.replace(/^[ \t]+|(?<![ \t])[ \t]+$/g, '')}\r\n`;
   });
   return `GET ${target.startsWith('/') ? '' : '/'}${target} HTTP/1.1\r\n${lines.join('')}\r\n`;
@@ -137,10 +149,16 @@ export function requestText({ host, port, target, headers }: HttpRequest): strin
 export function redirected(first: HttpRequest, previous: HttpRequest, location: string): HttpRequest | undefined {
   const base = requestUrl(previous);
   const url = URL.parse(location, base);
-  if (url === null) throw new Error(`failed to parse Location header ${quote(location)}`);
-  if (url.hostname !== URL.parse(base)?.hostname) return undefined;
+  if (url === null) {
+    throw new Error(`failed to parse Location header ${quote(location)}`);
+  }
+  if (url.hostname !== URL.parse(base)?.hostname) {
+    return undefined;
+  }
   const scheme = url.protocol.slice(0, -1);
-  if (scheme !== 'http' && scheme !== 'https') throw new Error(`unsupported protocol scheme ${quote(scheme)}`);
+  if (scheme !== 'http' && scheme !== 'https') {
+    throw new Error(`unsupported protocol scheme ${quote(scheme)}`);
+  }
   const keepsHost = !URL.canParse(location) && headerValue(previous.headers, 'Host') !== undefined;
   const { headers } = keepsHost ? first : withoutHeader(first, 'Host');
   const addsReferer =

@@ -45,7 +45,9 @@ export function probeTiming(probe: Probe): ProbeTiming {
 }
 
 export function probeOf(container: Container, kind: ProbeKind): Probe | undefined {
-  if (kind === 'startup') return container.startupProbe;
+  if (kind === 'startup') {
+    return container.startupProbe;
+  }
   return kind === 'readiness' ? container.readinessProbe : container.livenessProbe;
 }
 
@@ -65,10 +67,14 @@ export function nextProbeState(
   state: ProbeState,
   result: ProbeResult,
 ): ProbeState {
-  if (result.kind === 'error' || state.stopped) return state;
+  if (result.kind === 'error' || state.stopped) {
+    return state;
+  }
   const run = state.lastKind === result.kind ? state.run + 1 : 1;
   const threshold = result.kind === 'success' ? timing.successThreshold : timing.failureThreshold;
-  if (run < threshold) return { ...state, lastKind: result.kind, run };
+  if (run < threshold) {
+    return { ...state, lastKind: result.kind, run };
+  }
   // After a final failure the container is killed, and the next container starts with a new state.
   const final =
     (kind !== 'readiness' && result.kind === 'failure') || (kind === 'startup' && result.kind === 'success');

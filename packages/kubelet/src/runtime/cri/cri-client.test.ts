@@ -89,8 +89,11 @@ it.each(['timeout', 'abort'])('cancels a call at its %s', async (how) => {
   const stop = new AbortController();
   const outcome = call(stop.signal).catch((reason) => reason);
   const served = await arrived.promise;
-  if (how === 'abort') stop.abort({ failure: 'aborted' });
-  else await clock.advance(TIMEOUT_MS);
+  if (how === 'abort') {
+    stop.abort({ failure: 'aborted' });
+  } else {
+    await clock.advance(TIMEOUT_MS);
+  }
   expect((await outcome).failure).toBe(how === 'abort' ? 'aborted' : 'timeout');
   await expect.poll(() => served.cancelled).toBe(true);
 });

@@ -56,7 +56,9 @@ export class CriClient implements Disposable {
     } catch (error) {
       signal?.throwIfAborted();
       // After a failed dial, a channel fails all calls until its back-off has ended.
-      if (error instanceof DialError && grpc === this.#grpc) this[Symbol.dispose]();
+      if (error instanceof DialError && grpc === this.#grpc) {
+        this[Symbol.dispose]();
+      }
       throw this.#report(name, value, error);
     }
   }
@@ -67,7 +69,9 @@ export class CriClient implements Disposable {
     // A container or sandbox may have been removed since it was listed.
     const isGone = failure === 'not-found' && name !== 'PullImage';
     const fields = failureFields(name, request.id ?? request.sandboxId ?? request.image?.image, request.command);
-    if (message !== undefined && !isGone) this.#logger.warn({ err: messageOf(cause), ...fields }, message);
+    if (message !== undefined && !isGone) {
+      this.#logger.warn({ err: messageOf(cause), ...fields }, message);
+    }
     const text = cause instanceof RpcError && plainErrors.includes(name) ? cause.details : messageOf(cause);
     return new RuntimeError(failure, text, { cause });
   }
@@ -79,17 +83,25 @@ export class CriClient implements Disposable {
 }
 
 function failureOf(name: CriMethod, cause: unknown): RuntimeFailure {
-  if (rpcCodeName(cause) === 'NotFound') return 'not-found';
-  if (rpcCodeName(cause) === 'DeadlineExceeded') return 'timeout';
+  if (rpcCodeName(cause) === 'NotFound') {
+    return 'not-found';
+  }
+  if (rpcCodeName(cause) === 'DeadlineExceeded') {
+    return 'timeout';
+  }
   return name === 'StartContainer' ? 'start' : 'refused';
 }
 
 /** For `catch`: what the runtime does not have gives undefined. */
 export function unlessNotFound(error: unknown): undefined {
-  if (!(error instanceof RuntimeError && error.failure === 'not-found')) throw error;
+  if (!(error instanceof RuntimeError && error.failure === 'not-found')) {
+    throw error;
+  }
 }
 
 /** For `catch`: a method that the runtime is too old for gives undefined. */
 export function unlessUnimplemented(error: RuntimeError): undefined {
-  if (rpcCodeName(error.cause) !== 'Unimplemented') throw error;
+  if (rpcCodeName(error.cause) !== 'Unimplemented') {
+    throw error;
+  }
 }

@@ -41,7 +41,9 @@ export class CriImages {
     // CRI removes an image even if it is in use. CRI-O's `image_ref` is a digest, and containerd 1.6 has no `image_id`.
     const { items } = await this.client.call('ListContainers');
     const user = items.find(({ imageId, imageRef }) => (imageId || imageRef) === id);
-    if (user !== undefined) throw new RuntimeError('refused', `container ${user.id} uses image ${id}`);
+    if (user !== undefined) {
+      throw new RuntimeError('refused', `container ${user.id} uses image ${id}`);
+    }
     await this.client.call('RemoveImage', { image: { image: id } });
   }
 

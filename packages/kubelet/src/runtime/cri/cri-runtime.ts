@@ -111,8 +111,12 @@ export class CriRuntime extends CriImages implements Runtime {
     // Taken before the list, so that nothing which is created meanwhile counts as gone.
     const gone = new Set([...this.#statuses.cachedIds(), ...this.#groups.containers]);
     const listed = await this.#statuses.list();
-    for (const { id } of listed) gone.delete(id);
-    for (const id of gone) await this.#forget(id);
+    for (const { id } of listed) {
+      gone.delete(id);
+    }
+    for (const id of gone) {
+      await this.#forget(id);
+    }
     const byPod = Map.groupBy(listed, ({ labels }) => podOf(labels).uid);
     return Promise.all([...byPod.values()].map((items) => this.#podFrom(podOf(items[0]?.labels ?? {}), items)));
   }
@@ -125,8 +129,9 @@ export class CriRuntime extends CriImages implements Runtime {
     const entries = (await Promise.all(listed.map((item) => this.#statuses.of(item)))).filter((entry) => !!entry);
     const sandboxes = entries.filter((entry) => 'sandbox' in entry);
     const containers = entries.filter((entry) => 'container' in entry);
-    for (const { sandbox, config } of sandboxes)
+    for (const { sandbox, config } of sandboxes) {
       this.#groups.note(sandbox.id, podCgroupName(config.linux.cgroupParent));
+    }
     const { quotaStepMicros } = this.#groups;
     return {
       ...identity,
@@ -166,7 +171,9 @@ export class CriRuntime extends CriImages implements Runtime {
       }
       for (const id of this.#statuses.cachedIds()) {
         const entry = this.#statuses.cached(id);
-        if (entry === undefined || !('container' in entry) || entry.container.phase !== 'running') continue;
+        if (entry === undefined || !('container' in entry) || entry.container.phase !== 'running') {
+          continue;
+        }
         await rotateLog(entry.logPath, logLimits, clock.now(), () =>
           this.client.call('ReopenContainerLog', { id }),
         ).catch((error: unknown) => logger.warn({ err: error, path: entry.logPath }, 'cannot rotate a container log'));
@@ -189,7 +196,9 @@ export class CriRuntime extends CriImages implements Runtime {
       await this.#statuses.sandbox(id);
       return id;
     } catch (error) {
-      if (group !== undefined) await this.#options.groups?.remove(group);
+      if (group !== undefined) {
+        await this.#options.groups?.remove(group);
+      }
       throw error;
     }
   }
@@ -211,15 +220,20 @@ export class CriRuntime extends CriImages implements Runtime {
   }
 
   async stopSandbox(id: string): Promise<void> {
-    if (!this.#stopped.has(id)) await this.client.call('StopPodSandbox', { id }).catch(unlessNotFound);
-    if (this.#statuses.cached(id) !== undefined) this.#stopped.add(id);
+    if (!this.#stopped.has(id)) {
+      await this.client.call('StopPodSandbox', { id }).catch(unlessNotFound);
+    }
+    if (this.#statuses.cached(id) !== undefined) {
+      this.#stopped.add(id);
+    }
     await this.#groups.ended(id);
   }
 
   async createContainer(spec: ContainerSpec, signal?: AbortSignal): Promise<string> {
     // An older runtime would ignore the field and grant the image's groups.
-    if (spec.security.strictGroups === true && !this.#options.hasGroupsPolicy)
+    if (spec.security.strictGroups === true && !this.#options.hasGroupsPolicy) {
       throw new RuntimeError('refused', 'SupplementalGroupsPolicy=Strict is not supported in this node');
+    }
     const { sandboxId } = spec;
     const sandboxConfig = sandboxConfigFor(spec, (await this.#statuses.cachedSandbox(sandboxId)).config);
     await makeFolders(join(sandboxConfig.logDirectory, spec.name), 0o755);
@@ -249,12 +263,16 @@ export class CriRuntime extends CriImages implements Runtime {
     const request = { id, timeoutSeconds: Math.ceil(graceMs / 1000) };
     await this.client.call('StopContainer', request, this.client.timeoutMs + graceMs).catch(unlessNotFound);
     const known = this.#statuses.cached(id);
-    if (known !== undefined) this.#hints.note(id, known.pod.uid, 'die');
+    if (known !== undefined) {
+      this.#hints.note(id, known.pod.uid, 'die');
+    }
   }
 
   async remove(id: string): Promise<void> {
     const entry = await this.#statuses.find(id);
-    if (entry === undefined) return;
+    if (entry === undefined) {
+      return;
+    }
     await this.#removals.run(entry.pod.uid, async () => {
       if ('container' in entry) {
         await this.client.call('RemoveContainer', { id }).catch(unlessNotFound);
@@ -262,7 +280,9 @@ export class CriRuntime extends CriImages implements Runtime {
       } else {
         await this.stopSandbox(id);
         // CRI would remove its containers too, which hold the restart counts and the last logs.
-        if ((await this.client.call('ListContainers', { filter: { sandboxId: id } })).items.length > 0) return;
+        if ((await this.client.call('ListContainers', { filter: { sandboxId: id } })).items.length > 0) {
+          return;
+        }
         await this.client.call('RemovePodSandbox', { id }).catch(unlessNotFound);
         if ((await this.#statuses.list(entry.pod.uid)).length === 0) {
           await rm(entry.config.logDirectory, { recursive: true, force: true });
@@ -322,7 +342,9 @@ export class CriRuntime extends CriImages implements Runtime {
 
   disk(id: string): ContainerDisk {
     const entry = this.#statuses.cached(id);
-    if (entry === undefined || !('container' in entry)) return {};
+    if (entry === undefined || !('container' in entry)) {
+      return {};
+    }
     const writableLayer = upperFolder(id, entry.pid);
     return { log: entry.logPath, logFormat: 'cri', ...(writableLayer !== undefined && { writableLayer }) };
   }

@@ -11,7 +11,9 @@ const actions = ['start', 'die', 'destroy'] as const;
 type Action = (typeof actions)[number];
 
 function actionOf({ state, labels }: Listed): Action | undefined {
-  if (isSandbox(labels)) return state === SANDBOX_READY ? 'start' : 'die';
+  if (isSandbox(labels)) {
+    return state === SANDBOX_READY ? 'start' : 'die';
+  }
   const phase = containerPhases[state];
   return phase === 'created' ? undefined : phase === 'running' ? 'start' : 'die';
 }
@@ -23,8 +25,12 @@ export class Hints {
   /** Reports each step once. A list that is older than one of the kubelet's own calls cannot take a step back. */
   note(id: string, podUid: string, action: Action): void {
     const last = this.#last.get(id)?.action;
-    if (this.#onHint === undefined || (last !== undefined && actions.indexOf(action) <= actions.indexOf(last))) return;
-    if (action === 'destroy' && last === undefined) return;
+    if (this.#onHint === undefined || (last !== undefined && actions.indexOf(action) <= actions.indexOf(last))) {
+      return;
+    }
+    if (action === 'destroy' && last === undefined) {
+      return;
+    }
     this.#last.set(id, { podUid, action });
     this.#onHint({ kind: 'container', podUid, id, action });
   }
@@ -41,22 +47,30 @@ export class Hints {
       const gone = new Map(this.#last);
       try {
         const listed = await list();
-        if (answers !== true) onHint({ kind: 'resync' });
+        if (answers !== true) {
+          onHint({ kind: 'resync' });
+        }
         answers = true;
         for (const item of listed) {
           gone.delete(item.id);
           const action = actionOf(item);
-          if (action !== undefined) this.note(item.id, podOf(item.labels).uid, action);
+          if (action !== undefined) {
+            this.note(item.id, podOf(item.labels).uid, action);
+          }
         }
         for (const [id, { podUid }] of gone) {
           this.note(id, podUid, 'destroy');
           this.#last.delete(id);
         }
       } catch (error) {
-        if (answers !== false) logger.warn({ err: error }, 'the container runtime does not answer');
+        if (answers !== false) {
+          logger.warn({ err: error }, 'the container runtime does not answer');
+        }
         answers = false;
       }
     } while (await pause(clock, RELIST_MS, signal));
-    if (this.#onHint === onHint) this.#onHint = undefined;
+    if (this.#onHint === onHint) {
+      this.#onHint = undefined;
+    }
   }
 }

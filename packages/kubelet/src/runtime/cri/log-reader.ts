@@ -43,7 +43,9 @@ async function openNewest(path: string): Promise<NewestFile | undefined> {
     const current = await open(path).catch(unlessMissing);
     const file = current ?? (await open(last ?? path).catch(unlessMissing));
     const older = current === undefined ? rotated.slice(0, -1) : rotated;
-    if ((await rotatedLogs(path)).at(-1) === last) return file && { file, older };
+    if ((await rotatedLogs(path)).at(-1) === last) {
+      return file && { file, older };
+    }
     await file?.close();
   }
 }
@@ -55,15 +57,20 @@ async function* chunksBetween(before: NewestFile, after: NewestFile): AsyncGener
   for (const path of rotatedSince.slice(1)) {
     await using plain = await open(path).catch(unlessMissing);
     await using compressed = plain === undefined ? await open(`${path}.gz`).catch(unlessMissing) : undefined;
-    if (plain !== undefined) yield* plain.createReadStream();
-    else if (compressed !== undefined) yield* compressed.createReadStream().compose(createGunzip());
+    if (plain !== undefined) {
+      yield* plain.createReadStream();
+    } else if (compressed !== undefined) {
+      yield* compressed.createReadStream().compose(createGunzip());
+    }
   }
 }
 
 /** The file's bytes. With `follow` they continue in the next file after a rotation, until the container exits. */
 async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOptions, signal: AbortSignal) {
   let newest = await openNewest(path);
-  if (newest === undefined) return;
+  if (newest === undefined) {
+    return;
+  }
   let { file } = newest;
   try {
     let position = options.tailLines === undefined ? 0 : await tailStart(file, options.tailLines);
@@ -73,13 +80,17 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
     while (position < endBytes) {
       const { buffer, bytesRead } = await file.read(Buffer.allocUnsafe(CHUNK_BYTES), 0, CHUNK_BYTES, position);
       position += bytesRead;
-      if (bytesRead > 0) yield buffer.subarray(0, bytesRead);
-      else if (next === 'end') return;
-      else if (next === 'reopen') {
+      if (bytesRead > 0) {
+        yield buffer.subarray(0, bytesRead);
+      } else if (next === 'end') {
+        return;
+      } else if (next === 'reopen') {
         await file.close();
         const before: NewestFile = newest;
         newest = await openNewest(path);
-        if (newest === undefined) return;
+        if (newest === undefined) {
+          return;
+        }
         file = newest.file;
         yield* chunksBetween(before, newest);
         position = 0;
@@ -87,9 +98,14 @@ async function* chunksOf({ path, isRunning, clock }: LogSource, options: LogOpti
       } else {
         const runs = isRunning();
         const current = await stat(path).catch(unlessMissing);
-        if (current !== undefined && current.ino !== (await file.stat()).ino) next = 'reopen';
-        else if (!runs) next = 'end';
-        if (!(await pause(clock, FOLLOW_MS, signal))) return;
+        if (current !== undefined && current.ino !== (await file.stat()).ino) {
+          next = 'reopen';
+        } else if (!runs) {
+          next = 'end';
+        }
+        if (!(await pause(clock, FOLLOW_MS, signal))) {
+          return;
+        }
       }
     }
   } finally {
@@ -104,9 +120,13 @@ async function tailStart(file: FileHandle, lines: number): Promise<number> {
     const start = Math.max(0, end - CHUNK_BYTES);
     const { buffer } = await file.read(Buffer.alloc(end - start), 0, end - start, start);
     for (let at = buffer.length - 1; at >= 0; at--) {
-      if (buffer[at] !== NEWLINE) continue;
+      if (buffer[at] !== NEWLINE) {
+        continue;
+      }
       left--;
-      if (left === 0) return start + at + 1;
+      if (left === 0) {
+        return start + at + 1;
+      }
     }
   }
   return 0;
@@ -119,18 +139,28 @@ async function* logText(chunks: AsyncIterable<Buffer>, { timestamps, sinceMs }: 
     // Latin-1 keeps every byte.
     const lines = (pending + chunk.toString('latin1')).split('\n');
     pending = lines.pop() ?? '';
-    if (pending.length > LINE_BYTES_MAX) throw new Error(`the log has a line of more than ${LINE_BYTES_MAX} bytes`);
+    if (pending.length > LINE_BYTES_MAX) {
+      throw new Error(`the log has a line of more than ${LINE_BYTES_MAX} bytes`);
+    }
     let text = '';
     for (const line of lines) {
       const [prefix, seconds, fraction = '', zone, tag] = head.exec(line) ?? [];
       // As upstream, a line that a crash has damaged is skipped.
-      if (prefix === undefined) continue;
+      if (prefix === undefined) {
+        continue;
+      }
       const time = `${seconds}.${fraction.padEnd(9, '0')}${zone === '+00:00' ? 'Z' : zone}`;
-      if (sinceMs !== undefined && Date.parse(time) < sinceMs) continue;
-      if (timestamps && isLineStart) text += `${time} `;
+      if (sinceMs !== undefined && Date.parse(time) < sinceMs) {
+        continue;
+      }
+      if (timestamps && isLineStart) {
+        text += `${time} `;
+      }
       isLineStart = tag !== 'P';
       text += line.slice(prefix.length) + (isLineStart ? '\n' : '');
     }
-    if (text !== '') yield Buffer.from(text, 'latin1');
+    if (text !== '') {
+      yield Buffer.from(text, 'latin1');
+    }
   }
 }

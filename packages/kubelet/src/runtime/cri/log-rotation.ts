@@ -50,14 +50,18 @@ export async function rotateLog(
     await reopen();
     return;
   }
-  if (limits.bytesMax < 0 || found.size < limits.bytesMax) return;
+  if (limits.bytesMax < 0 || found.size < limits.bytesMax) {
+    return;
+  }
   const rotated = await nextRotatedPath(path, nowMs);
   const all = await rotatedFiles(path);
   const whole = all.filter((file) => !file.endsWith('.tmp') && !all.includes(`${file}.gz`));
   const kept = whole.slice(Math.max(0, whole.length - (limits.filesMax - 2)));
   for (const file of all) {
     if (kept.includes(file)) {
-      if (file.endsWith('.gz')) continue;
+      if (file.endsWith('.gz')) {
+        continue;
+      }
       await pipeline(
         createReadStream(file),
         createGzip(),
@@ -72,11 +76,15 @@ export async function rotateLog(
     await reopen();
   } catch (error) {
     // The log of a container that has exited must stay readable. But after a timeout the runtime may have a new file.
-    if ((await stat(path).catch(unlessMissing)) === undefined) await rename(rotated, path);
+    if ((await stat(path).catch(unlessMissing)) === undefined) {
+      await rename(rotated, path);
+    }
     throw error;
   }
 }
 
 export async function removeLog(path: string): Promise<void> {
-  for (const file of [path, ...(await rotatedFiles(path))]) await rm(file, { force: true });
+  for (const file of [path, ...(await rotatedFiles(path))]) {
+    await rm(file, { force: true });
+  }
 }

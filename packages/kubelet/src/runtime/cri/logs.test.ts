@@ -113,7 +113,9 @@ it('follows through all files that were rotated while the client did not read', 
 
 it('neither compresses nor deletes other files whose names begin like the log’s', async () => {
   const others = ['0.log.1.gz', '0.log.incident', '0.log.saved.tmp'];
-  for (const name of [...others, '0.log']) writeFileSync(join(folder, name), 'text');
+  for (const name of [...others, '0.log']) {
+    writeFileSync(join(folder, name), 'text');
+  }
   await rotateLog(path, { bytesMax: 1, filesMax: 2 }, 0, async () => writeFileSync(path, ''));
   await removeLog(path);
   expect(readdirSync(folder)).toEqual(others);

@@ -96,8 +96,9 @@ it('starts a container in its sandbox, with the annotations that the official ku
 
 it('knows an unchanged container by the hash of either kubelet', () => {
   expect(officialContainerHash(echo)).toBe(ECHO_HASH);
-  for (const hash of [ECHO_HASH, containerHash(echo)])
+  for (const hash of [ECHO_HASH, containerHash(echo)]) {
     expect([isHashOf(hash, echo), isHashOf(hash, { ...echo, image: 'wherry/echo:2' })]).toEqual([true, false]);
+  }
 });
 
 it('finds the termination log and the preStop hook of a container by the annotations that it wrote', async () => {

@@ -72,7 +72,9 @@ export class Statuses {
   /** @returns undefined if it was removed meanwhile */
   async of({ id, state, labels }: Listed): Promise<Entry | undefined> {
     const known = this.#known.get(id);
-    if (known?.state === state) return known;
+    if (known?.state === state) {
+      return known;
+    }
     const read = (): Promise<Entry> => (isSandbox(labels) ? this.sandbox(id) : this.container(id));
     return this.#calls.run(read).catch(unlessNotFound);
   }

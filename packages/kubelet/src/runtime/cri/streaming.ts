@@ -37,13 +37,16 @@ export async function openSession(
   const replied = Promise.withResolvers<void>();
   const send = async (name: string, payload: Buffer, fin = false): Promise<void> => {
     await replied.promise;
-    if (!names.includes(name) || !socket.writable) return;
+    if (!names.includes(name) || !socket.writable) {
+      return;
+    }
     await write(socket, Buffer.concat([dataHead(2 * names.indexOf(name) + 1, payload.length, fin), payload]));
   };
   const relay = async (): Promise<Status> => {
     const headers = new HeaderWriter();
-    for (const [index, name] of names.entries())
+    for (const [index, name] of names.entries()) {
       socket.write(synStream(2 * index + 1, await headers.write(new Map([['streamtype', name]]))));
+    }
     headers.close();
     const reader = new FrameReader();
     let replies = 0;
@@ -51,16 +54,32 @@ export async function openSession(
     const open = new Set<string | undefined>(names.filter((name) => name !== 'stdin' && name !== 'resize'));
     for await (const chunk of socket as AsyncIterable<Buffer>) {
       for (const frame of reader.push(chunk)) {
-        if (frame.kind === 'ping') socket.write(ping(frame.id));
-        if (frame.kind === 'headers' && ++replies === names.length) replied.resolve();
-        if (frame.kind !== 'data' && frame.kind !== 'reset') continue;
+        if (frame.kind === 'ping') {
+          socket.write(ping(frame.id));
+        }
+        if (frame.kind === 'headers' && ++replies === names.length) {
+          replied.resolve();
+        }
+        if (frame.kind !== 'data' && frame.kind !== 'reset') {
+          continue;
+        }
         const name = names[(frame.streamId - 1) / 2];
-        if (frame.kind === 'reset' || frame.fin) open.delete(name);
-        if (frame.kind === 'reset') continue;
-        if (name === 'stdout' || name === 'stderr') await write(outputs[name], frame.payload);
-        if (name === 'error' && status.length < STATUS_BYTES_MAX) status += frame.payload.toString();
+        if (frame.kind === 'reset' || frame.fin) {
+          open.delete(name);
+        }
+        if (frame.kind === 'reset') {
+          continue;
+        }
+        if (name === 'stdout' || name === 'stderr') {
+          await write(outputs[name], frame.payload);
+        }
+        if (name === 'error' && status.length < STATUS_BYTES_MAX) {
+          status += frame.payload.toString();
+        }
       }
-      if (open.size === 0) break;
+      if (open.size === 0) {
+        break;
+      }
     }
     return status === '' ? { message: 'the runtime closed the connection' } : JSON.parse(status);
   };
@@ -68,7 +87,9 @@ export async function openSession(
     .catch((error: Error): Status => ({ message: error.message }))
     .finally(() => {
       replied.resolve();
-      for (const output of Object.values(outputs)) output.end();
+      for (const output of Object.values(outputs)) {
+        output.end();
+      }
     });
   // `relay` reads the error.
   socket.on('error', () => undefined);
@@ -89,9 +110,13 @@ export async function openSession(
 }
 
 function exitCodeOf({ status, details, message = '' }: Status): number {
-  if (status === 'Success') return 0;
+  if (status === 'Success') {
+    return 0;
+  }
   const code = details?.causes?.find(({ reason }) => reason === 'ExitCode')?.message;
-  if (code !== undefined) return Number(code);
+  if (code !== undefined) {
+    return Number(code);
+  }
   // The kubelet's server adds the same words again.
   throw new RuntimeError('refused', message.replace(/^.*?error executing command in container: /, ''));
 }

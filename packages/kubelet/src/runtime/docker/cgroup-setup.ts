@@ -29,7 +29,9 @@ export async function setUpPodCgroups(
   try {
     const driver: string = (await docker.info()).CgroupDriver;
     const defaultParent = defaultParents[driver];
-    if (defaultParent === undefined) throw new Error(`the engine's cgroup driver is "${driver}"`);
+    if (defaultParent === undefined) {
+      throw new Error(`the engine's cgroup driver is "${driver}"`);
+    }
     const mounts = cgroupMounts(readFileSync('/proc/self/mountinfo', 'utf8'));
     const engineParent = await findEngineParent(docker, settings, mounts);
     const top = engineParent === defaultParent ? '' : engineParent;
@@ -52,7 +54,9 @@ async function findEngineParent(
   mounts: readonly CgroupMount[],
 ): Promise<string> {
   const { anchor, owner, sandboxImage } = settings;
-  if (anchor !== undefined) return parentOfContainer(docker.getContainer(anchor), mounts);
+  if (anchor !== undefined) {
+    return parentOfContainer(docker.getContainer(anchor), mounts);
+  }
   const scout = await createScout(docker, owner, sandboxImage);
   try {
     await scout.start();
@@ -76,7 +80,9 @@ async function createScout(docker: Docker, owner: Ownership, image: string): Pro
   try {
     return await create();
   } catch (error) {
-    if (statusOf(error) !== 409) throw error;
+    if (statusOf(error) !== 409) {
+      throw error;
+    }
     // A leftover of a kubelet that was killed during this step.
     await docker.getContainer(name).remove({ force: true });
     return create();
@@ -87,7 +93,9 @@ async function parentOfContainer(container: Docker.Container, mounts: readonly C
   const { Id: id, State: state } = await container.inspect();
   const groups = readFileSync(`/proc/${state.Pid}/cgroup`, 'utf8');
   const place = groups.includes(id) ? cgroupPaths(mounts, groups) : undefined;
-  if (place === undefined) throw new Error("the engine's containers are not in control groups that this process sees");
+  if (place === undefined) {
+    throw new Error("the engine's containers are not in control groups that this process sees");
+  }
   const folder = place.version === 1 ? place.memory : place.path;
   const mount = mounts.find(({ path, controllers }) =>
     place.version === 1 ? controllers.includes('memory') : controllers.length === 0 && folder.startsWith(path),

@@ -58,7 +58,9 @@ async function mayLowerOomScores(): Promise<boolean> {
 
 async function findAnchor(docker: Docker, options: ConnectOptions): Promise<string | undefined> {
   const { owner, nodeContainer } = options;
-  if (nodeContainer !== undefined) return (await docker.getContainer(nodeContainer).inspect()).Id;
+  if (nodeContainer !== undefined) {
+    return (await docker.getContainer(nodeContainer).inspect()).Id;
+  }
   const label = [`io.wherry.cluster=${owner.cluster}`, `io.wherry.node=${owner.node}`, 'io.wherry.role=anchor'];
   return (await docker.listContainers({ filters: { label } }))[0]?.Id;
 }

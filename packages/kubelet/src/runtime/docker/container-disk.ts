@@ -23,7 +23,9 @@ export function diskOf(docker: Docker, info: ContainerInspectInfo, dataRoot: str
 export function upperFolder(id: string, pid: number): string | undefined {
   try {
     // If the engine runs in another PID namespace, the PID belongs to a different process here.
-    if (pid <= 0 || !read(`/proc/${pid}`, 'cgroup').includes(id)) return undefined;
+    if (pid <= 0 || !read(`/proc/${pid}`, 'cgroup').includes(id)) {
+      return undefined;
+    }
     const options = mountAt(parseMountTable(read(`/proc/${pid}`, 'mountinfo')), '/')?.options;
     const folder = options?.find((option) => option.startsWith('upperdir='))?.slice('upperdir='.length);
     return folder !== undefined && existsSync(folder) ? folder : undefined;

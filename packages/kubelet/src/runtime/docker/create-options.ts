@@ -110,8 +110,12 @@ function bindMount({ hostPath, containerPath, readOnly, propagation }: Mount): M
 }
 
 function processNamespace(spec: ContainerSpec): string {
-  if (spec.processes === 'host') return 'host';
-  if (spec.processes === 'own') return '';
+  if (spec.processes === 'host') {
+    return 'host';
+  }
+  if (spec.processes === 'own') {
+    return '';
+  }
   return `container:${spec.processes === 'pod' ? spec.sandboxId : spec.processes.container}`;
 }
 

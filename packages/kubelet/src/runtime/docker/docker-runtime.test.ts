@@ -19,8 +19,11 @@ async function runtimeOn(answers: Record<string, Answer>) {
     requests.push({ line: `${request.method} ${request.url}`, headers: request.headers, body: await text(request) });
     const url = new URL(request.url ?? '', 'http://engine');
     const answer = answers[`${request.method} ${url.pathname}`];
-    if (typeof answer === 'function') answer(response, url);
-    else response.writeHead(answer === undefined ? 404 : 200).end(JSON.stringify(answer ?? { message: 'not found' }));
+    if (typeof answer === 'function') {
+      answer(response, url);
+    } else {
+      response.writeHead(answer === undefined ? 404 : 200).end(JSON.stringify(answer ?? { message: 'not found' }));
+    }
   }).listen(0, '127.0.0.1');
   onTestFinished(() => void server.close().closeAllConnections());
   await once(server, 'listening');
@@ -94,7 +97,9 @@ it('drops the queued creations and starts of a deleted pod, and starts another p
   await expect.poll(() => requests.length).toBe(12);
   deleted.abort('deleted');
   expect(await queued).toEqual(Array(4).fill({ status: 'rejected', reason: 'deleted' }));
-  for (const response of held) response.writeHead(204).end();
+  for (const response of held) {
+    response.writeHead(204).end();
+  }
   await Promise.all([...running, runtime.startContainer('new')]);
   expect(requests.slice(12).map(({ line }) => line)).toEqual(['POST /containers/new/start']);
 });

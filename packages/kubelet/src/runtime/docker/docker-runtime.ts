@@ -146,7 +146,9 @@ export class DockerRuntime implements Runtime {
     const cgroup = roundedQuota(spec.cgroup, this.#groups.quotaStepMicros);
     const { id: imageId, user: imageUser } = spec.imageInfo;
     const user = processUser(spec.security, imageUser, await this.#accounts.of(imageId, spec.pod.uid));
-    if ('problem' in user) throw new RuntimeError('refused', user.problem);
+    if ('problem' in user) {
+      throw new RuntimeError('refused', user.problem);
+    }
     const security = { ...spec.security, seLinux: await this.#withSandboxLevel(spec) };
     const options = containerOptions(this.#options, { ...spec, cgroup, security, user }, group);
     const id = await this.#createForStart(options, spec, signal);
@@ -161,13 +163,17 @@ export class DockerRuntime implements Runtime {
     signal: AbortSignal | undefined,
   ): Promise<string> {
     const foreseen = foreseenStartError(spec);
-    if (foreseen !== undefined) return this.#create(unstartable(options, foreseen), spec.pod, signal);
+    if (foreseen !== undefined) {
+      return this.#create(unstartable(options, foreseen), spec.pod, signal);
+    }
     try {
       return await this.#create(options, spec.pod, signal);
     } catch (error) {
       const startError =
         error instanceof RuntimeError ? startErrorOfRefusal(error.message, spec.workingDir) : undefined;
-      if (startError === undefined) throw error;
+      if (startError === undefined) {
+        throw error;
+      }
       return await this.#create(unstartable(options, startError), spec.pod, signal);
     }
   }
@@ -177,7 +183,9 @@ export class DockerRuntime implements Runtime {
    * and lock the pod's other containers out of the volumes that it relabels.
    */
   async #withSandboxLevel({ security: { seLinux }, sandboxId }: ContainerSpec): Promise<SELinuxOptions | undefined> {
-    if (seLinux === undefined || seLinux.level) return seLinux;
+    if (seLinux === undefined || seLinux.level) {
+      return seLinux;
+    }
     const label = (await this.#engine.inspect(sandboxId))?.ProcessLabel ?? '';
     return { ...seLinux, level: label.split(':').slice(3).join(':') };
   }
@@ -190,10 +198,13 @@ export class DockerRuntime implements Runtime {
       signal?.throwIfAborted();
       const conflicting =
         statusOf(error) === 409 ? /by container "?([0-9a-f]{64})/.exec(String(error))?.[1] : undefined;
-      if (conflicting === undefined) throw asRuntimeError(error, 'refused');
-      const labels: Labels = (await this.#engine.inspect(conflicting))?.Config.Labels ?? {};
-      if (!isOwned(this.#options.owner, labels) || podOf(labels).uid !== pod.uid)
+      if (conflicting === undefined) {
         throw asRuntimeError(error, 'refused');
+      }
+      const labels: Labels = (await this.#engine.inspect(conflicting))?.Config.Labels ?? {};
+      if (!isOwned(this.#options.owner, labels) || podOf(labels).uid !== pod.uid) {
+        throw asRuntimeError(error, 'refused');
+      }
       await this.remove(conflicting);
       return await this.#engine.create(options, signal);
     }
@@ -204,7 +215,9 @@ export class DockerRuntime implements Runtime {
     try {
       await this.#engine.start(id, signal);
     } catch (cause) {
-      if (!(cause instanceof RuntimeError) || cause.failure !== 'start') throw cause;
+      if (!(cause instanceof RuntimeError) || cause.failure !== 'start') {
+        throw cause;
+      }
       const labelled = (await this.#engine.inspect(id))?.Config.Labels[START_ERROR_LABEL];
       throw new RuntimeError('start', labelled ?? cleanStartError(cause.message), { cause });
     }
@@ -225,7 +238,9 @@ export class DockerRuntime implements Runtime {
   }
 
   async stopContainer(id: string, graceMs: number): Promise<void> {
-    if (graceMs === 0) await this.#engine.kill(id);
+    if (graceMs === 0) {
+      await this.#engine.kill(id);
+    }
     await this.#engine.stop(id, graceMs, () => this.stopSandbox(id));
   }
 

@@ -197,10 +197,14 @@ describe('frames', () => {
     const whole = Buffer.concat([frame(1, 'out'), frame(2, 'err'), frame(1, '')]);
     for (const size of [1, 3, 8, 100]) {
       async function* pieces() {
-        for (let offset = 0; offset < whole.length; offset += size) yield whole.subarray(offset, offset + size);
+        for (let offset = 0; offset < whole.length; offset += size) {
+          yield whole.subarray(offset, offset + size);
+        }
       }
       const found: string[] = [];
-      for await (const { stream, payload } of frames(pieces())) found.push(`${stream}:${payload}`);
+      for await (const { stream, payload } of frames(pieces())) {
+        found.push(`${stream}:${payload}`);
+      }
       expect(found).toEqual(['stdout:out', 'stderr:err', 'stdout:']);
     }
   });

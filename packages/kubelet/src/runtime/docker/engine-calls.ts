@@ -47,7 +47,9 @@ export class EngineCalls {
     } catch (error) {
       signal?.throwIfAborted();
       // 304: it runs already.
-      if (statusOf(error) !== 304) throw asRuntimeError(error, 'start');
+      if (statusOf(error) !== 304) {
+        throw asRuntimeError(error, 'start');
+      }
     }
   }
 
@@ -63,7 +65,9 @@ export class EngineCalls {
       await Promise.race([stopping, this.#exited(id, graceMs, onOverdue, over.signal)]);
     } catch (error) {
       const status = statusOf(error);
-      if (status !== 304 && status !== 404) throw asRuntimeError(error, 'refused');
+      if (status !== 304 && status !== 404) {
+        throw asRuntimeError(error, 'refused');
+      }
     } finally {
       over.abort();
       // The container has exited, so the result of the stop call no longer matters.
@@ -77,8 +81,12 @@ export class EngineCalls {
     const overdueAtMs = clock.monotonicMs() + graceMs + KILL_AFTER_MS;
     while (await pause(clock, STOP_CHECK_MS, signal)) {
       const info = await this.inspect(id);
-      if (info?.State.Running !== true) return;
-      if (clock.monotonicMs() > overdueAtMs) await onOverdue();
+      if (info?.State.Running !== true) {
+        return;
+      }
+      if (clock.monotonicMs() > overdueAtMs) {
+        await onOverdue();
+      }
     }
   }
 

@@ -34,13 +34,19 @@ export class EngineLog {
     for (;;) {
       const source = this.#source;
       const current = await stat(this.#path).catch(unlessMissing);
-      if (current?.ino === source.inode && current.size === source.position) return [];
+      if (current?.ino === source.inode && current.size === source.position) {
+        return [];
+      }
       const { lines, usedBytes } = criLines(await readChunk(source.file, source.position));
       source.position += usedBytes;
-      if (lines.length > 0 || current?.ino === source.inode) return lines;
+      if (lines.length > 0 || current?.ino === source.inode) {
+        return lines;
+      }
       // `current` is older than the read, so a file that had been rotated by then is now read to its end.
       const next = await openAfter(this.#path, source.inode);
-      if (next === undefined) return [];
+      if (next === undefined) {
+        return [];
+      }
       this.#source = next;
       await source.file.close();
     }
@@ -50,7 +56,9 @@ export class EngineLog {
   async rewind(): Promise<void> {
     const source = this.#source;
     this.#source = (await openAfter(this.#path, undefined)) ?? { ...source, position: 0 };
-    if (this.#source.file !== source.file) await source.file.close();
+    if (this.#source.file !== source.file) {
+      await source.file.close();
+    }
   }
 
   close(): Promise<void> {
@@ -80,7 +88,9 @@ async function openTail(path: string, entries: number): Promise<Source | undefin
       await first?.file.close();
       first = source;
       const { count } = await skipEntries(source.file, Number.POSITIVE_INFINITY);
-      if (count >= left) return { ...source, position: (await skipEntries(source.file, count - left)).position };
+      if (count >= left) {
+        return { ...source, position: (await skipEntries(source.file, count - left)).position };
+      }
       left -= count;
     }
     return first;
@@ -96,7 +106,9 @@ async function skipEntries(file: FileHandle, countMax: number): Promise<{ count:
   for (;;) {
     const ends = entryEnds(await readChunk(file, position)).slice(0, countMax - count);
     const last = ends.at(-1);
-    if (last === undefined) return { count, position };
+    if (last === undefined) {
+      return { count, position };
+    }
     count += ends.length;
     position += last;
   }
@@ -109,7 +121,9 @@ async function* newestFirst(path: string): AsyncGenerator<Source> {
   for (let age = 0; missingInARow < 2; age++) {
     const file = await open(age === 0 ? path : `${path}.${age}`).catch(unlessMissing);
     missingInARow = file === undefined ? missingInARow + 1 : 0;
-    if (file !== undefined) yield { file, inode: (await file.stat()).ino, position: 0 };
+    if (file !== undefined) {
+      yield { file, inode: (await file.stat()).ino, position: 0 };
+    }
   }
 }
 

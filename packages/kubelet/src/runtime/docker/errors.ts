@@ -9,7 +9,9 @@ export function statusOf(error: unknown): number | undefined {
 
 /** The engine's own message, without dockerode's HTTP prefix. */
 export function engineMessage(error: unknown): string {
-  if (!(error instanceof Error)) return String(error);
+  if (!(error instanceof Error)) {
+    return String(error);
+  }
   if ('json' in error && typeof error.json === 'object' && error.json !== null && 'message' in error.json) {
     return String(error.json.message);
   }
@@ -17,7 +19,9 @@ export function engineMessage(error: unknown): string {
 }
 
 export function asRuntimeError(error: unknown, failure: RuntimeFailure): RuntimeError {
-  if (error instanceof RuntimeError) return error;
+  if (error instanceof RuntimeError) {
+    return error;
+  }
   const kind = statusOf(error) === 404 ? 'not-found' : failure;
   return new RuntimeError(kind, engineMessage(error), { cause: error });
 }
@@ -33,5 +37,7 @@ export function unlessStatus(...statuses: readonly number[]): (error: unknown) =
 
 /** For `catch`: a 404 gives undefined, and any other error is thrown again as it is. */
 export function unlessNotFound(error: unknown): undefined {
-  if (statusOf(error) !== 404) throw error;
+  if (statusOf(error) !== 404) {
+    throw error;
+  }
 }

@@ -26,9 +26,13 @@ function hintOf(owner: Ownership, event: EngineEvent, causes: ExitCauses): Runti
   const labels = event.Actor?.Attributes;
   const id = event.Actor?.ID;
   const action = event.Action;
-  if (labels === undefined || id === undefined || !isOwned(owner, labels)) return undefined;
+  if (labels === undefined || id === undefined || !isOwned(owner, labels)) {
+    return undefined;
+  }
   causes.note(id, action);
-  if (action !== 'start' && action !== 'die' && action !== 'destroy' && action !== 'oom') return undefined;
+  if (action !== 'start' && action !== 'die' && action !== 'destroy' && action !== 'oom') {
+    return undefined;
+  }
   return { kind: 'container', podUid: podOf(labels).uid, id, action };
 }
 
@@ -42,7 +46,9 @@ export async function followEvents(
     try {
       await followOnce(source, onHint, signal);
     } catch (error) {
-      if (signal.aborted) return;
+      if (signal.aborted) {
+        return;
+      }
       source.logger.warn({ err: error }, 'the event stream of the Docker engine broke, connecting again');
     }
     await pause(source.clock, RECONNECT_MS, signal);
@@ -61,11 +67,17 @@ async function followOnce(source: EventSource, onHint: (hint: RuntimeHint) => vo
     pending += chunk.toString('utf8');
     const lines = pending.split('\n');
     pending = lines.pop() ?? '';
-    if (pending.length > LINE_BYTES_MAX) throw new RangeError('an event of the Docker engine is too long');
+    if (pending.length > LINE_BYTES_MAX) {
+      throw new RangeError('an event of the Docker engine is too long');
+    }
     for (const line of lines) {
-      if (line === '') continue;
+      if (line === '') {
+        continue;
+      }
       const hint = hintOf(owner, JSON.parse(line) as EngineEvent, causes);
-      if (hint !== undefined) onHint(hint);
+      if (hint !== undefined) {
+        onHint(hint);
+      }
     }
   }
 }

@@ -14,12 +14,16 @@ it.each<readonly [string, readonly string[], boolean, number]>([
   const causes = new ExitCauses(clock, new OomKills());
   const state = { Running: false, OOMKilled: false, ExitCode: 137 };
   const end = actions.indexOf('die');
-  for (const action of actions.slice(0, end)) causes.note('a', action);
+  for (const action of actions.slice(0, end)) {
+    causes.note('a', action);
+  }
   const FinishedAt = new Date(clock.now()).toISOString();
   const settled = causes.settled({ Id: 'a', State: { ...state, FinishedAt } } as ContainerInspectInfo);
   const answer = settled.then((info) => ({ isOutOfMemory: info.State.OOMKilled, atMs: clock.monotonicMs() }));
   await clock.advance(90);
-  for (const action of actions.slice(end)) causes.note('a', action);
+  for (const action of actions.slice(end)) {
+    causes.note('a', action);
+  }
   await clock.advance(2_000);
   expect(await answer).toEqual({ isOutOfMemory, atMs: waitMs });
 });

@@ -24,8 +24,12 @@ export class ExitCauses {
 
   /** @param action the action of a Docker event */
   note(id: string, action: string | undefined): void {
-    if (action === 'oom' || (action === 'kill' && !this.#causes.has(id))) this.#causes.set(id, action);
-    if (action === 'destroy') this.forget(id);
+    if (action === 'oom' || (action === 'kill' && !this.#causes.has(id))) {
+      this.#causes.set(id, action);
+    }
+    if (action === 'destroy') {
+      this.forget(id);
+    }
   }
 
   forget(id: string): void {
@@ -36,7 +40,9 @@ export class ExitCauses {
   /** The inspection with `OOMKilled` corrected. Waits only for a container that was killed just now for an unknown reason. */
   async settled(info: ContainerInspectInfo): Promise<ContainerInspectInfo> {
     const { State: state, Id: id } = info;
-    if (state.Running) return info;
+    if (state.Running) {
+      return info;
+    }
     const oomKilled = { ...info, State: { ...state, OOMKilled: true, ExitCode: KILLED_EXIT_CODE } };
     if (state.ExitCode !== KILLED_EXIT_CODE) {
       // The container survived a killed child because memory.oom.group was not set yet. A privileged one is exempt: it
@@ -44,13 +50,21 @@ export class ExitCauses {
       const isOom = state.OOMKilled || this.#causes.get(id) === 'oom';
       return isOom && this.#oomKills.isTracked(id) && info.HostConfig.Privileged !== true ? oomKilled : info;
     }
-    if (state.OOMKilled) return info;
-    if (!this.#causes.has(id) && this.#oomKills.happenedInPod(id)) this.#causes.set(id, 'oom');
+    if (state.OOMKilled) {
+      return info;
+    }
+    if (!this.#causes.has(id) && this.#oomKills.happenedInPod(id)) {
+      this.#causes.set(id, 'oom');
+    }
     const nowMs = this.#clock.now();
     const untilMs = nowMs - Date.parse(state.FinishedAt) < JUST_NOW_MS ? nowMs + LATE_MS : nowMs;
-    while (!this.#causes.has(id) && this.#clock.now() < untilMs) await this.#clock.sleep(CHECK_MS);
+    while (!this.#causes.has(id) && this.#clock.now() < untilMs) {
+      await this.#clock.sleep(CHECK_MS);
+    }
     // Later OOM kills in the pod are not this container's.
-    if (!this.#causes.has(id)) this.#causes.set(id, 'other');
+    if (!this.#causes.has(id)) {
+      this.#causes.set(id, 'other');
+    }
     return this.#causes.get(id) === 'oom' ? oomKilled : info;
   }
 }

@@ -21,9 +21,13 @@ export async function followLog(
   signal: AbortSignal,
 ): Promise<Readable | undefined> {
   const log = await EngineLog.open(source.path, options.tailLines).catch((error: unknown): undefined => {
-    if (!hasCode(error, 'EACCES')) throw error;
+    if (!hasCode(error, 'EACCES')) {
+      throw error;
+    }
   });
-  if (log === undefined) return undefined;
+  if (log === undefined) {
+    return undefined;
+  }
   const text = textOf(log, source, options, signal);
   // A generator closes its file only if it has been started.
   await text.next();
@@ -45,16 +49,26 @@ async function* textOf(
       const lines = await log.read();
       let text = '';
       for (const { time, output } of lines) {
-        if (sinceMs !== undefined && Date.parse(time) < sinceMs) continue;
+        if (sinceMs !== undefined && Date.parse(time) < sinceMs) {
+          continue;
+        }
         text += timestamps && isLineStart ? `${time} ${output}` : output;
         isLineStart = output.endsWith('\n');
       }
-      if (text !== '') yield Buffer.from(text, 'latin1');
-      if (lines.length > 0) continue;
-      if (hasExited) return;
+      if (text !== '') {
+        yield Buffer.from(text, 'latin1');
+      }
+      if (lines.length > 0) {
+        continue;
+      }
+      if (hasExited) {
+        return;
+      }
       // The container may have written since the read, so there is one more after its exit.
       hasExited = !(await isRunning());
-      if (!hasExited) await pause(clock, FOLLOW_MS, signal);
+      if (!hasExited) {
+        await pause(clock, FOLLOW_MS, signal);
+      }
     }
   } finally {
     await log.close();

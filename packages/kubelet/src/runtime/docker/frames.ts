@@ -25,7 +25,9 @@ export async function* frames(chunks: AsyncIterable<Buffer>): AsyncGenerator<Fra
         throw new RangeError(`Not a Docker stream header: ${kind}, ${length} bytes`);
       }
       const end = offset + HEADER_BYTES + length;
-      if (end > pending.length) break;
+      if (end > pending.length) {
+        break;
+      }
       yield { stream: kind === 2 ? 'stderr' : 'stdout', payload: pending.subarray(offset + HEADER_BYTES, end) };
       offset = end;
     }

@@ -32,7 +32,9 @@ export class HeldImages {
   async recover(): Promise<void> {
     const filters = { label: [...heldImageFilter(this.#owner)] };
     const found = await this.#docker.listContainers({ all: true, filters });
-    for (const { Id, Labels, ImageID } of found) this.#held.set(Id, { podUid: holderOf(Labels), imageId: ImageID });
+    for (const { Id, Labels, ImageID } of found) {
+      this.#held.set(Id, { podUid: holderOf(Labels), imageId: ImageID });
+    }
   }
 
   async hold(podUid: string, volume: string, imageId: string): Promise<HeldImage> {
@@ -82,7 +84,9 @@ export class HeldImages {
 
   async release(podUid: string): Promise<void> {
     for (const [id, held] of this.#held) {
-      if (held.podUid !== podUid) continue;
+      if (held.podUid !== podUid) {
+        continue;
+      }
       await this.#remove(id);
       this.#held.delete(id);
     }

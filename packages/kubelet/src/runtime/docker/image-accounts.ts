@@ -55,12 +55,18 @@ const FIRST_TYPE_BIT = 2 ** 24;
 /** Empty if there is no such regular file. */
 async function readContainerFile(container: Docker.Container, path: string, followsLink = true): Promise<string> {
   const response = (await container.getArchive({ path }).catch(unlessNotFound)) as IncomingMessage | undefined;
-  if (response === undefined) return '';
+  if (response === undefined) {
+    return '';
+  }
   const header = String(response.headers['x-docker-container-path-stat']);
   const { size, mode, linkTarget } = JSON.parse(Buffer.from(header, 'base64').toString()) as PathStat;
-  if (mode < FIRST_TYPE_BIT && size <= FILE_BYTES_MAX) return firstFile(await buffer(response), size);
+  if (mode < FIRST_TYPE_BIT && size <= FILE_BYTES_MAX) {
+    return firstFile(await buffer(response), size);
+  }
   response.destroy();
-  if (mode >= FIRST_TYPE_BIT) return linkTarget && followsLink ? readContainerFile(container, linkTarget, false) : '';
+  if (mode >= FIRST_TYPE_BIT) {
+    return linkTarget && followsLink ? readContainerFile(container, linkTarget, false) : '';
+  }
   throw new RuntimeError('refused', `the image's ${path} is larger than ${FILE_BYTES_MAX} bytes`);
 }
 

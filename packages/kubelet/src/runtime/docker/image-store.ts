@@ -49,7 +49,9 @@ export async function removeImage(docker: Docker, id: string): Promise<void> {
   const repositories = new Set(names.map((name) => name.replace(/@.*$|:[^:/]*$/, '')));
   const tags = names.filter((name) => !name.includes('@'));
   const first = tags.length > 1 || repositories.size > 1 ? names.toReversed() : [];
-  for (const name of [...first, id]) await docker.getImage(name).remove().catch(unlessStatus(404));
+  for (const name of [...first, id]) {
+    await docker.getImage(name).remove().catch(unlessStatus(404));
+  }
 }
 
 /** A pull without progress is cancelled after this time, like containerd's image_pull_progress_timeout. */
@@ -73,13 +75,17 @@ export async function pull(
     await readProgress(stream, ({ id, status, progressDetail }) => {
       // The containerd image store repeats an unchanged status ten times a second.
       const state = `${status} ${progressDetail?.current}`;
-      if (layers.get(id) === state) return;
+      if (layers.get(id) === state) {
+        return;
+      }
       layers.set(id, state);
       timer.cancel();
       timer = armTimeout();
     });
   } catch (error) {
-    if (!stalled.signal.aborted) throw asRuntimeError(error, 'refused');
+    if (!stalled.signal.aborted) {
+      throw asRuntimeError(error, 'refused');
+    }
     throw new RuntimeError('timeout', `no progress for ${formatDuration(PULL_SILENCE_MS_MAX)}`, { cause: error });
   } finally {
     timer.cancel();

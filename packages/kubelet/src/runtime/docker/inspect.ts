@@ -31,7 +31,9 @@ function limitsOf({ HostConfig: host }: ContainerInspectInfo): CgroupLimits {
 /** Nothing is known of a user that is given by name, or not at all. */
 function userOf({ Config: config, HostConfig: host }: ContainerInspectInfo): Pick<RuntimeContainer, 'user'> {
   const [uid, gid] = /^(\d+):(\d+)$/.exec(config.User)?.slice(1).map(Number) ?? [];
-  if (uid === undefined || gid === undefined) return {};
+  if (uid === undefined || gid === undefined) {
+    return {};
+  }
   const groups = new Set([gid, ...(host.GroupAdd ?? []).map(Number)]);
   return { user: { uid, gid, supplementalGroups: [...groups].sort((left, right) => left - right) } };
 }
@@ -51,7 +53,9 @@ export function readContainer(info: ContainerInspectInfo): RuntimeContainer {
     return { ...base, phase: 'running', ...(startedAtMs !== undefined && { startedAtMs }) };
   }
   const finishedAtMs = time(state.FinishedAt);
-  if (finishedAtMs === undefined && state.ExitCode === 0) return { ...base, phase: 'created' };
+  if (finishedAtMs === undefined && state.ExitCode === 0) {
+    return { ...base, phase: 'created' };
+  }
   if (startedAtMs === undefined) {
     // The container never started. Exit code and reason are containerd's, which users of upstream see.
     const at = { startedAtMs: createdAtMs, finishedAtMs: createdAtMs };

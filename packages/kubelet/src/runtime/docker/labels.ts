@@ -133,7 +133,9 @@ export function podOf(labels: Labels): PodIdentity {
 
 export function isSandbox(labels: Labels): boolean {
   // CRI-O gives a sandbox this name, and containerd none.
-  if (isOfOfficialKubelet(labels)) return (labels[CONTAINER_NAME_LABEL] ?? SANDBOX_NAME) === SANDBOX_NAME;
+  if (isOfOfficialKubelet(labels)) {
+    return (labels[CONTAINER_NAME_LABEL] ?? SANDBOX_NAME) === SANDBOX_NAME;
+  }
   return labels[ROLE_LABEL] === 'sandbox';
 }
 

@@ -26,8 +26,13 @@ function pieceOf(stream: string, bytes: Buffer): LogPiece {
 }
 
 export async function* logPieces(chunks: AsyncIterable<Buffer>, tty: boolean): AsyncGenerator<LogPiece> {
-  if (tty) yield* terminalPieces(chunks);
-  else for await (const { stream, payload } of frames(chunks)) yield pieceOf(stream, payload);
+  if (tty) {
+    yield* terminalPieces(chunks);
+  } else {
+    for await (const { stream, payload } of frames(chunks)) {
+      yield pieceOf(stream, payload);
+    }
+  }
 }
 
 /** The log of a terminal has no frames. */
@@ -39,13 +44,17 @@ async function* terminalPieces(chunks: AsyncIterable<Buffer>): AsyncGenerator<Lo
     for (;;) {
       const piece = pieceOf('stdout', pending);
       const length = terminalPieceLength(piece.content, last);
-      if (length === undefined) break;
+      if (length === undefined) {
+        break;
+      }
       last = piece.content.subarray(0, length);
       yield { ...piece, content: last };
       pending = piece.content.subarray(length);
     }
   }
-  if (pending.length > 0) yield pieceOf('stdout', pending);
+  if (pending.length > 0) {
+    yield pieceOf('stdout', pending);
+  }
 }
 
 /**
@@ -57,11 +66,17 @@ function terminalPieceLength(content: Buffer, last: Buffer | undefined): number 
   if (last?.at(-1) !== NEWLINE) {
     // The last piece of a long line may lack its newline: then the next timestamp follows the carriage return.
     const text = content.toString('latin1', 0, lineBytes || PIECE_BYTES_MAX + timestampBytesMax);
-    if (last?.length === PIECE_BYTES_MAX && last.at(-1) === 0x0d && timestampFirst.test(text)) return 0;
+    if (last?.length === PIECE_BYTES_MAX && last.at(-1) === 0x0d && timestampFirst.test(text)) {
+      return 0;
+    }
     const next = text.search(timestampAfterReturn);
-    if (next >= 0) return next;
+    if (next >= 0) {
+      return next;
+    }
   }
-  if (lineBytes > 0) return lineBytes;
+  if (lineBytes > 0) {
+    return lineBytes;
+  }
   return content.length >= PIECE_BYTES_MAX + timestampBytesMax ? PIECE_BYTES_MAX : undefined;
 }
 
@@ -78,9 +93,13 @@ export async function* logText(
     const continues = inLongLine.delete(stream);
     let bytes = content;
     if (timestamp !== '' && content.at(-1) !== NEWLINE) {
-      if (content.length >= PIECE_BYTES_MAX) inLongLine.add(stream);
+      if (content.length >= PIECE_BYTES_MAX) {
+        inLongLine.add(stream);
+      }
       // Docker 20.10's driver `local` gives the last piece of a long line without its newline.
-      else if (!((await isUnterminated(piece)) ?? !continues)) bytes = Buffer.concat([content, Buffer.of(NEWLINE)]);
+      else if (!((await isUnterminated(piece)) ?? !continues)) {
+        bytes = Buffer.concat([content, Buffer.of(NEWLINE)]);
+      }
     }
     yield withTimestamps && isLineStart ? Buffer.concat([Buffer.from(timestamp), bytes]) : bytes;
     isLineStart = bytes.at(-1) === NEWLINE;

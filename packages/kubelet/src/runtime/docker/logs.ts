@@ -49,7 +49,9 @@ export async function readLogs(
 ): Promise<Readable> {
   if (options.follow && !info.LogPath) {
     const followed = await followLog({ path: logFile(info, dataRoot), isRunning, clock }, options, signal);
-    if (followed !== undefined) return followed;
+    if (followed !== undefined) {
+      return followed;
+    }
   }
   const chunks = await logStream(docker, info.Id, options, signal);
   // The driver `json-file`, which has a `LogPath`, loses no line ends.
@@ -79,8 +81,11 @@ function logStream(docker: Docker, id: string, options: LogOptions, signal: Abor
   };
   return new Promise((resolve, reject) => {
     docker.modem.dial(request, (error: unknown, stream: unknown) => {
-      if (error) reject(error);
-      else resolve(stream as Readable);
+      if (error) {
+        reject(error);
+      } else {
+        resolve(stream as Readable);
+      }
     });
   });
 }
@@ -92,7 +97,9 @@ const TAIL_BYTES = 40 << 10;
 function unterminatedIn(path: string): UnterminatedCheck {
   return async ({ timestamp, content }) => {
     const tail = await tailOf(path);
-    if (tail === undefined) return undefined;
+    if (tail === undefined) {
+      return undefined;
+    }
     const wholeSeconds = timestamp.trim().replace(/\.\d+/, '');
     const nanos = BigInt(Date.parse(wholeSeconds)) * 1_000_000n + BigInt(timestamp.slice(20, 29));
     // time_nano, line, partial = true and the tag of partial_log_metadata.
@@ -111,6 +118,8 @@ function varint(value: bigint): readonly number[] {
 /** undefined where this process does not see the engine's files. */
 function tailOf(path: string): Promise<Buffer | undefined> {
   return readTail(path, TAIL_BYTES).catch((error: unknown): undefined => {
-    if (!hasCode(error, 'ENOENT', 'EACCES')) throw error;
+    if (!hasCode(error, 'ENOENT', 'EACCES')) {
+      throw error;
+    }
   });
 }

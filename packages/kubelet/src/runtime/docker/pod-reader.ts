@@ -63,9 +63,17 @@ export class PodReader {
     const before = this.#groups.containers;
     const listed = await this.listContainers();
     const ids = new Set(listed.map(({ Id: id }) => id));
-    for (const id of this.#known.keys()) if (!ids.has(id)) this.#forget(id);
+    for (const id of this.#known.keys()) {
+      if (!ids.has(id)) {
+        this.#forget(id);
+      }
+    }
     // Containers that another client removed.
-    for (const id of before) if (!ids.has(id)) await this.removed(id);
+    for (const id of before) {
+      if (!ids.has(id)) {
+        await this.removed(id);
+      }
+    }
     const byPod = Map.groupBy(listed, (info) => podOf(info.Labels).uid);
     return Promise.all([...byPod.values()].map((infos) => this.#podFrom(podOf(infos[0]?.Labels ?? {}), infos)));
   }
@@ -81,7 +89,9 @@ export class PodReader {
 
   async #podFrom(identity: PodIdentity, infos: readonly ContainerInfo[]): Promise<RuntimePod> {
     // Until the cgroup driver is known, a rounded quota would look like a pending resize.
-    if (infos.length > 0) await this.#groups.opened;
+    if (infos.length > 0) {
+      await this.#groups.opened;
+    }
     const inspected = (await Promise.all(infos.map((info) => this.#inspect(info)))).filter(
       (info) => info !== undefined,
     );
@@ -89,9 +99,12 @@ export class PodReader {
     const containers: RuntimeContainer[] = [];
     for (const info of inspected) {
       this.#groups.note(info.Id, info.HostConfig.CgroupParent);
-      if (isSandbox(info.Config.Labels)) sandboxes.push(this.#sandboxFrom(info));
-      else {
-        if (info.State.Running) await this.enforceOomGroup(info.Id);
+      if (isSandbox(info.Config.Labels)) {
+        sandboxes.push(this.#sandboxFrom(info));
+      } else {
+        if (info.State.Running) {
+          await this.enforceOomGroup(info.Id);
+        }
         containers.push({ ...readContainer(info), quotaStepMicros: this.#groups.quotaStepMicros });
       }
     }
@@ -106,13 +119,17 @@ export class PodReader {
 
   trackOomKills(id: string): void {
     const folders = this.#groups.oomFolders(id);
-    if (folders !== undefined) this.#oomKills.track(id, folders);
+    if (folders !== undefined) {
+      this.#oomKills.track(id, folders);
+    }
   }
 
   /** Under cgroup v2 an OOM kill must end the whole container, even if it happened before memory.oom.group was set. */
   async enforceOomGroup(id: string): Promise<void> {
     this.trackOomKills(id);
-    if (!this.#oomKills.enforce(id)) return;
+    if (!this.#oomKills.enforce(id)) {
+      return;
+    }
     this.#causes.note(id, 'oom');
     await this.#engine.kill(id);
   }
@@ -127,10 +144,14 @@ export class PodReader {
     const known = this.#known.get(listed.Id);
     const isOutdated = known?.info.State.Running === true && this.#exited.has(listed.Id);
     // A created container may fail to start without leaving that state.
-    if (known?.listedState === listed.State && listed.State !== 'created' && !isOutdated) return known.info;
+    if (known?.listedState === listed.State && listed.State !== 'created' && !isOutdated) {
+      return known.info;
+    }
     const found = await this.#inspections.run(() => this.#engine.inspect(listed.Id));
     const info = found && (await this.#causes.settled(found));
-    if (info !== undefined) this.remember(info);
+    if (info !== undefined) {
+      this.remember(info);
+    }
     return info;
   }
 
@@ -140,7 +161,9 @@ export class PodReader {
     const forget = (hint: RuntimeHint) => {
       if (hint.kind === 'container') {
         this.#forget(hint.id);
-        if (hint.action === 'die') this.#exited.add(hint.id);
+        if (hint.action === 'die') {
+          this.#exited.add(hint.id);
+        }
       }
       onHint(hint);
     };

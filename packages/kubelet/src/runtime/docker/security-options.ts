@@ -48,7 +48,9 @@ export function securityOptions(spec: ContainerSpec, hostMaskedPaths: readonly s
 }
 
 function seccompOptions({ security, seccompProfile }: ContainerSpec): readonly string[] {
-  if (security.privileged || security.seccomp === 'unconfined') return ['seccomp=unconfined'];
+  if (security.privileged || security.seccomp === 'unconfined') {
+    return ['seccomp=unconfined'];
+  }
   return seccompProfile === undefined ? [] : [`seccomp=${seccompProfile}`];
 }
 

@@ -9,7 +9,9 @@ import { type Frame, frames } from './frames.ts';
 
 /** Resolves when the stream takes more, or has closed. */
 export async function write(to: Writable, payload: Buffer): Promise<void> {
-  if (to.destroyed || to.write(payload)) return;
+  if (to.destroyed || to.write(payload)) {
+    return;
+  }
   await new Promise<void>((resolve) => {
     const done = () => {
       to.off('drain', done);
@@ -22,7 +24,9 @@ export async function write(to: Writable, payload: Buffer): Promise<void> {
 }
 
 async function* terminalFrames(connection: AsyncIterable<Buffer>): AsyncGenerator<Frame> {
-  for await (const payload of connection) yield { stream: 'stdout', payload };
+  for await (const payload of connection) {
+    yield { stream: 'stdout', payload };
+  }
 }
 
 /** The start of the error that the engine writes to the command's own output when it cannot start it. */
@@ -40,15 +44,23 @@ async function* detectStartError(
   let isFirst = true;
   let held: Frame | undefined;
   for await (const frame of output) {
-    if (held !== undefined) yield held;
+    if (held !== undefined) {
+      yield held;
+    }
     const isStartError =
       isFirst && frame.payload.toString('latin1', 0, START_ERROR_PREFIX.length) === START_ERROR_PREFIX;
     held = isStartError ? frame : undefined;
     isFirst = false;
-    if (held === undefined) yield frame;
+    if (held === undefined) {
+      yield frame;
+    }
   }
-  if (held === undefined) return;
-  if (!(await hasBegun())) throw new RuntimeError('start', held.payload.toString('utf8').trim());
+  if (held === undefined) {
+    return;
+  }
+  if (!(await hasBegun())) {
+    throw new RuntimeError('start', held.payload.toString('utf8').trim());
+  }
   yield held;
 }
 
@@ -57,7 +69,9 @@ function split(output: AsyncIterable<Frame>): { readonly stdout: PassThrough; re
   const stdout = new PassThrough();
   const stderr = new PassThrough();
   const pump = async () => {
-    for await (const frame of output) await write(frame.stream === 'stdout' ? stdout : stderr, frame.payload);
+    for await (const frame of output) {
+      await write(frame.stream === 'stdout' ? stdout : stderr, frame.payload);
+    }
   };
   pump().then(
     () => {
@@ -153,7 +167,9 @@ const OUTPUT_BYTES_MAX = 10 * 1024;
 
 async function collect(readable: Readable, into: Buffer[], budget: { left: number }): Promise<void> {
   for await (const chunk of readable as AsyncIterable<Buffer>) {
-    if (budget.left <= 0) continue;
+    if (budget.left <= 0) {
+      continue;
+    }
     into.push(chunk.subarray(0, budget.left));
     budget.left -= chunk.length;
   }
@@ -168,7 +184,9 @@ const START_POLLS_MAX = 200;
 async function pidOf(exec: Docker.Exec, clock: Clock): Promise<number> {
   for (let poll = 0; poll < START_POLLS_MAX; poll++) {
     const { Pid, ExitCode } = await exec.inspect();
-    if (Pid > 0 || ExitCode !== null) return Pid;
+    if (Pid > 0 || ExitCode !== null) {
+      return Pid;
+    }
     await clock.sleep(START_POLL_MS);
   }
   return 0;
@@ -176,7 +194,9 @@ async function pidOf(exec: Docker.Exec, clock: Clock): Promise<number> {
 
 async function endExec({ session, exec }: BegunExec, containerId: string, clock: Clock): Promise<void> {
   // The streams may have no reader to receive their error.
-  for (const output of [session.stdout, session.stderr]) output.on('error', () => undefined);
+  for (const output of [session.stdout, session.stderr]) {
+    output.on('error', () => undefined);
+  }
   try {
     await killProcess(await pidOf(exec, clock), containerId);
   } finally {
@@ -221,10 +241,14 @@ export async function execToEnd(
  */
 async function killProcess(pid: number, containerId: string): Promise<void> {
   try {
-    if (pid <= 0 || !(await readFile(`/proc/${pid}/cgroup`, 'utf8')).includes(containerId)) return;
+    if (pid <= 0 || !(await readFile(`/proc/${pid}/cgroup`, 'utf8')).includes(containerId)) {
+      return;
+    }
     process.kill(pid, 'SIGKILL');
   } catch (error) {
     // The process exited meanwhile.
-    if (!hasCode(error, 'ENOENT', 'ESRCH')) throw error;
+    if (!hasCode(error, 'ENOENT', 'ESRCH')) {
+      throw error;
+    }
   }
 }

@@ -16,14 +16,20 @@ export function foreseenStartError({
   command,
   workingDir,
 }: Pick<ContainerSpec, 'command' | 'workingDir'>): string | undefined {
-  if (workingDir && !workingDir.startsWith('/')) return runcError('Cwd must be an absolute path');
-  if (command?.[0] !== '') return undefined;
+  if (workingDir && !workingDir.startsWith('/')) {
+    return runcError('Cwd must be an absolute path');
+  }
+  if (command?.[0] !== '') {
+    return undefined;
+  }
   return runcError('unable to start container process: exec: "": executable file not found in $PATH');
 }
 
 /** The start error for a create call that failed because a file of the image is in the way of the working directory. */
 export function startErrorOfRefusal(refusal: string, workingDir = ''): string | undefined {
-  if (!/mkdir.* not a directory/.test(refusal)) return undefined;
+  if (!/mkdir.* not a directory/.test(refusal)) {
+    return undefined;
+  }
   return runcError(
     `unable to start container process: error during container init: mkdir ${workingDir}: not a directory`,
   );

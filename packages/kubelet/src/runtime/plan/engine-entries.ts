@@ -41,11 +41,15 @@ export function entryEnds(bytes: Buffer): readonly number[] {
     const length = bytes.readUInt32BE(at);
     if (length === 0 || length > ENTRY_BYTES_MAX) {
       // The lines before the damage come first.
-      if (at > 0) break;
+      if (at > 0) {
+        break;
+      }
       throw new MalformedBytes(`An entry of the engine's log has ${length} bytes`);
     }
     at += length + 2 * LENGTH_BYTES;
-    if (at <= bytes.length) ends.push(at);
+    if (at <= bytes.length) {
+      ends.push(at);
+    }
   }
   return ends;
 }
@@ -57,17 +61,26 @@ function criLine(entry: ByteReader): CriLine {
   let isPart = false;
   let isLastPart = false;
   readFields(entry, (field) => {
-    if (field === fields.source) stream = entry.sizedLatin1();
-    else if (field === fields.timeNanos) nanos = BigInt(entry.wide());
-    else if (field === fields.line) content = entry.sizedLatin1();
-    else if (field === fields.partial) isPart = entry.varint() !== 0;
-    else if (field === fields.partialMetadata) isLastPart = marksLastPart(entry.part());
-    else return false;
+    if (field === fields.source) {
+      stream = entry.sizedLatin1();
+    } else if (field === fields.timeNanos) {
+      nanos = BigInt(entry.wide());
+    } else if (field === fields.line) {
+      content = entry.sizedLatin1();
+    } else if (field === fields.partial) {
+      isPart = entry.varint() !== 0;
+    } else if (field === fields.partialMetadata) {
+      isLastPart = marksLastPart(entry.part());
+    } else {
+      return false;
+    }
     return true;
   });
   const seconds = new Date(Number(nanos / 1_000_000n)).toISOString().slice(0, 'YYYY-MM-DDTHH:MM:SS'.length);
   const time = `${seconds}.${String(nanos % 1_000_000_000n).padStart(9, '0')}Z`;
-  if (isPart && !isLastPart) return { time, text: `${time} ${stream} P ${content}\n`, output: content };
+  if (isPart && !isLastPart) {
+    return { time, text: `${time} ${stream} P ${content}\n`, output: content };
+  }
   // As containerd does, a carriage return counts as part of the line's end.
   return { time, text: `${time} ${stream} F ${content.replace(/\r$/, '')}\n`, output: `${content}\n` };
 }
@@ -75,7 +88,9 @@ function criLine(entry: ByteReader): CriLine {
 function marksLastPart(metadata: ByteReader): boolean {
   let isLast = false;
   readFields(metadata, (field) => {
-    if (field !== LAST_PART_FIELD) return false;
+    if (field !== LAST_PART_FIELD) {
+      return false;
+    }
     isLast = metadata.varint() !== 0;
     return true;
   });

@@ -48,7 +48,9 @@ export class SpdyStream extends Duplex {
 
   override _destroy(error: Error | null, done: (error?: Error | null) => void): void {
     // Resets an unfinished stream, so that the client does not wait for more.
-    if (!this.writableFinished) this.#connection.abandon(this.id);
+    if (!this.writableFinished) {
+      this.#connection.abandon(this.id);
+    }
     done(error);
   }
 
@@ -84,16 +86,22 @@ export class SpdyConnection {
     try {
       for await (const chunk of this.#transport as AsyncIterable<Buffer>) {
         for (const frame of this.#reader.push(chunk)) {
-          if (frame.kind === 'goAway') return;
+          if (frame.kind === 'goAway') {
+            return;
+          }
           await this.#handle(frame);
-          if (this.#full.size === 0) continue;
+          if (this.#full.size === 0) {
+            continue;
+          }
           await new Promise<void>((resolve) => {
             this.#onDrained = resolve;
           });
         }
       }
     } finally {
-      for (const stream of this.#streams.values()) stream.destroy(new SpdyError('the connection is closed'));
+      for (const stream of this.#streams.values()) {
+        stream.destroy(new SpdyError('the connection is closed'));
+      }
       this.#headersIn.close();
       this.#headersOut.close();
       this.#transport.destroy();
@@ -102,7 +110,9 @@ export class SpdyConnection {
 
   /** Sends GOAWAY and closes after pending writes. */
   close(): void {
-    if (this.#transport.writable) this.#transport.end(goAway(this.#lastStreamId));
+    if (this.#transport.writable) {
+      this.#transport.end(goAway(this.#lastStreamId));
+    }
   }
 
   send(streamId: number, payload: Buffer, fin: boolean, done: (error?: Error | null) => void): void {
@@ -121,18 +131,25 @@ export class SpdyConnection {
       const part = rest.subarray(0, DATA_BYTES_MAX);
       rest = rest.subarray(part.length);
       this.#transport.write(dataHead(streamId, part.length, fin && rest.length === 0));
-      if (rest.length > 0) this.#transport.write(part);
-      else this.#transport.write(part, done);
+      if (rest.length > 0) {
+        this.#transport.write(part);
+      } else {
+        this.#transport.write(part, done);
+      }
     } while (rest.length > 0);
     this.#transport.uncork();
   }
 
   abandon(streamId: number): void {
-    if (this.#streams.has(streamId) && this.#transport.writable) this.#transport.write(reset(streamId, 'cancel'));
+    if (this.#streams.has(streamId) && this.#transport.writable) {
+      this.#transport.write(reset(streamId, 'cancel'));
+    }
   }
 
   drained(stream: SpdyStream): void {
-    if (this.#full.delete(stream) && this.#full.size === 0) this.#onDrained?.();
+    if (this.#full.delete(stream) && this.#full.size === 0) {
+      this.#onDrained?.();
+    }
   }
 
   async #handle(frame: Frame): Promise<void> {
@@ -157,7 +174,9 @@ export class SpdyConnection {
   }
 
   async #open(id: number, fin: boolean, headers: Headers): Promise<void> {
-    if (id <= this.#lastStreamId) throw new SpdyError(`stream ${id} was opened before`);
+    if (id <= this.#lastStreamId) {
+      throw new SpdyError(`stream ${id} was opened before`);
+    }
     this.#lastStreamId = id;
     if (this.#streams.size >= STREAMS_MAX) {
       this.#transport.write(reset(id, 'refusedStream'));
@@ -180,8 +199,12 @@ export class SpdyConnection {
     });
     this.#transport.write(synReply(id, await this.#headersOut.write(new Map())));
     this.#unreplied.delete(id);
-    for (const send of held) send();
-    if (fin) stream.push(null);
+    for (const send of held) {
+      send();
+    }
+    if (fin) {
+      stream.push(null);
+    }
   }
 
   #reset(id: number): void {
@@ -192,8 +215,14 @@ export class SpdyConnection {
 
   #receive(id: number, payload: Buffer, fin: boolean): void {
     const stream = this.#streams.get(id);
-    if (stream === undefined || stream.destroyed || stream.readableEnded) return;
-    if (payload.length > 0 && !stream.push(payload)) this.#full.add(stream);
-    if (fin) stream.push(null);
+    if (stream === undefined || stream.destroyed || stream.readableEnded) {
+      return;
+    }
+    if (payload.length > 0 && !stream.push(payload)) {
+      this.#full.add(stream);
+    }
+    if (fin) {
+      stream.push(null);
+    }
   }
 }

@@ -27,11 +27,14 @@ function joined(frames: readonly Frame[]): readonly unknown[] {
   const all: unknown[] = [];
   let text = '';
   for (const frame of frames) {
-    if (frame.kind !== 'data') all.push(frame);
-    else if (frame.fin) {
+    if (frame.kind !== 'data') {
+      all.push(frame);
+    } else if (frame.fin) {
       all.push({ streamId: frame.streamId, text: text + frame.payload.toString() });
       text = '';
-    } else text += frame.payload.toString();
+    } else {
+      text += frame.payload.toString();
+    }
   }
   return all;
 }
@@ -92,7 +95,9 @@ describe('header blocks', () => {
         ['streamtype', 'daten'],
       ]),
     ];
-    for (const block of blocks) expect(await reader.read(await writer.write(block))).toEqual(block);
+    for (const block of blocks) {
+      expect(await reader.read(await writer.write(block))).toEqual(block);
+    }
   });
 
   it('refuses garbage, and a block that inflates without limit', async () => {
@@ -142,7 +147,9 @@ describe('a connection', () => {
 
   it('resets a rejected stream, and continues', async () => {
     const { client } = connect((stream) => {
-      if (stream.headers.get('name') === 'bad') throw new Error('no');
+      if (stream.headers.get('name') === 'bad') {
+        throw new Error('no');
+      }
       stream.end('welcome');
     });
     expect(await client.received(await client.open({ name: 'bad' }))).toEqual({ text: '', reset: true });
@@ -155,13 +162,17 @@ describe('a connection', () => {
     const { client, transport } = connect((stream) => void streams.push(stream));
     const id = await client.open({});
     const megabyte = 'x'.repeat(1 << 20);
-    for (let count = 0; count < 8; count++) client.send(id, megabyte, count === 7);
+    for (let count = 0; count < 8; count++) {
+      client.send(id, megabyte, count === 7);
+    }
     await expect.poll(() => streams[0]?.readableLength).toBeGreaterThanOrEqual(1 << 20);
     const [stream] = streams;
     expect(stream?.readableLength).toBeLessThanOrEqual(3 << 20);
     expect(transport.writableLength).toBeGreaterThan(3 << 20);
     let length = 0;
-    for await (const chunk of stream ?? []) length += chunk.length;
+    for await (const chunk of stream ?? []) {
+      length += chunk.length;
+    }
     expect(length).toBe(8 << 20);
     client.leave();
   });

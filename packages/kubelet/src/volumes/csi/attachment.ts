@@ -24,11 +24,17 @@ export interface AttachmentOptions {
  * @throws VolumeInProgress until then. The controller records the events of an attachment.
  */
 export async function verifyNodeStatus(volume: CsiVolume, { objects, reportStatus }: AttachmentOptions): Promise<void> {
-  if (!volume.isReported) await reportStatus();
+  if (!volume.isReported) {
+    await reportStatus();
+  }
   const { volumesInUse = [], volumesAttached = [] } = (await objects.currentNode()).status ?? {};
   volume.isReported = volumesInUse.includes(uniqueName(volume));
-  if (!volume.isReported) throw new VolumeInProgress(`volume ${volume.handle} is not in the node's volumesInUse yet`);
-  if (volumesAttached.some(({ name }) => name === uniqueName(volume))) return;
+  if (!volume.isReported) {
+    throw new VolumeInProgress(`volume ${volume.handle} is not in the node's volumesInUse yet`);
+  }
+  if (volumesAttached.some(({ name }) => name === uniqueName(volume))) {
+    return;
+  }
   throw new VolumeInProgress(`volume ${volume.handle} is not attached to the node yet`);
 }
 
@@ -39,9 +45,15 @@ export async function readPublishContext(
 ): Promise<TextMap> {
   const name = attachmentName(volume, nodeName);
   const { metadata, status } = (await objects.attachment(name)) ?? {};
-  if (metadata?.deletionTimestamp !== undefined) throw new VolumeError('volume attachment is being deleted');
-  if (status?.attached === true) return status.attachmentMetadata ?? {};
-  if (status?.attachError !== undefined) throw new VolumeError(status.attachError.message);
+  if (metadata?.deletionTimestamp !== undefined) {
+    throw new VolumeError('volume attachment is being deleted');
+  }
+  if (status?.attached === true) {
+    return status.attachmentMetadata ?? {};
+  }
+  if (status?.attachError !== undefined) {
+    throw new VolumeError(status.attachError.message);
+  }
   throw new VolumePending(`volume ${volume.handle} is not attached for volume attachment ${name}`);
 }
 

@@ -77,7 +77,9 @@ it("keeps a block volume in upstream's folders, until its last path is removed",
     { path: blockTargetPath(root, 'p', 'pv'), podUid: 'p', data },
     { path: blockStagingPath(root, 'pv'), podUid: undefined, data },
   ];
-  for (const record of records) await disk.write(record);
+  for (const record of records) {
+    await disk.write(record);
+  }
   await put(records[0].path);
   const devices = join(root, 'plugins/kubernetes.io/csi/volumeDevices');
   expect(existsSync(join(devices, 'pv/data/vol_data.json'))).toBe(true);

@@ -72,9 +72,13 @@ export function blockTargetPath(rootDirectory: string, podUid: string, name: str
 
 /** The staging path that goes with a record. */
 export function stagingPathOf(rootDirectory: string, { path, podUid, data }: VolumeRecord): string {
-  if (podUid === undefined) return path;
+  if (podUid === undefined) {
+    return path;
+  }
   const block = blockAt(rootDirectory, path);
-  if (block !== undefined) return blockStagingPath(rootDirectory, block.name);
+  if (block !== undefined) {
+    return blockStagingPath(rootDirectory, block.name);
+  }
   return stagingPath(rootDirectory, data.driverName, data.volumeHandle);
 }
 
@@ -88,7 +92,9 @@ interface BlockPath {
 /** Undefined for a path where file systems are staged or published. */
 function blockAt(rootDirectory: string, path: string): BlockPath | undefined {
   const prefix = `${join(rootDirectory, CSI_DEVICES_FOLDER)}/`;
-  if (!path.startsWith(prefix)) return undefined;
+  if (!path.startsWith(prefix)) {
+    return undefined;
+  }
   const [, name = '', podUid] = path.slice(prefix.length).split('/');
   return { name, podUid };
 }
@@ -105,23 +111,32 @@ export function realCsiDisk(rootDirectory: string, run: RunCommand, logger: Logg
       await makeFolders(dirname(path), 0o750);
       if (block !== undefined) {
         await writeVolumeData(blockDataFolder(rootDirectory, block.name), data, block.name);
-        if (podUid !== undefined) await linkDevice(path, podPaths(rootDirectory, podUid).device('csi', block.name));
+        if (podUid !== undefined) {
+          await linkDevice(path, podPaths(rootDirectory, podUid).device('csi', block.name));
+        }
       } else {
         await writeVolumeData(dirname(path), data, podUid === undefined ? undefined : basename(dirname(path)));
       }
       // The kubelet creates a staging path, and the driver a target path. An existing path is not examined, since only
       // the driver can repair a broken mount.
       const isMissing = podUid === undefined && !(await namesIn(dirname(path))).includes(basename(path));
-      if (isMissing) await mkdir(path, { mode: 0o750 });
+      if (isMissing) {
+        await mkdir(path, { mode: 0o750 });
+      }
     },
     async remove(path) {
       const block = blockAt(rootDirectory, path);
       const mounts = await mountsBelow(block === undefined ? dirname(path) : path, table());
-      if (mounts.length > 0) throw new VolumeError(`${path} is still mounted`);
+      if (mounts.length > 0) {
+        throw new VolumeError(`${path} is still mounted`);
+      }
       // A block volume is published on a file.
       await rmdir(path).catch((error: unknown) => (hasCode(error, 'ENOTDIR') ? unlink(path) : unlessMissing(error)));
-      if (block === undefined) await rm(dirname(path), { recursive: true, force: true });
-      else await removeBlockRecord(rootDirectory, block);
+      if (block === undefined) {
+        await rm(dirname(path), { recursive: true, force: true });
+      } else {
+        await removeBlockRecord(rootDirectory, block);
+      }
     },
     otherMounts: async (path) => otherMounts(await table(), path, rootDirectory),
     applyFsGroup: (path, options) => applyFsGroup(run, path, { ...options, readOnly: false, logger }),
@@ -131,10 +146,14 @@ export function realCsiDisk(rootDirectory: string, run: RunCommand, logger: Logg
 
 /** The volume's data go with its last path. */
 async function removeBlockRecord(rootDirectory: string, { name, podUid }: BlockPath): Promise<void> {
-  if (podUid !== undefined) await rm(podPaths(rootDirectory, podUid).device('csi', name), { force: true });
+  if (podUid !== undefined) {
+    await rm(podPaths(rootDirectory, podUid).device('csi', name), { force: true });
+  }
   const isPublished = !(await removeIfEmpty(blockTargetPath(rootDirectory, '', name)));
   const isStaged = (await namesIn(blockStagingPath(rootDirectory, ''))).includes(name);
-  if (isPublished || isStaged) return;
+  if (isPublished || isStaged) {
+    return;
+  }
   const data = blockDataFolder(rootDirectory, name);
   await rm(data, { recursive: true, force: true });
   await removeIfEmpty(join(dirname(data), 'dev'));
@@ -160,7 +179,9 @@ async function readRecords(rootDirectory: string, logger: Logger): Promise<reado
   const list = async (folder: string) => (await namesIn(folder).catch(skip(folder))) ?? [];
   const read = async (path: string, podUid: string | undefined, folder = dirname(path)) => {
     const data = await readVolumeData(folder).catch(skip(path));
-    if (data !== undefined) records.push({ path, podUid, data });
+    if (data !== undefined) {
+      records.push({ path, podUid, data });
+    }
   };
   for (const uid of await namesIn(podsRoot(rootDirectory))) {
     for (const name of await list(podPaths(rootDirectory, uid).volume('csi', ''))) {
@@ -175,8 +196,9 @@ async function readRecords(rootDirectory: string, logger: Logger): Promise<reado
   }
   const drivers = join(rootDirectory, DRIVERS_FOLDER);
   for (const driver of await namesIn(drivers)) {
-    for (const hash of await list(join(drivers, driver)))
+    for (const hash of await list(join(drivers, driver))) {
       await read(join(drivers, driver, hash, STAGING_NAME), undefined);
+    }
   }
   return records;
 }
@@ -194,7 +216,9 @@ async function writeVolumeData(folder: string, data: VolumeData, specVolID: stri
 async function readVolumeData(folder: string): Promise<VolumeData | undefined> {
   const path = join(folder, DATA_FILE);
   const text = readTextIfExists(path);
-  if (text === undefined) return undefined;
+  if (text === undefined) {
+    return undefined;
+  }
   const data = explaining(path, (): StoredData | null => JSON.parse(text));
   if (typeof data?.driverName !== 'string' || typeof data.volumeHandle !== 'string') {
     throw new Error(`${path} lacks driverName or volumeHandle`);

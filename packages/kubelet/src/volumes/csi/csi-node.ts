@@ -43,14 +43,20 @@ export async function publishDrivers(
       await client.update(resources.csinodes, { ...wanted, metadata });
       return;
     } catch (error) {
-      if (isConflict(error)) continue;
-      if (!isNotFound(error)) throw error;
+      if (isConflict(error)) {
+        continue;
+      }
+      if (!isNotFound(error)) {
+        throw error;
+      }
     }
     try {
       await client.create(resources.csinodes, wanted);
       return;
     } catch (error) {
-      if (!isAlreadyExists(error)) throw error;
+      if (!isAlreadyExists(error)) {
+        throw error;
+      }
     }
   }
 }

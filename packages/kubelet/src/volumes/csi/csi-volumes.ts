@@ -73,13 +73,18 @@ export class CsiVolumes {
       const { path, podUid, data } = record;
       const volume = this.#volume(data.driverName, data.volumeHandle, stagingPathOf(rootDirectory, record));
       volume.isAttachable ||= data.attached ?? data.volumeLifecycleMode !== 'Ephemeral';
-      if (data.attached === true) volume.isAttachableAssumed = false;
-      else if (volume.isAttachable) volume.isAttachableAssumed ??= true;
+      if (data.attached === true) {
+        volume.isAttachableAssumed = false;
+      } else if (volume.isAttachable) {
+        volume.isAttachableAssumed ??= true;
+      }
       const point = podUid === undefined ? volume.staging : publicationAt(volume, path, podUid);
       point.state = 'uncertain';
     }
     for (const volume of this.#volumes.values()) {
-      if (volume.publications.size === 0) this.#delay(volume, volume.staging, 'unstage', 0, FIRST_UNSTAGE_MS);
+      if (volume.publications.size === 0) {
+        this.#delay(volume, volume.staging, 'unstage', 0, FIRST_UNSTAGE_MS);
+      }
     }
   }
 
@@ -101,8 +106,9 @@ export class CsiVolumes {
     publication.desired = request;
     this.#reconcile(volume);
     const { path, state, result, error } = publication;
-    if (state !== 'mounted' || result === undefined)
+    if (state !== 'mounted' || result === undefined) {
       throw error ?? new VolumeInProgress(`volume ${handle} is being mounted`);
+    }
     return { ...result, path, kind: isBlock ? 'device' : 'files', readOnly, relabel: result.relabel && !readOnly };
   }
 
@@ -113,10 +119,14 @@ export class CsiVolumes {
   refresh(path: string, notOlderThanMs: number): void {
     for (const volume of this.#volumes.values()) {
       const publication = volume.publications.get(path);
-      if (publication === undefined) continue;
+      if (publication === undefined) {
+        continue;
+      }
       publication.refreshNotOlderThanMs = notOlderThanMs;
       this.#reconcile(volume);
-      if (publication.error !== undefined) throw publication.error;
+      if (publication.error !== undefined) {
+        throw publication.error;
+      }
     }
   }
 
@@ -129,15 +139,23 @@ export class CsiVolumes {
     const released: Publication[] = [];
     for (const volume of this.#volumes.values()) {
       const own = [...volume.publications.values()].filter((publication) => publication.podUid === podUid);
-      for (const publication of own) publication.desired = 'released';
+      for (const publication of own) {
+        publication.desired = 'released';
+      }
       released.push(...own);
-      if (own.length > 0) this.#reconcile(volume);
+      if (own.length > 0) {
+        this.#reconcile(volume);
+      }
     }
-    if (released.length === 0) return;
+    if (released.length === 0) {
+      return;
+    }
     const removals = Promise.all(released.map(({ removed }) => removed.promise));
     await waitAtMost(clock, UNPUBLISH_WAIT_MS_MAX, removals, scope.signal);
     const left = released.find(({ state }) => state !== 'unmounted');
-    if (left !== undefined) throw new VolumeError(`${left.path} is not unpublished yet`, { cause: left.error });
+    if (left !== undefined) {
+      throw new VolumeError(`${left.path} is not unpublished yet`, { cause: left.error });
+    }
   }
 
   /** @param staging its staging path, if it is not known yet */
@@ -159,15 +177,23 @@ export class CsiVolumes {
   #reconcile(volume: CsiVolume): void {
     const { scope, reportStatus } = this.#options;
     // A back-off can outlast its volume.
-    if (this.#volumes.get(uniqueName(volume)) !== volume) return;
+    if (this.#volumes.get(uniqueName(volume)) !== volume) {
+      return;
+    }
     for (const { path, desired, state, running, removed } of volume.publications.values()) {
-      if (desired !== 'released' || state !== 'unmounted') continue;
+      if (desired !== 'released' || state !== 'unmounted') {
+        continue;
+      }
       removed.resolve();
-      if (running === undefined) volume.publications.delete(path);
+      if (running === undefined) {
+        volume.publications.delete(path);
+      }
     }
     if (volume.publications.size === 0 && volume.staging.state === 'unmounted') {
       this.#volumes.delete(uniqueName(volume));
-      if (volume.isAttachable) scope.run('report the volumes in use', reportStatus);
+      if (volume.isAttachable) {
+        scope.run('report the volumes in use', reportStatus);
+      }
       return;
     }
     for (const operation of nextOperations(volume)) {
@@ -190,11 +216,17 @@ export class CsiVolumes {
 
   #succeeded(volume: CsiVolume, { kind, point }: Operation): void {
     point.backoff = undefined;
-    if (kind === 'unstage') return;
+    if (kind === 'unstage') {
+      return;
+    }
     point.error = undefined;
-    if (kind === 'refresh') return;
+    if (kind === 'refresh') {
+      return;
+    }
     // The volume has changed, so what failed before may work now: another pod may have waited for this one.
-    for (const other of [volume.staging, ...volume.publications.values()]) other.backoff = undefined;
+    for (const other of [volume.staging, ...volume.publications.values()]) {
+      other.backoff = undefined;
+    }
     this.#options.wake(point.podUid);
   }
 
@@ -211,11 +243,17 @@ export class CsiVolumes {
     const counts = !isWait || waitMs < VOLUME_PENDING.ms;
     this.#delay(volume, point, kind, counts ? failures + 1 : failures, waitMs);
     const fields = { err: error, volume: uniqueName(volume), operation: kind, waitMs };
-    if (counts) logger[isWait ? 'info' : 'warn'](fields, 'an operation on a CSI volume failed, will retry');
-    if (kind === 'unstage') return;
+    if (counts) {
+      logger[isWait ? 'info' : 'warn'](fields, 'an operation on a CSI volume failed, will retry');
+    }
+    if (kind === 'unstage') {
+      return;
+    }
     point.error = error instanceof ExpansionError ? undefined : error;
     // The pod's worker records the event.
-    if (kind !== 'unpublish' && !isWait && point.error !== undefined) wake(point.podUid);
+    if (kind !== 'unpublish' && !isWait && point.error !== undefined) {
+      wake(point.podUid);
+    }
   }
 
   #delay(volume: CsiVolume, point: MountPoint, kind: OperationKind, failures: number, waitMs: number): void {
@@ -223,7 +261,9 @@ export class CsiVolumes {
     const backoff = { kind, failures, sinceMs: clock.monotonicMs(), isOver: false };
     point.backoff = backoff;
     scope.run('retry an operation on a CSI volume', async (signal) => {
-      if (!(await pause(clock, waitMs, signal))) return;
+      if (!(await pause(clock, waitMs, signal))) {
+        return;
+      }
       backoff.isOver = true;
       this.#reconcile(volume);
     });

@@ -42,13 +42,19 @@ export class Expander {
     call: CallDriver,
   ): Promise<void> {
     const { objects, events, clock, nodeName } = this.#options;
-    if (claimed === undefined || volume.size === undefined) return;
+    if (claimed === undefined || volume.size === undefined) {
+      return;
+    }
     const volumeName = claimed.volume.metadata.name;
     const capacity = (await objects.volume(volumeName, notOlderThanMs))?.spec?.capacity?.['storage'];
-    if (capacity === undefined || compareQuantities(capacity, volume.size) <= 0) return;
+    if (capacity === undefined || compareQuantities(capacity, volume.size) <= 0) {
+      return;
+    }
     const { name, namespace = '', uid } = claimed.claim.metadata;
     const claim = await objects.claim(namespace, name, clock.monotonicMs());
-    if (claim === undefined || claim.metadata.uid !== uid) return;
+    if (claim === undefined || claim.metadata.uid !== uid) {
+      return;
+    }
     const record = (type: EventType, reason: string, message: string) => {
       podEvents(events).pod(pod, type, reason, message);
       events.event({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', namespace, name, uid }, type, reason, message);
@@ -59,9 +65,13 @@ export class Expander {
       return;
     }
     const expansion = dueExpansion(claim, capacity);
-    if (expansion === undefined) return;
+    if (expansion === undefined) {
+      return;
+    }
     volume.size = await this.#grow(claim, expansion, call);
-    if (volume.size === undefined) return;
+    if (volume.size === undefined) {
+      return;
+    }
     record(
       'Normal',
       'FileSystemResizeSuccessful',
@@ -91,10 +101,14 @@ export class Expander {
         const isOver = isInfeasible || (isWithdrawn && hasFailedBefore);
         await objects.patchClaimStatus(claim, failedStatus(claim, problem, isOver, clock.now()));
       }
-      if (code === 'FailedPrecondition') return undefined;
+      if (code === 'FailedPrecondition') {
+        return undefined;
+      }
       throw new VolumeError(problem, { cause });
     }
-    if (!isRecorded) await objects.patchClaimStatus(claim, expandedStatus(claim, size));
+    if (!isRecorded) {
+      await objects.patchClaimStatus(claim, expandedStatus(claim, size));
+    }
     return size;
   }
 }

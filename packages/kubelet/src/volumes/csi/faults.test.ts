@@ -21,10 +21,16 @@ async function play(call: Call, fault: Fault, fate: (typeof fates)[number], kill
   world.volumeSize = '2Ki';
   let hasHit = false;
   world.fault = (name) => {
-    if (name !== call || hasHit) return undefined;
+    if (name !== call || hasHit) {
+      return undefined;
+    }
     hasHit = true;
-    if (fate !== 'stays') world.deletePod('first');
-    if (fate === 'is replaced') world.addPod('second');
+    if (fate !== 'stays') {
+      world.deletePod('first');
+    }
+    if (fate === 'is replaced') {
+      world.addPod('second');
+    }
     return fault;
   };
   world.addPod('first');
@@ -42,7 +48,9 @@ describe.each(calls)('%s', (call) => {
   describe.each(Object.entries(faults))('%s', (_, fault) => {
     it.each(fates)('and the pod %s', async (fate) => {
       const steps = await play(call, fault, fate, Number.POSITIVE_INFINITY);
-      for (let step = 1; step <= steps; step++) await play(call, fault, fate, step);
+      for (let step = 1; step <= steps; step++) {
+        await play(call, fault, fate, step);
+      }
     });
   });
 });

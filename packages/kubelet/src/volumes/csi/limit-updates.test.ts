@@ -14,7 +14,9 @@ it("follows the period of the driver's own CSIDriver", async () => {
   const updatesIn50Seconds = async (name: string, nodeAllocatableUpdatePeriodSeconds: number | undefined) => {
     update.mockClear();
     api.put('csidrivers', { metadata: { name }, spec: { nodeAllocatableUpdatePeriodSeconds } });
-    for (let second = 0; second < 50; second++) await clock.advance(1_000);
+    for (let second = 0; second < 50; second++) {
+      await clock.advance(1_000);
+    }
     return update.mock.calls.length;
   };
   expect(await updatesIn50Seconds('other', 15)).toBe(0);

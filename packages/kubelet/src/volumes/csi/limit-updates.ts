@@ -14,14 +14,20 @@ export function scheduleLimitUpdates(name: string, update: () => Promise<void>, 
   let changed = new AbortController();
   drivers.onChange(() => {
     const nextMs = Number(drivers.get(name)?.spec.nodeAllocatableUpdatePeriodSeconds ?? 0) * 1000;
-    if (nextMs === periodMs) return;
+    if (nextMs === periodMs) {
+      return;
+    }
     periodMs = nextMs;
     changed.abort();
     changed = new AbortController();
-    if (nextMs === 0) return;
+    if (nextMs === 0) {
+      return;
+    }
     const signal = AbortSignal.any([scope.signal, changed.signal]);
     scope.run('update the attach limit', async () => {
-      while (await pause(clock, nextMs, signal)) await update();
+      while (await pause(clock, nextMs, signal)) {
+        await update();
+      }
     });
   });
 }

@@ -88,22 +88,34 @@ export class Mounter {
     const isAssumptionWrong = volume.isAttachableAssumed === true && !isAttachable;
     volume.isAttachable = isAttachable || wasAttached;
     volume.isAttachableAssumed = false;
-    if (isAssumptionWrong) await this.#options.reportStatus();
+    if (isAssumptionWrong) {
+      await this.#options.reportStatus();
+    }
     if (publication.state === 'unmounted') {
-      if (isAttachable) await this.#checkAttachLimit(volume, publication, csiDriver);
-      if (isAttachable) await verifyNodeStatus(volume, this.#options);
+      if (isAttachable) {
+        await this.#checkAttachLimit(volume, publication, csiDriver);
+      }
+      if (isAttachable) {
+        await verifyNodeStatus(volume, this.#options);
+      }
       if (source.accessModes.includes('ReadWriteOncePod') && hasOtherPod(volume, publication)) {
         throw new VolumeError(IN_USE_BY_ANOTHER_POD);
       }
     }
     const attempt = await this.#prepare(volume, request, csiDriver, startMs);
-    if (stages(attempt) && volume.staging.state !== 'mounted') await this.#stage(attempt);
+    if (stages(attempt) && volume.staging.state !== 'mounted') {
+      await this.#stage(attempt);
+    }
     const publish = await this.#publishCall(attempt, publication);
     // A pod that was deleted meanwhile has not waited for this operation, and its folder is gone.
-    if (publication.desired === 'released') return;
+    if (publication.desired === 'released') {
+      return;
+    }
     await this.#mountAt(publication, publication.podUid, volumeData(attempt, this.#options.nodeName), publish);
     await this.#applyFsGroup(attempt, publication);
-    if (attempt.capabilities.expand) volume.size ??= claimed?.claim.status?.capacity?.['storage'];
+    if (attempt.capabilities.expand) {
+      volume.size ??= claimed?.claim.status?.capacity?.['storage'];
+    }
     await this.#expand(volume, publication, request, startMs);
     const relabel = await disk.hasLabels(publication.path);
     publication.result = { relabel, mountSeconds: (clock.monotonicMs() - startMs) / 1000 };
@@ -119,7 +131,9 @@ export class Mounter {
     const { registry, clock } = this.#options;
     const nowMs = clock.monotonicMs();
     publication.limitCheckAtMs ??= nowMs + LIMIT_CHECK_MS;
-    if (csiDriver?.spec.nodeAllocatableUpdatePeriodSeconds === undefined || nowMs < publication.limitCheckAtMs) return;
+    if (csiDriver?.spec.nodeAllocatableUpdatePeriodSeconds === undefined || nowMs < publication.limitCheckAtMs) {
+      return;
+    }
     if (await exceedsAttachLimit(volume, this.#options)) {
       // Otherwise the scheduler could send the pod's replacement here too.
       await registry.find(volume.driver)?.updateLimit();
@@ -141,15 +155,21 @@ export class Mounter {
       await this.#applyFsGroup(attempt, publication);
     }
     try {
-      if (!request.source.readOnly) await this.#expand(volume, publication, request, notOlderThanMs);
+      if (!request.source.readOnly) {
+        await this.#expand(volume, publication, request, notOlderThanMs);
+      }
     } catch (cause) {
-      if (!(cause instanceof VolumeError)) throw cause;
+      if (!(cause instanceof VolumeError)) {
+        throw cause;
+      }
       const name = request.claimed?.volume.metadata.name;
       const message = `NodeExpandVolume.NodeExpandVolume failed for volume "${name}" : ${messageOf(cause)}`;
       podEvents(events).pod(request.pod, 'Warning', 'VolumeResizeFailed', message);
       throw new ExpansionError(message, { cause });
     }
-    if (publication.refreshNotOlderThanMs === asked) publication.refreshNotOlderThanMs = undefined;
+    if (publication.refreshNotOlderThanMs === asked) {
+      publication.refreshNotOlderThanMs = undefined;
+    }
   }
 
   async #unpublish(volume: CsiVolume, publication: Publication): Promise<void> {
@@ -167,7 +187,9 @@ export class Mounter {
     }
     const { driver, driverPath, capabilities } = await this.#connect(volume);
     await this.#unmountAt(volume.staging, async () => {
-      if (capabilities.stage) await driver.unstage(volume.handle, driverPath(path));
+      if (capabilities.stage) {
+        await driver.unstage(volume.handle, driverPath(path));
+      }
     });
   }
 
@@ -178,7 +200,9 @@ export class Mounter {
     data: VolumeData,
     call: () => Promise<void>,
   ): Promise<void> {
-    if (point.state === 'unmounted') point.state = 'attempted';
+    if (point.state === 'unmounted') {
+      point.state = 'attempted';
+    }
     await this.#options.disk.write({ path: point.path, podUid, data });
     try {
       await call();
@@ -206,7 +230,9 @@ export class Mounter {
 
   #driver({ driver }: CsiVolume): RegisteredDriver {
     const registered = this.#options.registry.find(driver);
-    if (registered !== undefined) return registered;
+    if (registered !== undefined) {
+      return registered;
+    }
     // The driver may still be starting.
     throw new VolumePending(
       `kubernetes.io/csi: mounter.SetUpAt failed to get CSI client: driver name ${driver} not found in the list of registered CSI drivers`,
@@ -225,7 +251,9 @@ export class Mounter {
     notOlderThanMs: number,
   ): Promise<Attempt> {
     const problem = lifecycleProblem(request.source, csiDriver);
-    if (problem !== undefined) throw new VolumeError(problem);
+    if (problem !== undefined) {
+      throw new VolumeError(problem);
+    }
     const connection = await this.#connect(volume);
     const publishContext = requiresAttachment(request, csiDriver)
       ? await readPublishContext(volume, this.#options)
@@ -267,7 +295,9 @@ export class Mounter {
 
   async #applyFsGroup({ pod, source, csiDriver, capabilities }: Attempt, { path }: Publication): Promise<void> {
     const { fsGroup: group, fsGroupChangePolicy: policy } = pod.spec?.securityContext ?? {};
-    if (group === undefined || capabilities.mountGroup || !changesGroup(source, csiDriver)) return;
+    if (group === undefined || capabilities.mountGroup || !changesGroup(source, csiDriver)) {
+      return;
+    }
     await this.#options.disk.applyFsGroup(path, { group, policy });
   }
 
@@ -286,17 +316,23 @@ export class Mounter {
   }
 
   async #secret(reference: SecretReference | undefined, notOlderThanMs: number): Promise<TextMap> {
-    if (reference === undefined) return {};
+    if (reference === undefined) {
+      return {};
+    }
     const { name = '', namespace = '' } = reference;
     const secret = await this.#options.references.secret(namespace, name, notOlderThanMs);
-    if (secret === undefined) throw new VolumeError(`secret "${namespace}/${name}" not found`);
+    if (secret === undefined) {
+      throw new VolumeError(`secret "${namespace}/${name}" not found`);
+    }
     const entries = Object.entries(secret.data ?? {});
     return Object.fromEntries(entries.map(([key, base64]) => [key, Buffer.from(base64, 'base64').toString('utf8')]));
   }
 
   async #tokens(pod: BoundPod, csiDriver: CSIDriver | undefined): Promise<TextMap> {
     const requests = csiDriver?.spec.tokenRequests ?? [];
-    if (requests.length === 0) return {};
+    if (requests.length === 0) {
+      return {};
+    }
     const tokens = await Promise.all(
       requests.map(async ({ audience, expirationSeconds = 3_600 }) => {
         const spec = { audience: audience === '' ? undefined : audience, expirationSeconds };

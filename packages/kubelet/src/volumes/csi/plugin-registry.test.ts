@@ -72,7 +72,9 @@ beforeEach(async () => {
 });
 afterEach(async () => {
   await scope.close();
-  for (const server of servers.splice(0)) server.forceShutdown();
+  for (const server of servers.splice(0)) {
+    server.forceShutdown();
+  }
   await rm(rootDirectory, { recursive: true, force: true });
 });
 

@@ -124,7 +124,9 @@ export class PluginRegistry {
   async #scan(): Promise<void> {
     const found = await this.#find();
     for (const [path, { file, scope }] of this.#sockets) {
-      if (found.get(path) === file) continue;
+      if (found.get(path) === file) {
+        continue;
+      }
       this.#sockets.delete(path);
       await scope.close();
       this.#options.logger.info({ socket: path }, 'a plugin was removed');
@@ -137,12 +139,16 @@ export class PluginRegistry {
       scope.run('register a plugin', () => this.#keepRegistering(path, scope));
     }
     // The drivers of a restarted kubelet stay in the CSINode while they register again.
-    if (added.length === 0) await this.#publish();
+    if (added.length === 0) {
+      await this.#publish();
+    }
   }
 
   #publish(): Promise<void> {
     return this.#mutex.run('publish', async () => {
-      if (this.#isPublished) return;
+      if (this.#isPublished) {
+        return;
+      }
       this.#isPublished = true;
       try {
         await this.#options.publish(this.#drivers());
@@ -157,7 +163,9 @@ export class PluginRegistry {
     try {
       // The rest of a driver's entry in the CSINode is immutable.
       const { maxVolumesPerNode } = await registered.driver.info();
-      if (maxVolumesPerNode === registered.info.maxVolumesPerNode) return;
+      if (maxVolumesPerNode === registered.info.maxVolumesPerNode) {
+        return;
+      }
       registered.info = { ...registered.info, maxVolumesPerNode };
       this.#isPublished = false;
       await this.#publish();
@@ -174,7 +182,9 @@ export class PluginRegistry {
         const driver = await this.#register(path, attempt, scope.signal);
         const registration = attempt.move();
         scope.onClose(() => registration.dispose());
-        if (driver !== undefined) this.#options.onCsiDriver?.(driver, scope);
+        if (driver !== undefined) {
+          this.#options.onCsiDriver?.(driver, scope);
+        }
         return;
       } catch (error) {
         scope.signal.throwIfAborted();
@@ -190,10 +200,14 @@ export class PluginRegistry {
   async #find(): Promise<ReadonlyMap<string, string>> {
     const found = new Map<string, string>();
     for (const entry of await readdir(this.#folder, { recursive: true, withFileTypes: true })) {
-      if (!entry.isSocket()) continue;
+      if (!entry.isSocket()) {
+        continue;
+      }
       const path = join(entry.parentPath, entry.name);
       const stats = await stat(path).catch(() => undefined);
-      if (stats !== undefined) found.set(path, `${stats.ino} ${stats.birthtimeMs}`);
+      if (stats !== undefined) {
+        found.set(path, `${stats.ino} ${stats.birthtimeMs}`);
+      }
     }
     return found;
   }
@@ -212,7 +226,9 @@ export class PluginRegistry {
         undo.use(await registerDra(name, realPath(own, rootDirectory), supportedVersions));
         return undefined;
       }
-      if (type !== 'CSIPlugin') throw new Error(`no handler registered for plugin type: ${type} at socket ${path}`);
+      if (type !== 'CSIPlugin') {
+        throw new Error(`no handler registered for plugin type: ${type} at socket ${path}`);
+      }
       if (!supportedVersions.some((version) => /^v?1\./.test(version))) {
         throw new Error(`driver ${name} supports ${supportedVersions.join(', ')}, and not version 1 of CSI`);
       }
@@ -220,7 +236,9 @@ export class PluginRegistry {
         new CsiDriver(realPath(own, rootDirectory), clock, signal, this.#options.observeCalls?.(name)),
       );
       const info = await driver.info();
-      if (info.nodeId === '') throw new Error(`driver ${name} has no id for this node`);
+      if (info.nodeId === '') {
+        throw new Error(`driver ${name} has no id for this node`);
+      }
       const driverPath = (nodePath: string) => pathForPlugin(nodePath, rootDirectory, own);
       const updateLimit = (): Promise<void> => this.#updateLimit(registered);
       const registered = { name, driver, info, driverPath, updateLimit };

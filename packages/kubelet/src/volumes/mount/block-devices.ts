@@ -17,7 +17,9 @@ const LOCAL_DEVICES_FOLDER = 'plugins/kubernetes.io~local-volume/volumeDevices';
 export async function linkDevice(device: string, link: string): Promise<void> {
   await makeFolders(dirname(link), 0o750);
   await symlink(device, link).catch((error: unknown) => {
-    if (!hasCode(error, 'EEXIST')) throw error;
+    if (!hasCode(error, 'EEXIST')) {
+      throw error;
+    }
   });
 }
 
@@ -30,9 +32,13 @@ export async function unmapDevices(run: RunCommand, rootDirectory: string, podUi
     ...(await namesIn(local)).map((name) => join(local, name)),
   ];
   for (const folder of folders) {
-    if (!(await namesIn(folder)).includes(podUid)) continue;
+    if (!(await namesIn(folder)).includes(podUid)) {
+      continue;
+    }
     const file = join(folder, podUid);
-    for (const loop of await loopDevicesOf(file)) await run('losetup', ['-d', loop]);
+    for (const loop of await loopDevicesOf(file)) {
+      await run('losetup', ['-d', loop]);
+    }
     await unmountBelow(run, file);
     await rm(file);
     await removeIfEmpty(folder);
@@ -42,9 +48,13 @@ export async function unmapDevices(run: RunCommand, rootDirectory: string, podUi
 async function loopDevicesOf(file: string): Promise<readonly string[]> {
   const found: string[] = [];
   for (const name of await namesIn('/sys/block')) {
-    if (!name.startsWith('loop')) continue;
+    if (!name.startsWith('loop')) {
+      continue;
+    }
     const backing = await readFile(`/sys/block/${name}/loop/backing_file`, 'utf8').catch(unlessMissing);
-    if (backing?.replace(/( \(deleted\))?\n$/, '') === file) found.push(`/dev/${name}`);
+    if (backing?.replace(/( \(deleted\))?\n$/, '') === file) {
+      found.push(`/dev/${name}`);
+    }
   }
   return found;
 }
@@ -54,7 +64,9 @@ export async function removeIfEmpty(folder: string): Promise<boolean> {
   try {
     await rmdir(folder);
   } catch (error) {
-    if (hasCode(error, 'ENOTEMPTY')) return false;
+    if (hasCode(error, 'ENOTEMPTY')) {
+      return false;
+    }
     unlessMissing(error);
   }
   return true;

@@ -32,20 +32,32 @@ export async function makeMountPoints(outer: Mount, mounts: readonly Mount[]): P
 
 async function makeMountPoint(volume: string, path: string, source: string): Promise<void> {
   // The atomic writer reserves these names.
-  if (path.startsWith('..')) return;
+  if (path.startsWith('..')) {
+    return;
+  }
   const point = join(volume, path);
   // The runtime creates a missing source as a directory.
   const isFile = (await stat(source).catch(unlessUnresolvable))?.isDirectory() === false;
-  if (isFile && (await stat(point).catch(unlessUnresolvable))?.isFile() === true) return;
+  if (isFile && (await stat(point).catch(unlessUnresolvable))?.isFile() === true) {
+    return;
+  }
   const top = join(volume, path.split('/')[0] ?? '');
-  if ((await lstat(top).catch(unlessUnresolvable))?.isSymbolicLink() === true) await unlink(top);
+  if ((await lstat(top).catch(unlessUnresolvable))?.isSymbolicLink() === true) {
+    await unlink(top);
+  }
   await makeFolders(isFile ? dirname(point) : point, 0o755);
-  if (isFile) await writeFile(point, '');
+  if (isFile) {
+    await writeFile(point, '');
+  }
 }
 
 /** Leaves whatever is there as it is. */
 export async function ensureMountPoint(point: string, isFolder: boolean): Promise<void> {
-  if ((await lstat(point).catch(unlessUnresolvable)) !== undefined) return;
+  if ((await lstat(point).catch(unlessUnresolvable)) !== undefined) {
+    return;
+  }
   await makeFolders(isFolder ? point : dirname(point), 0o755);
-  if (!isFolder) await writeFile(point, '');
+  if (!isFolder) {
+    await writeFile(point, '');
+  }
 }

@@ -28,21 +28,27 @@ export async function mountsBelow(path: string, table = mountTable()): Promise<r
 
 /** Mounts a tmpfs unless something is mounted at the path. The kernel may swap it. */
 export async function mountTmpfs(run: RunCommand, path: string, sizeBytes: number | undefined): Promise<void> {
-  if ((await mountsBelow(path)).includes(path)) return;
+  if ((await mountsBelow(path)).includes(path)) {
+    return;
+  }
   const options = sizeBytes === undefined ? [] : ['-o', `size=${sizeBytes}`];
   await run('mount', ['-t', 'tmpfs', ...options, 'tmpfs', path]);
 }
 
 /** Makes the path a shared mount if it is not on one, so that mounts below it propagate between pods and the node. */
 export async function shareMounts(run: RunCommand, path: string): Promise<void> {
-  if (mountAt(await mountTable(), path)?.shared === true) return;
+  if (mountAt(await mountTable(), path)?.shared === true) {
+    return;
+  }
   // Recursive, because the secrets of running pods are on a tmpfs below the path.
   await run('mount', ['--rbind', path, path]);
   await run('mount', ['--make-rshared', path]);
 }
 
 export async function unmountBelow(run: RunCommand, path: string, table = mountTable()): Promise<void> {
-  for (const point of await mountsBelow(path, table)) await unmount(run, point);
+  for (const point of await mountsBelow(path, table)) {
+    await unmount(run, point);
+  }
 }
 
 /**
@@ -56,7 +62,9 @@ export async function unmount(run: RunCommand, point: string): Promise<void> {
     if (error instanceof CommandError && error.message.includes('not mounted')) {
       return;
     }
-    if (!(error instanceof CommandError && error.timedOut)) throw error;
+    if (!(error instanceof CommandError && error.timedOut)) {
+      throw error;
+    }
     await run('umount', ['--force', point]);
   }
 }

@@ -16,11 +16,15 @@ export const isNetworkFilesystem = ({ type }: MountEntry): boolean => types.test
  */
 export async function assertResponsive(run: RunCommand, paths: readonly string[], table = mountTable()): Promise<void> {
   // All mounts count, because a symlink may lead to any of them.
-  if (!(await table).some(isNetworkFilesystem) || paths.length === 0) return;
+  if (!(await table).some(isNetworkFilesystem) || paths.length === 0) {
+    return;
+  }
   try {
     await run('stat', ['--file-system', '--format=%T', '--', ...paths], { timeoutMs: TIMEOUT_MS });
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
+    if (!(error instanceof CommandError)) {
+      throw error;
+    }
     // Any other failure is left to the next access, which reports it better.
     if (error.timedOut) {
       throw new VolumeError(`the file system of ${paths.join(' or ')} does not answer`, { cause: error });

@@ -68,7 +68,9 @@ describe('applyFsGroup', () => {
     const container = spawn(process.execPath, ['-e', swap]);
     await once(container, 'spawn');
     try {
-      for (let round = 0; round < 100; round++) await applyFsGroup(runCommand, volume, options).catch(() => undefined);
+      for (let round = 0; round < 100; round++) {
+        await applyFsGroup(runCommand, volume, options).catch(() => undefined);
+      }
     } finally {
       container.kill('SIGKILL');
       await once(container, 'exit');

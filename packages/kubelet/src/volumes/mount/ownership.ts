@@ -25,7 +25,9 @@ export interface OwnershipOptions {
 export async function applyFsGroup(run: RunCommand, path: string, options: OwnershipOptions): Promise<void> {
   await assertResponsive(run, [path]);
   const access = options.readOnly ? GROUP_READS : GROUP_WRITES;
-  if (options.policy === 'OnRootMismatch' && (await hasOwnership(path, options.group, access))) return;
+  if (options.policy === 'OnRootMismatch' && (await hasOwnership(path, options.group, access))) {
+    return;
+  }
   // As upstream, a file that cannot be changed does not fail the mount: a file server may refuse root.
   let failures = 0;
   let err: unknown;
@@ -33,7 +35,9 @@ export async function applyFsGroup(run: RunCommand, path: string, options: Owner
     failures++;
     err ??= error;
   });
-  if (failures > 0) options.logger.warn({ err, path, failures }, 'cannot apply fsGroup to some files of a volume');
+  if (failures > 0) {
+    options.logger.warn({ err, path, failures }, 'cannot apply fsGroup to some files of a volume');
+  }
 }
 
 async function hasOwnership(path: string, group: number, access: number): Promise<boolean> {
@@ -55,12 +59,15 @@ async function changeOwnership(
   await using file = await open(path, OPEN_PATH | constants.O_NOFOLLOW);
   const stats = await file.stat();
   // A symlink has no mode, and its target may be outside the volume.
-  if (stats.isSymbolicLink()) return await lchown(path, stats.uid, group);
+  if (stats.isSymbolicLink()) {
+    return await lchown(path, stats.uid, group);
+  }
   const opened = `/proc/self/fd/${file.fd}`;
   const isFolder = stats.isDirectory();
   if (isFolder) {
-    for await (const entry of await opendir(opened))
+    for await (const entry of await opendir(opened)) {
       await changeOwnership(`${opened}/${entry.name}`, group, access, onError).catch(onError);
+    }
   }
   await chown(opened, stats.uid, group).catch(onError);
   await chmod(opened, (stats.mode & 0o7777) | access | (isFolder ? GROUP_ENTERS : 0)).catch(onError);

@@ -99,7 +99,9 @@ describe('mountSubPath', () => {
     ['a way through a link out', '/', 'link/etc'],
     ['steps up', '', '../elsewhere'],
   ])('refuses %s', async (_, to, sub) => {
-    if (to !== '') await symlink(to, join(volume, 'link'));
+    if (to !== '') {
+      await symlink(to, join(volume, 'link'));
+    }
     await expect(mountSubPath(runCommand, volume, sub, target)).rejects.toThrow(/subPath .* is outside its volume/);
   });
 });

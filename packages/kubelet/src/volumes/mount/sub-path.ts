@@ -34,8 +34,9 @@ export async function mountSubPath(
   // The previous container's mount, whose source may have been deleted from the volume.
   await unmountBelow(run, target, table);
   await rm(target, { recursive: true, force: true });
-  if (isFolder) await makeFolders(target);
-  else {
+  if (isFolder) {
+    await makeFolders(target);
+  } else {
     await makeFolders(dirname(target));
     await writeFile(target, '');
   }
@@ -56,7 +57,9 @@ export async function existingSubPath(volume: string, sub: string): Promise<stri
       `failed to prepare subPath for volumeMount: subPath "${sub}" does not exist, and its volume is read-only`,
     );
   }
-  if (!isBelow(found, root)) throw leavesVolume(sub);
+  if (!isBelow(found, root)) {
+    throw leavesVolume(sub);
+  }
   return found;
 }
 
@@ -66,7 +69,9 @@ const leavesVolume = (sub: string): ContainerConfigError =>
 /** Resolves the path's current symlinks, and creates missing directories. */
 async function resolveInside(root: string, sub: string): Promise<string> {
   const wanted = join(root, sub);
-  if (!isBelow(wanted, root)) throw leavesVolume(sub);
+  if (!isBelow(wanted, root)) {
+    throw leavesVolume(sub);
+  }
   const missing: string[] = [];
   for (let path = wanted; ; path = dirname(path)) {
     const found = await realpath(path).catch(unlessUnresolvable);
@@ -74,8 +79,12 @@ async function resolveInside(root: string, sub: string): Promise<string> {
       missing.unshift(path.slice(dirname(path).length + 1));
       continue;
     }
-    if (found === undefined || !isBelow(found, root)) throw leavesVolume(sub);
-    if (missing.length === 0) return found;
+    if (found === undefined || !isBelow(found, root)) {
+      throw leavesVolume(sub);
+    }
+    if (missing.length === 0) {
+      return found;
+    }
     return makeSubFolders(root, found, missing, sub);
   }
 }
@@ -88,7 +97,9 @@ async function makeSubFolders(root: string, existing: string, names: readonly st
     const parent = await openInside(root, namesOf(path, root), sub);
     const isNew = await makeFolder(`/proc/self/fd/${parent.fd}/${name}`).finally(() => parent.close());
     path = join(path, name);
-    if (!isNew) continue;
+    if (!isNew) {
+      continue;
+    }
     // The name may be a symlink by now, and chmod by name would then change a file of the node.
     const made = await openInside(root, namesOf(path, root), sub);
     await chmod(`/proc/self/fd/${made.fd}`, mode & 0o7777).finally(() => made.close());
@@ -105,7 +116,9 @@ async function makeFolder(path: string): Promise<boolean> {
     await mkdir(path);
     return true;
   } catch (error) {
-    if (hasCode(error, 'EEXIST')) return false;
+    if (hasCode(error, 'EEXIST')) {
+      return false;
+    }
     throw error;
   }
 }
@@ -132,6 +145,8 @@ export async function openInside(root: string, names: readonly string[], sub: st
 }
 
 export function unlessUnresolvable(error: unknown): undefined {
-  if (hasCode(error, 'ENOENT', 'ENOTDIR')) return undefined;
+  if (hasCode(error, 'ENOENT', 'ENOTDIR')) {
+    return undefined;
+  }
   throw error;
 }

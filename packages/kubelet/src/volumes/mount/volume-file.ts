@@ -14,12 +14,20 @@ const BYTES_MAX = 1 << 20;
 export async function readVolumeFile(volume: string, path: string): Promise<string | undefined> {
   const root = await realpath(volume);
   const found = await realpath(join(root, path)).catch(unlessUnresolvable);
-  if (found === undefined) return undefined;
-  if (!found.startsWith(`${root}/`)) throw readError(path, 'it is outside its volume');
+  if (found === undefined) {
+    return undefined;
+  }
+  if (!found.startsWith(`${root}/`)) {
+    throw readError(path, 'it is outside its volume');
+  }
   await using handle = await openInside(root, namesOf(found, root), path);
   const stats = await handle.stat();
-  if (!stats.isFile()) throw readError(path, 'it is not a regular file');
-  if (stats.size > BYTES_MAX) throw readError(path, `it is larger than ${BYTES_MAX} bytes`);
+  if (!stats.isFile()) {
+    throw readError(path, 'it is not a regular file');
+  }
+  if (stats.size > BYTES_MAX) {
+    throw readError(path, `it is larger than ${BYTES_MAX} bytes`);
+  }
   // An O_PATH handle cannot be read, so the file is reopened. Opening a pipe could block forever, which the check
   // above rules out.
   await using content = await open(`/proc/self/fd/${handle.fd}`, constants.O_RDONLY);

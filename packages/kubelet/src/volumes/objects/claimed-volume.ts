@@ -29,7 +29,9 @@ export async function claimedVolume(
   notOlderThanMs: number,
 ): Promise<ClaimedVolume | undefined> {
   const name = claimNameOf(pod, volume);
-  if (name === undefined) return undefined;
+  if (name === undefined) {
+    return undefined;
+  }
   const { namespace } = pod.metadata;
   const lacks = { resource: 'persistentvolumeclaims', name };
   const failed = (reason: string) => new VolumeError(`error processing PVC ${namespace}/${name}: ${reason}`, { lacks });
@@ -40,15 +42,21 @@ export async function claimedVolume(
     throw volume.ephemeral === undefined ? missing : new VolumePending(missing.message, { lacks });
   }
   const foreign = volume.ephemeral === undefined ? undefined : foreignClaimProblem(pod, claim);
-  if (foreign !== undefined) throw failed(foreign);
+  if (foreign !== undefined) {
+    throw failed(foreign);
+  }
   // The finalizer keeps a deleted claim for the pods that are scheduled already.
   const isProtected = claim.metadata.finalizers?.includes('kubernetes.io/pvc-protection') === true;
-  if (claim.metadata.deletionTimestamp !== undefined && !isProtected) throw failed('PVC is being deleted');
+  if (claim.metadata.deletionTimestamp !== undefined && !isProtected) {
+    throw failed('PVC is being deleted');
+  }
   if (claim.status?.phase !== 'Bound' || !claim.spec?.volumeName) {
     throw new VolumePending(failed('PVC is not bound').message, { lacks });
   }
   const persistent = await objects.volume(claim.spec.volumeName, notOlderThanMs);
-  if (persistent === undefined) throw failed(`persistentvolumes "${claim.spec.volumeName}" not found`);
+  if (persistent === undefined) {
+    throw failed(`persistentvolumes "${claim.spec.volumeName}" not found`);
+  }
   if (persistent.spec?.claimRef?.uid !== claim.metadata.uid) {
     throw failed(`the PV ${persistent.metadata.name} is bound to another PVC`);
   }

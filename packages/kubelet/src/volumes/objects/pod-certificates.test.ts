@@ -94,7 +94,9 @@ it.each([
   const { api, certificates, pass, requests } = start();
   await pass(1);
   api.delete('podcertificaterequests', 'default', requests()[0].metadata.name);
-  if (hasEnded) certificates.forget('u');
+  if (hasEnded) {
+    certificates.forget('u');
+  }
   await pass(8);
   expect(requests()).toEqual([]);
   await pass(10);

@@ -66,12 +66,16 @@ export class ServiceAccountTokens {
     this.#cached.set(uid, ofPod);
     const cached = ofPod.get(key);
     const nowMs = this.#clock.now();
-    if (cached !== undefined && nowMs < cached.renewAtMs) return cached;
+    if (cached !== undefined && nowMs < cached.renewAtMs) {
+      return cached;
+    }
     const renewal = this.#request(pod, spec, nowMs).then((fresh) => {
       ofPod.set(key, fresh);
       return fresh;
     });
-    if (cached === undefined || nowMs >= cached.expiresAtMs) return renewal;
+    if (cached === undefined || nowMs >= cached.expiresAtMs) {
+      return renewal;
+    }
     // A renewal that fails is tried again at the next call, and its error is reported once the token has expired.
     const newest = renewal.catch(() => cached);
     return (await waitAtMost(this.#clock, RENEWAL_WAIT_MS_MAX, newest)) ?? cached;
@@ -97,8 +101,9 @@ export class ServiceAccountTokens {
     const options = { namespace, name: account, subresource: 'token' };
     const answer = (await this.#client.create(accounts, request, options)) as TokenRequest;
     const token = answer.status?.token;
-    if (token === undefined)
+    if (token === undefined) {
       throw new Error(`the API server answered a token request for "${account}" without a token`);
+    }
     const expiresAtMs = Date.parse(answer.status?.expirationTimestamp ?? '');
     const lifeMs = Number.isNaN(expiresAtMs) ? spec.expirationSeconds * 1000 : expiresAtMs - nowMs;
     const jitterMs = this.#random.next() * Math.min(JITTER_MS_MAX, lifeMs / 10);

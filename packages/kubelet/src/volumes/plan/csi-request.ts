@@ -49,7 +49,9 @@ export function capabilityOf(
 
 export function persistentSource({ spec }: PersistentVolume, readOnly: boolean): CsiSource | undefined {
   const csi = spec?.csi;
-  if (csi === undefined) return undefined;
+  if (csi === undefined) {
+    return undefined;
+  }
   return {
     driver: csi.driver,
     handle: csi.volumeHandle,
@@ -85,7 +87,9 @@ export function podAttributes(
   driver: CSIDriver | undefined,
   isEphemeral: boolean,
 ): Record<string, string> {
-  if (driver?.spec.podInfoOnMount !== true) return {};
+  if (driver?.spec.podInfoOnMount !== true) {
+    return {};
+  }
   const { name, namespace, uid } = pod.metadata;
   return {
     'csi.storage.k8s.io/pod.name': name,
@@ -104,16 +108,22 @@ export function lifecycleMode({ isEphemeral }: CsiSource): 'Ephemeral' | 'Persis
 export function lifecycleProblem(source: CsiSource, driver: CSIDriver | undefined): string | undefined {
   const mode = lifecycleMode(source);
   const supported = driver?.spec.volumeLifecycleModes ?? ['Persistent'];
-  if (supported.includes(mode)) return undefined;
+  if (supported.includes(mode)) {
+    return undefined;
+  }
   const reason = driver === undefined ? 'no CSIDriver object' : `only supports ${JSON.stringify(supported)}`;
   return `volume mode "${mode}" not supported by driver ${source.driver} (${reason})`;
 }
 
 /** Whether the kubelet applies fsGroup to the volume, according to the driver's fsGroupPolicy. */
 export function changesGroup(source: CsiSource, driver: CSIDriver | undefined): boolean {
-  if (source.readOnly || source.isBlock) return false;
+  if (source.readOnly || source.isBlock) {
+    return false;
+  }
   const policy = driver?.spec.fsGroupPolicy ?? 'ReadWriteOnceWithFSType';
-  if (policy === 'File') return true;
+  if (policy === 'File') {
+    return true;
+  }
   const isOnce = source.accessModes.some((mode) => mode.startsWith('ReadWriteOnce'));
   return policy === 'ReadWriteOnceWithFSType' && source.fsType !== '' && isOnce;
 }

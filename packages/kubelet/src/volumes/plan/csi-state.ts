@@ -78,22 +78,34 @@ export function uniqueName({ driver, handle }: Pick<CsiVolume, 'driver' | 'handl
 export function nextOperations(volume: CsiVolume): readonly Operation[] {
   const points = [volume.staging, ...volume.publications.values()];
   const running = points.flatMap((point) => point.running ?? []);
-  if (running.some((kind) => kind !== 'unpublish')) return [];
+  if (running.some((kind) => kind !== 'unpublish')) {
+    return [];
+  }
   const due = neededOperations(volume).filter(isDue);
   const unpublishes = due.filter(({ kind }) => kind === 'unpublish');
-  if (running.length > 0 || unpublishes.length > 0) return unpublishes;
+  if (running.length > 0 || unpublishes.length > 0) {
+    return unpublishes;
+  }
   // Those that have waited longest go first, so that calls that hang for some pods do not starve the others.
   const failedAtMs = ({ point }: Operation) => point.backoff?.sinceMs ?? 0;
   return due.toSorted((left, right) => failedAtMs(left) - failedAtMs(right)).slice(0, 1);
 }
 
 function neededOperations({ staging, publications }: CsiVolume): readonly Operation[] {
-  if (publications.size === 0) return staging.state === 'unmounted' ? [] : [{ kind: 'unstage', point: staging }];
+  if (publications.size === 0) {
+    return staging.state === 'unmounted' ? [] : [{ kind: 'unstage', point: staging }];
+  }
   return [...publications.values()].flatMap((point): readonly Operation[] => {
     const { desired } = point;
-    if (desired === 'unknown') return [];
-    if (desired === 'released') return [{ kind: 'unpublish', point }];
-    if (point.state !== 'mounted') return [{ kind: 'mount', point, request: desired }];
+    if (desired === 'unknown') {
+      return [];
+    }
+    if (desired === 'released') {
+      return [{ kind: 'unpublish', point }];
+    }
+    if (point.state !== 'mounted') {
+      return [{ kind: 'mount', point, request: desired }];
+    }
     return point.refreshNotOlderThanMs === undefined ? [] : [{ kind: 'refresh', point, request: desired }];
   });
 }

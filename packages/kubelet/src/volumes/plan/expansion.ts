@@ -28,8 +28,12 @@ export function dueExpansion(
   const step = status?.allocatedResourceStatuses?.['storage'];
   const size = status?.allocatedResources?.['storage'] ?? volumeSize;
   const isRecorded = step === undefined && compareQuantities(status?.capacity?.['storage'] ?? '0', size) >= 0;
-  if (step === undefined && status?.allocatedResources === undefined) return { size, isRecorded, reportsSteps: false };
-  if (step === 'NodeResizePending' || step === 'NodeResizeInProgress') return { size, isRecorded, reportsSteps: true };
+  if (step === undefined && status?.allocatedResources === undefined) {
+    return { size, isRecorded, reportsSteps: false };
+  }
+  if (step === 'NodeResizePending' || step === 'NodeResizeInProgress') {
+    return { size, isRecorded, reportsSteps: true };
+  }
   const isForEachNode =
     spec?.accessModes?.includes('ReadWriteMany') === true &&
     metadata?.annotations?.[NOT_REQUIRED_ANNOTATION] === undefined;

@@ -13,11 +13,15 @@ export function subPathOf(
   const missing = new Set<string>();
   const known = (name: string): string => {
     const value = lookUp(name) ?? '';
-    if (value === '') missing.add(name);
+    if (value === '') {
+      missing.add(name);
+    }
     return value;
   };
   const sub = subPathExpr ? expand(subPathExpr, known) : subPath;
-  if (missing.size > 0) throw new ContainerConfigError(`missing value for ${[...missing].sort().join(', ')}`);
+  if (missing.size > 0) {
+    throw new ContainerConfigError(`missing value for ${[...missing].sort().join(', ')}`);
+  }
   if (sub?.startsWith('/')) {
     throw new ContainerConfigError(`error SubPath \`${sub}\` must not be an absolute path`);
   }

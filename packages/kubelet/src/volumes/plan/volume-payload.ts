@@ -44,7 +44,9 @@ export class VolumeInProgress extends VolumePending {}
 export class AttachLimitExceeded extends VolumeError {}
 
 export function isExpectedWait(error: unknown): boolean {
-  if (error instanceof VolumePending) return true;
+  if (error instanceof VolumePending) {
+    return true;
+  }
   // The Node authorizer may learn of a new pod slightly later than its node does. A denial by admission is final.
   return error instanceof StatusError && error.code === 403 && !/ denied (the )?request/.test(error.message);
 }
@@ -63,13 +65,17 @@ export interface KeyedSource {
 function keyedPayload(data: ReadonlyMap<string, string | Uint8Array>, source: KeyedSource): Payload {
   const files = new Map<string, PayloadFile>();
   if (source.items === undefined || source.items.length === 0) {
-    for (const [key, content] of data) files.set(key, { content, mode: source.mode });
+    for (const [key, content] of data) {
+      files.set(key, { content, mode: source.mode });
+    }
     return files;
   }
   for (const item of source.items) {
     const content = data.get(item.key);
     if (content === undefined) {
-      if (source.optional) continue;
+      if (source.optional) {
+        continue;
+      }
       const subject = source.what === 'config' ? 'configmap ' : '';
       throw new VolumeError(`${subject}references non-existent ${source.what} key: ${item.key}`);
     }
@@ -88,23 +94,33 @@ const NAME_BYTES_MAX = 255;
 export function cleanPath(path: string): string {
   const invalid = (problem: string) => new VolumeError(`invalid path: ${problem}`);
   const names = path.split('/').filter((name) => name !== '' && name !== '.');
-  if (path.startsWith('/')) throw invalid(`must be relative path: ${path}`);
-  if (names.length === 0) throw invalid(`must not be empty: "${path}"`);
+  if (path.startsWith('/')) {
+    throw invalid(`must be relative path: ${path}`);
+  }
+  if (names.length === 0) {
+    throw invalid(`must not be empty: "${path}"`);
+  }
   if (asBytes(path).length > PATH_BYTES_MAX) {
     throw invalid(`must be less than or equal to ${PATH_BYTES_MAX} characters`);
   }
-  if (names.includes('..')) throw invalid(`must not contain '..': ${path}`);
+  if (names.includes('..')) {
+    throw invalid(`must not contain '..': ${path}`);
+  }
   if (names.some((name) => asBytes(name).length > NAME_BYTES_MAX)) {
     throw invalid(`filenames must be less than or equal to ${NAME_BYTES_MAX} characters`);
   }
   // The atomic writer reserves these names.
-  if (names[0]?.startsWith('..')) throw invalid(`must not start with '..': ${path}`);
+  if (names[0]?.startsWith('..')) {
+    throw invalid(`must not start with '..': ${path}`);
+  }
   return names.join('/');
 }
 
 export function configMapPayload(map: ConfigMap | undefined, source: KeyedSource): Payload {
   const data = new Map<string, string | Uint8Array>(Object.entries(map?.data ?? {}));
-  for (const [key, base64] of Object.entries(map?.binaryData ?? {})) data.set(key, decodeBase64(base64));
+  for (const [key, base64] of Object.entries(map?.binaryData ?? {})) {
+    data.set(key, decodeBase64(base64));
+  }
   return keyedPayload(data, source);
 }
 
@@ -146,10 +162,14 @@ export type Contents = ReadonlyMap<string, Pick<PayloadFile, 'content'>>;
 
 /** Whether a volume has these files. As upstream, only contents count, so nothing undoes a `chmod` on the node. */
 export function samePayload(left: Contents | undefined, right: Payload): boolean {
-  if (left === undefined || left.size !== right.size) return false;
+  if (left === undefined || left.size !== right.size) {
+    return false;
+  }
   for (const [path, file] of right) {
     const other = left.get(path);
-    if (other === undefined || !sameContent(other.content, file.content)) return false;
+    if (other === undefined || !sameContent(other.content, file.content)) {
+      return false;
+    }
   }
   return true;
 }

@@ -28,7 +28,9 @@ export function onlyReadsClaim(pod: Pod, volume: Volume): boolean {
 /** Upstream's error when a volume's use does not match its volumeMode; undefined if it matches. */
 export function volumeModeMismatch(volume: string, volumeMode: string | undefined, use: VolumeUse): string | undefined {
   const isBlock = volumeMode === 'Block';
-  if (!(isBlock ? use.asFiles : use.asDevice).has(volume)) return undefined;
+  if (!(isBlock ? use.asFiles : use.asDevice).has(volume)) {
+    return undefined;
+  }
   const mode = isBlock ? 'Block' : 'Filesystem';
   return `volume ${volume} has volumeMode ${mode}, but is specified in ${isBlock ? 'volumeMounts' : 'volumeDevices'}`;
 }

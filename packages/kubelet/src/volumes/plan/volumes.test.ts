@@ -107,7 +107,9 @@ describe('CSI requests', () => {
   });
   const source = (one: PersistentVolume, readOnly = false) => {
     const found = persistentSource(one, readOnly);
-    if (found === undefined) throw new Error('no CSI source');
+    if (found === undefined) {
+      throw new Error('no CSI source');
+    }
     return found;
   };
   it('names the requested access mode', () => {

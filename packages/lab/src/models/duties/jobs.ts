@@ -22,23 +22,27 @@ const REPEATS_MAX = 10;
 export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const author = 'job-controller';
   const { suspend, parallelism = 1, completions, ttlSecondsAfterFinished, managedBy } = job.spec ?? {};
-  if (managedBy !== undefined) return;
+  if (managedBy !== undefined) {
+    return;
+  }
   const pods = podsOf(job, moment);
   // A failed pod keeps its finalizer until the next pod of its index has taken over its count.
   const keepsFailed = job.spec?.backoffLimitPerIndex !== undefined && !isDecided(job);
-  for (const pod of pods.filter(isTracked).filter(keepsFailed ? hasSucceeded : isPodTerminal))
+  for (const pod of pods.filter(isTracked).filter(keepsFailed ? hasSucceeded : isPodTerminal)) {
     yield duty(author, pod, 'has ended, and its Job has not counted it');
+  }
 
   // As upstream, a clock that is behind lengthens the timer of a TTL or a back-off, and its correction does not shorten it.
   const areTimersRight = !moment.hadClockFault;
   if (hasFinished(job)) {
-    if (areTimersRight && ttlSecondsAfterFinished !== undefined && ttlSecondsAfterFinished <= 60)
+    if (areTimersRight && ttlSecondsAfterFinished !== undefined && ttlSecondsAfterFinished <= 60) {
       yield duty(
         'ttl-after-finished-controller',
         job,
         'outlives its TTL',
         PROMPTLY_MS + 1000 * ttlSecondsAfterFinished,
       );
+    }
     return;
   }
 
@@ -49,20 +53,32 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
     const ready = pods.filter(isPodActive).filter(isPodReady).length;
     yield* statusDuties(author, job, { active, ready });
     const [reason] = reasonsToEnd(job, pods);
-    if (reason !== undefined) yield duty(author, job, `has not ended with ${reason}`);
-    if (areTimersRight && isPastDeadline(job, moment.nowMs)) yield duty(author, job, 'runs beyond its deadline');
+    if (reason !== undefined) {
+      yield duty(author, job, `has not ended with ${reason}`);
+    }
+    if (areTimersRight && isPastDeadline(job, moment.nowMs)) {
+      yield duty(author, job, 'runs beyond its deadline');
+    }
   }
-  if (isDecided(job) && active > 0) yield duty(author, job, 'has ended, and has active pods');
+  if (isDecided(job) && active > 0) {
+    yield duty(author, job, 'has ended, and has active pods');
+  }
   if (suspend === true) {
-    if (active > 0) yield duty(author, job, 'is suspended, and has active pods');
+    if (active > 0) {
+      yield duty(author, job, 'is suspended, and has active pods');
+    }
     return;
   }
 
   // A Job that repeats its work without end always has a new duty, and so would never be late with one.
   const repeats = pods.filter(hasSucceeded).length - Number(completions);
-  if (repeats > REPEATS_MAX && !isDecided(job)) yield duty(author, job, 'runs on after more successes than it needs');
+  if (repeats > REPEATS_MAX && !isDecided(job)) {
+    yield duty(author, job, 'runs on after more successes than it needs');
+  }
 
-  if (pods.some(isBeingDeleted) || !mayCreatePods(job, moment) || parallelism === 0) return;
+  if (pods.some(isBeingDeleted) || !mayCreatePods(job, moment) || parallelism === 0) {
+    return;
+  }
   const { succeeded, failed: counted } = tally(job, pods);
   // A failure that the podFailurePolicy ignores causes a back-off too.
   const failed = Math.max(counted, pods.filter(({ status }) => status?.phase === 'Failed').length);
@@ -71,16 +87,18 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const failuresMax = ignoresFailures ? Number.POSITIVE_INFINITY : failed;
   const left = completions === undefined && succeeded === 0 ? parallelism : (completions ?? 0) - succeeded;
   const wanted = Math.max(1, Math.min(parallelism, left));
-  if (active < wanted && (failed === 0 || (active === 0 && areTimersRight)))
+  if (active < wanted && (failed === 0 || (active === 0 && areTimersRight))) {
     yield duty(
       author,
       job,
       `has not finished, and has ${active} active pods after ${succeeded + failed} that ended`,
       PROMPTLY_MS + backoffMs(failuresMax) + completionDelayMs(job),
     );
+  }
   // Once a Job without completions has a success, its other pods run to their end.
-  if (active > parallelism && (completions !== undefined || succeeded === 0))
+  if (active > parallelism && (completions !== undefined || succeeded === 0)) {
     yield duty(author, job, `has ${active} active pods, not ${parallelism}`);
+  }
 }
 
 /**
@@ -106,21 +124,33 @@ export function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty
   const jobs = ownedBy(cronJob, moment.list(resources.jobs)).filter((job) => !isBeingDeleted(job));
   for (const { uid, name } of cronJob.status?.active ?? []) {
     const job = moment.list(resources.jobs).find(({ metadata }) => metadata?.uid === uid);
-    if (job === undefined || hasFinished(job)) yield duty(author, cronJob, `lists ${name} as active, which has ended`);
+    if (job === undefined || hasFinished(job)) {
+      yield duty(author, cronJob, `lists ${name} as active, which has ended`);
+    }
   }
 
   // Other schedules would need the parser of the controller that is being checked.
-  if (schedule !== '* * * * *' || suspend === true) return;
+  if (schedule !== '* * * * *' || suspend === true) {
+    return;
+  }
   const successes = jobs.filter(({ status }) => status?.completionTime !== undefined).length;
   // As upstream, a deletion that was refused is not tried again before the next run.
-  if (successes > successfulJobsHistoryLimit)
+  if (successes > successfulJobsHistoryLimit) {
     yield duty(author, cronJob, `keeps more than ${successfulJobsHistoryLimit} successful Jobs`, PROMPTLY_MS + 60_000);
-  if (jobs.filter(({ status }) => isConditionTrue(status?.conditions, 'Failed')).length > failedJobsHistoryLimit)
+  }
+  if (jobs.filter(({ status }) => isConditionTrue(status?.conditions, 'Failed')).length > failedJobsHistoryLimit) {
     yield duty(author, cronJob, `keeps more than ${failedJobsHistoryLimit} failed Jobs`, PROMPTLY_MS + 60_000);
+  }
 
-  if (moment.nowMs % 60_000 >= 1000 * Number(startingDeadlineSeconds)) return;
-  if (concurrencyPolicy === 'Forbid' && !jobs.every(hasFinished)) return;
+  if (moment.nowMs % 60_000 >= 1000 * Number(startingDeadlineSeconds)) {
+    return;
+  }
+  if (concurrencyPolicy === 'Forbid' && !jobs.every(hasFinished)) {
+    return;
+  }
   const last = cronJob.status?.lastScheduleTime ?? cronJob.metadata?.creationTimestamp ?? '';
   const dueMs = moment.nowMs - (moment.nowMs % 60_000);
-  if (Date.parse(last) < dueMs) yield duty(author, cronJob, `has made no Job since ${last}`);
+  if (Date.parse(last) < dueMs) {
+    yield duty(author, cronJob, `has made no Job since ${last}`);
+  }
 }

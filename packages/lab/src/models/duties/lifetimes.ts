@@ -46,20 +46,27 @@ export function* collectionDuties(moment: Moment): Generator<Duty> {
     const gone = owners.filter(
       ({ uid, kind }) => kinds.has(kind) && (!byUid.has(uid) || waits(byUid.get(uid), 'foregroundDeletion')),
     );
-    if (gone.length > 0 && !isBeingDeleted(object) && owners.every(({ kind }) => kinds.has(kind)))
+    if (gone.length > 0 && !isBeingDeleted(object) && owners.every(({ kind }) => kinds.has(kind))) {
       yield duty(author, object, `has lost its owner ${gone[0]?.name}`, COLLECTION_MS);
-    if (waits(object, 'orphan')) yield duty(author, object, 'waits for its dependents to be orphaned', COLLECTION_MS);
-    if (waits(object, 'foregroundDeletion') && !all.some((other) => refersTo(other, object)?.blockOwnerDeletion))
+    }
+    if (waits(object, 'orphan')) {
+      yield duty(author, object, 'waits for its dependents to be orphaned', COLLECTION_MS);
+    }
+    if (waits(object, 'foregroundDeletion') && !all.some((other) => refersTo(other, object)?.blockOwnerDeletion)) {
       yield duty(author, object, 'waits for dependents, and has none', COLLECTION_MS);
+    }
   }
   for (const namespace of moment.list(resources.namespaces).filter(isBeingDeleted)) {
     const contents = all.filter(({ metadata }) => metadata?.namespace === namespace.metadata?.name);
     // Its pods go first, and all else waits for them.
     const pods = contents.filter(({ kind }) => kind === 'Pod');
     const left = (pods.length > 0 ? pods : contents).find((object) => !isBeingDeleted(object));
-    if (left !== undefined)
+    if (left !== undefined) {
       yield duty('namespace-controller', namespace, `still has ${left.kind} ${left.metadata?.name}`, NAMESPACE_MS);
-    if (contents.length === 0) yield duty('namespace-controller', namespace, 'is empty, and still there', NAMESPACE_MS);
+    }
+    if (contents.length === 0) {
+      yield duty('namespace-controller', namespace, 'is empty, and still there', NAMESPACE_MS);
+    }
   }
 }
 
@@ -69,32 +76,38 @@ export function* followerDuties(moment: Moment): Generator<Duty> {
   const isLive = (object: ApiObject) =>
     !isBeingDeleted(object) &&
     moment.get(resources.namespaces, object.metadata?.namespace ?? '')?.status?.phase === 'Active';
-  for (const service of moment.list(resources.services).filter(isLive))
+  for (const service of moment.list(resources.services).filter(isLive)) {
     yield* endpointDuties(service, podsBeside(service), moment);
-  for (const budget of moment.list(resources.poddisruptionbudgets).filter(isLive))
+  }
+  for (const budget of moment.list(resources.poddisruptionbudgets).filter(isLive)) {
     yield* budgetDuties(budget, podsBeside(budget));
+  }
   for (const pod of moment.list(resources.pods).filter(isTracked)) {
-    if (!moment.list(resources.jobs).some((job) => refersTo(pod, job)))
+    if (!moment.list(resources.jobs).some((job) => refersTo(pod, job))) {
       yield duty('job-controller', pod, 'has the finalizer of a Job that is gone');
+    }
   }
   for (const quota of moment.list(resources.resourcequotas).filter(isLive)) {
-    if (quota.spec?.hard?.['pods'] === undefined || (quota.spec.scopes ?? quota.spec.scopeSelector) !== undefined)
+    if (quota.spec?.hard?.['pods'] === undefined || (quota.spec.scopes ?? quota.spec.scopeSelector) !== undefined) {
       continue;
+    }
     const pods = podsBeside(quota).filter((pod) => !isPodTerminal(pod));
     const used = Number(quota.status?.used?.['pods']);
     // A creation that was admitted and then failed stays counted until the controller's resync, five minutes later.
-    if (!pods.some(isBeingDeleted) && !(used >= pods.length))
+    if (!pods.some(isBeingDeleted) && !(used >= pods.length)) {
       yield duty(
         'resourcequota-controller',
         quota,
         `counts ${used} of ${counted(pods.length, 'pod')}`,
         300_000 + PROMPTLY_MS,
       );
+    }
   }
   for (const claim of moment.list(resources.persistentvolumeclaims).filter(isBeingDeleted)) {
     const isUsed = podsBeside(claim).some((pod) => pod.spec?.nodeName && claimsOf(pod).includes(objectKey(claim)));
-    if (!isUsed && claim.metadata?.finalizers?.includes('kubernetes.io/pvc-protection'))
+    if (!isUsed && claim.metadata?.finalizers?.includes('kubernetes.io/pvc-protection')) {
       yield duty('pvc-protection-controller', claim, 'is deleted and unused, and still protected');
+    }
   }
 }
 
@@ -102,9 +115,13 @@ function* budgetDuties(budget: PodDisruptionBudget, neighbours: readonly Pod[]):
   const { selector, minAvailable, maxUnavailable } = budget.spec ?? {};
   const { disruptedPods = {}, expectedPods = 0, conditions } = budget.status ?? {};
   // An eviction that the API server admitted and did not carry out counts for two minutes.
-  if (Object.keys(disruptedPods).length > 0) return;
+  if (Object.keys(disruptedPods).length > 0) {
+    return;
+  }
   const needsScale = typeof minAvailable !== 'number';
-  if (needsScale && getCondition(conditions, 'DisruptionAllowed')?.reason === 'SyncFailed') return;
+  if (needsScale && getCondition(conditions, 'DisruptionAllowed')?.reason === 'SyncFailed') {
+    return;
+  }
 
   const pods = neighbours.filter(({ metadata }) => labelSelectorMatches(selector, metadata?.labels));
   const currentHealthy = pods.filter(isServing).length;
@@ -127,19 +144,25 @@ function targetPorts({ spec }: Service, pod: Pod): readonly number[] {
   const containers = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []).filter(isSidecar)];
   const declared = containers.flatMap(({ ports = [] }) => ports);
   return (spec?.ports ?? []).flatMap(({ port, targetPort = port, protocol }) => {
-    if (typeof targetPort === 'number') return targetPort;
+    if (typeof targetPort === 'number') {
+      return targetPort;
+    }
     return declared.find((each) => each.name === targetPort && each.protocol === protocol)?.containerPort ?? [];
   });
 }
 
 function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: Moment): Generator<Duty> {
   const { selector = {}, publishNotReadyAddresses, type, ipFamilies = [] } = service.spec ?? {};
-  if (Object.keys(selector).length === 0 || type === 'ExternalName' || ipFamilies.length > 1) return;
+  if (Object.keys(selector).length === 0 || type === 'ExternalName' || ipFamilies.length > 1) {
+    return;
+  }
   const pods = neighbours.filter(
     (pod) => labelsMatch(labelFilterOf(selector), pod.metadata?.labels) && pod.status?.podIP && !isPodTerminal(pod),
   );
   // The controller leaves out the pods of a node that is gone, but only when it next looks at the Service.
-  if (pods.some(({ spec }) => moment.get(resources.nodes, spec?.nodeName ?? '') === undefined)) return;
+  if (pods.some(({ spec }) => moment.get(resources.nodes, spec?.nodeName ?? '') === undefined)) {
+    return;
+  }
   const wanted = pods.map((pod) =>
     describeEndpoint(pod.status?.podIP, targetPorts(service, pod), {
       ready: publishNotReadyAddresses === true || isServing(pod),
@@ -153,6 +176,7 @@ function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: M
     return (endpoints ?? []).map(({ addresses, conditions }) => describeEndpoint(addresses[0], numbers, conditions));
   });
   const text = (addresses: readonly string[]) => [...new Set(addresses)].sort().join(', ') || 'none';
-  if (text(listed) !== text(wanted))
+  if (text(listed) !== text(wanted)) {
     yield duty('endpointslice-controller', service, `has the endpoints ${text(listed)}, not ${text(wanted)}`);
+  }
 }

@@ -36,35 +36,47 @@ export function* nodeDuties(moment: Moment): Generator<Duty> {
     const lease = moment.get(resources.leases, `kube-node-lease/${name}`);
     // A kubelet renews its Lease after a quarter of its duration.
     const isSilent = moment.leaseAgeMs(`kube-node-lease/${name}`) > 500 * (lease?.spec?.leaseDurationSeconds ?? 40);
-    if (isSilent && moment.isHealthy(name)) yield duty('kubelet', node, 'has a Lease that is not renewed');
-    else if (isSilent && !isUnknown)
+    if (isSilent && moment.isHealthy(name)) {
+      yield duty('kubelet', node, 'has a Lease that is not renewed');
+    } else if (isSilent && !isUnknown) {
       yield duty(author, node, 'is silent, and not marked', moment.nodeGraceMs + SOON_MS);
-    if (moment.isHealthy(name) && !isNodeReady(node)) yield duty('kubelet', node, 'is not Ready');
-    if (isUnknown && !isTainted && evicts)
+    }
+    if (moment.isHealthy(name) && !isNodeReady(node)) {
+      yield duty('kubelet', node, 'is not Ready');
+    }
+    if (isUnknown && !isTainted && evicts) {
       yield duty(author, node, 'is unreachable, and not tainted', SOON_MS + unready * TAINT_EVERY_MS);
+    }
     const leftOver = node.spec?.taints?.find(
       ({ key }) => key === UNREACHABLE || key === 'node.kubernetes.io/not-ready',
     );
-    if (isNodeReady(node) && leftOver !== undefined)
+    if (isNodeReady(node) && leftOver !== undefined) {
       yield duty(author, node, `is Ready, and has the taint ${leftOver.key}`);
+    }
   }
 }
 
 export function* podDuties(moment: Moment): Generator<Duty> {
   const pods = moment.list(resources.pods);
   for (const pod of pods) {
-    if (pod.spec?.schedulerName !== 'default-scheduler') continue;
-    if (pod.spec.nodeName) yield* boundPodDuties(pod, moment);
-    else if (!isBeingDeleted(pod) && !isPodTerminal(pod)) yield* schedulingDuties(pod, moment);
+    if (pod.spec?.schedulerName !== 'default-scheduler') {
+      continue;
+    }
+    if (pod.spec.nodeName) {
+      yield* boundPodDuties(pod, moment);
+    } else if (!isBeingDeleted(pod) && !isPodTerminal(pod)) {
+      yield* schedulingDuties(pod, moment);
+    }
   }
   for (const { identity, podUid, node } of moment.running) {
     const pod = pods.find(({ metadata }) => metadata?.uid === podUid);
-    if (moment.isHealthy(node) && (pod === undefined || isPodTerminal(pod)))
+    if (moment.isHealthy(node) && (pod === undefined || isPodTerminal(pod))) {
       yield {
         author: 'kubelet',
         text: `container ${identity} runs, and its pod has ended`,
         withinMs: 30_000 + PROMPTLY_MS,
       };
+    }
   }
 }
 
@@ -72,8 +84,9 @@ function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
   const { nodeName = '' } = pod.spec ?? {};
   const node = moment.get(resources.nodes, nodeName);
   if (node === undefined) {
-    if (!pod.metadata?.finalizers)
+    if (!pod.metadata?.finalizers) {
       yield duty('pod-garbage-collector', pod, 'is on a node that is gone', ORPHANED_POD_MS);
+    }
     return;
   }
   const allowedMs = toleratedMs(pod, node);
@@ -89,22 +102,32 @@ function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
   }
   if (isBeingDeleted(pod)) {
     const graceMs = 1000 * Number(pod.metadata?.deletionGracePeriodSeconds ?? 0);
-    if (graceMs > 0) yield duty('kubelet', pod, 'is still terminating', graceMs + PROMPTLY_MS);
-  } else if (!isPodTerminal(pod)) yield* kubeletDuties(pod, moment);
+    if (graceMs > 0) {
+      yield duty('kubelet', pod, 'is still terminating', graceMs + PROMPTLY_MS);
+    }
+  } else if (!isPodTerminal(pod)) {
+    yield* kubeletDuties(pod, moment);
+  }
 }
 
 function* kubeletDuties(pod: Pod, moment: Moment): Generator<Duty> {
   const statuses = pod.status?.containerStatuses ?? [];
-  if (statuses.length === 0) yield duty('kubelet', pod, 'has no status from its kubelet');
+  if (statuses.length === 0) {
+    yield duty('kubelet', pod, 'has no status from its kubelet');
+  }
   const isRunning = moment.running.some(({ podUid }) => podUid === pod.metadata?.uid);
   const isHollow = pod.spec?.nodeName?.startsWith('hollow-') === true;
-  if (isPodReady(pod) && !isRunning && !isHollow) yield duty('kubelet', pod, 'is ready, and no container of it runs');
+  if (isPodReady(pod) && !isRunning && !isHollow) {
+    yield duty('kubelet', pod, 'is ready, and no container of it runs');
+  }
   const hasVolumes = claimsOf(pod).every((key) => {
     const claim = moment.get(resources.persistentvolumeclaims, key);
     return claim?.status?.phase === 'Bound' && !isBeingDeleted(claim);
   });
   const outcome = outcomeOf(pod);
-  if (outcome === undefined || !hasVolumes) return;
+  if (outcome === undefined || !hasVolumes) {
+    return;
+  }
   const isReached = {
     ready: isPodReady(pod),
     unready: pod.status?.phase === 'Running',
@@ -112,14 +135,17 @@ function* kubeletDuties(pod: Pod, moment: Moment): Generator<Duty> {
     succeeds: false,
     fails: false,
   };
-  if (!isReached[outcome])
+  if (!isReached[outcome]) {
     yield duty('kubelet', pod, `is ${pod.status?.phase}, and should be a pod that is "${outcome}"`, START_MS);
+  }
 }
 
 function* schedulingDuties(pod: Pod, moment: Moment): Generator<Duty> {
   const { affinity, topologySpreadConstraints, schedulingGates, resourceClaims } = pod.spec ?? {};
   // The model does not know these well enough to say that a pod fits.
-  if ((affinity?.podAffinity ?? topologySpreadConstraints ?? schedulingGates ?? resourceClaims) !== undefined) return;
+  if ((affinity?.podAffinity ?? topologySpreadConstraints ?? schedulingGates ?? resourceClaims) !== undefined) {
+    return;
+  }
   const others = moment.list(resources.pods).filter((each) => each !== pod && !isPodTerminal(each));
   const nodes = moment.list(resources.nodes).filter((node) => reachesVolumes(pod, node, moment));
   const podsOn = ({ metadata }: Node) =>
@@ -133,19 +159,23 @@ function* schedulingDuties(pod: Pod, moment: Moment): Generator<Duty> {
     );
     return;
   }
-  if (pod.spec?.preemptionPolicy === 'Never' || pod.status?.nominatedNodeName) return;
+  if (pod.spec?.preemptionPolicy === 'Never' || pod.status?.nominatedNodeName) {
+    return;
+  }
   const stay = (node: Node) =>
     podsOn(node).filter((other) => priorityOf(other) >= priorityOf(pod) || !other.spec?.nodeName);
-  if (nodes.some((node) => unfitReason(pod, node, stay(node)) === undefined))
+  if (nodes.some((node) => unfitReason(pod, node, stay(node)) === undefined)) {
     yield duty('scheduler', pod, 'could preempt, and has no nominated node');
+  }
 }
 
 /** A claim without a volume counts only if the cluster's own provisioner makes one on any node. */
 function reachesVolumes(pod: Pod, node: Node, moment: Moment): boolean {
   return claimsOf(pod).every((key) => {
     const claim = moment.get(resources.persistentvolumeclaims, key);
-    if (claim === undefined || isBeingDeleted(claim) || claim.spec?.accessModes?.join() !== 'ReadWriteOnce')
+    if (claim === undefined || isBeingDeleted(claim) || claim.spec?.accessModes?.join() !== 'ReadWriteOnce') {
       return false;
+    }
     if (!claim.spec.volumeName) {
       const selected = claim.metadata?.annotations?.['volume.kubernetes.io/selected-node'] ?? node.metadata?.name;
       return claim.spec.storageClassName === 'local-path' && selected === node.metadata?.name;

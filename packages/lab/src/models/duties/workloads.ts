@@ -76,7 +76,9 @@ export function workloadDuties(moment: Moment): readonly Duty[] {
  * says is left of minReadySeconds, and keeps that timer when the clock is corrected.
  */
 function availabilityMs(minReadySeconds: number, { hadClockFault }: Moment): number {
-  if (minReadySeconds > 0 && hadClockFault) return Number.POSITIVE_INFINITY;
+  if (minReadySeconds > 0 && hadClockFault) {
+    return Number.POSITIVE_INFINITY;
+  }
   return PROMPTLY_MS + 1000 * minReadySeconds;
 }
 
@@ -84,19 +86,25 @@ function* replicaSetDuties(set: ReplicaSet, moment: Moment): Generator<Duty> {
   const author = 'replicaset-controller';
   const { replicas = 1, selector, minReadySeconds = 0 } = set.spec ?? {};
   const active = podsOf(set, moment).filter(isPodActive);
-  if (active.length > replicas || (active.length < replicas && mayCreatePods(set, moment)))
+  if (active.length > replicas || (active.length < replicas && mayCreatePods(set, moment))) {
     yield duty(author, set, `has ${counted(active.length, 'pod')}, not ${replicas}`);
+  }
   for (const pod of moment.list(resources.pods).filter(isPodActive)) {
     const isSelected =
       pod.metadata?.namespace === set.metadata?.namespace && labelSelectorMatches(selector, pod.metadata?.labels);
-    if (isSelected && controllerOf(pod.metadata) === undefined) yield duty(author, pod, 'is not adopted');
-    if (!isSelected && active.includes(pod)) yield duty(author, pod, 'is not released');
+    if (isSelected && controllerOf(pod.metadata) === undefined) {
+      yield duty(author, pod, 'is not adopted');
+    }
+    if (!isSelected && active.includes(pod)) {
+      yield duty(author, pod, 'is not released');
+    }
   }
   const readyReplicas = active.filter(isPodReady).length;
   const { generation } = set.metadata ?? {};
   yield* statusDuties(author, set, { observedGeneration: generation, replicas: active.length, readyReplicas });
-  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas }))
+  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas })) {
     yield { ...each, withinMs: availabilityMs(minReadySeconds, moment) };
+  }
 }
 
 const asked = (sets: readonly ReplicaSet[]): number => sets.reduce((sum, { spec }) => sum + (spec?.replicas ?? 1), 0);
@@ -104,9 +112,13 @@ const asked = (sets: readonly ReplicaSet[]): number => sets.reduce((sum, { spec 
 /** Whether a rolling update may add a new pod, or remove an old one. Old pods that are not available go first. */
 function canRollOn(deployment: Deployment, sets: readonly ReplicaSet[], current: readonly ReplicaSet[]): boolean {
   const { strategy, replicas = 1 } = deployment.spec ?? {};
-  if (strategy?.type !== 'RollingUpdate' || current.length !== 1) return false;
+  if (strategy?.type !== 'RollingUpdate' || current.length !== 1) {
+    return false;
+  }
   const { most, leastAvailable } = rolloutBounds(deployment);
-  if (asked(current) < replicas && asked(sets) < most) return true;
+  if (asked(current) < replicas && asked(sets) < most) {
+    return true;
+  }
   const old = asked(sets) - asked(current);
   return old > 0 && old + (current[0]?.status?.availableReplicas ?? 0) > leastAvailable;
 }
@@ -120,7 +132,9 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   const { generation } = deployment.metadata ?? {};
   const pods = sets.flatMap((set) => podsOf(set, moment)).filter((pod) => !isPodTerminal(pod));
   const isRecreating = deployment.spec?.strategy?.type === 'Recreate' && pods.some(isBeingDeleted);
-  if (isRecreating) return;
+  if (isRecreating) {
+    return;
+  }
   yield* statusDuties(author, deployment, {
     observedGeneration: generation,
     replicas: total('replicas'),
@@ -128,22 +142,32 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
     availableReplicas: total('availableReplicas'),
   });
   const [only, second] = sets.filter(({ spec }) => spec?.replicas !== 0);
-  if (paused === true && only !== undefined && second === undefined && only.spec?.replicas !== replicas)
+  if (paused === true && only !== undefined && second === undefined && only.spec?.replicas !== replicas) {
     yield duty(author, deployment, `is paused, and not scaled to ${replicas}`);
-  if (paused === true || sets.some(isBeingDeleted)) return;
+  }
+  if (paused === true || sets.some(isBeingDeleted)) {
+    return;
+  }
   const current = sets.filter(({ spec }) => isSameTemplate(spec?.template, template));
-  if (current.length === 0) yield duty(author, deployment, 'has no ReplicaSet for its template');
+  if (current.length === 0) {
+    yield duty(author, deployment, 'has no ReplicaSet for its template');
+  }
   const [newest] = current;
-  if (newest !== undefined && current.length === 1) yield* rolloutRecordDuties(deployment, newest, sets, moment);
+  if (newest !== undefined && current.length === 1) {
+    yield* rolloutRecordDuties(deployment, newest, sets, moment);
+  }
   // A rollout waits only for pods that are not available, and only if its bounds allow no further step.
   const isAvailable = sets.every(({ spec, status }) => (status?.availableReplicas ?? 0) === spec?.replicas);
-  if (!isAvailable && !canRollOn(deployment, sets, current)) return;
-  if (asked(current) !== replicas || asked(sets) !== replicas)
+  if (!isAvailable && !canRollOn(deployment, sets, current)) {
+    return;
+  }
+  if (asked(current) !== replicas || asked(sets) !== replicas) {
     yield duty(
       author,
       deployment,
       `stays at ${asked(current)} new and ${asked(sets) - asked(current)} old replicas of ${replicas}`,
     );
+  }
 }
 
 /** What `rollout status` and `rollout undo` rely on. */
@@ -158,22 +182,27 @@ function* rolloutRecordDuties(
   const { availableReplicas = 0, conditions } = deployment.status ?? {};
   const old = sets.filter((set) => set !== current);
   yield* statusDuties(author, deployment, { updatedReplicas: current.status?.replicas });
-  if (old.some((set) => revisionOf(set) >= revisionOf(current)))
+  if (old.some((set) => revisionOf(set) >= revisionOf(current))) {
     yield duty(author, current, 'lacks the highest revision');
-  if ((current.spec?.minReadySeconds ?? 0) !== minReadySeconds)
+  }
+  if ((current.spec?.minReadySeconds ?? 0) !== minReadySeconds) {
     yield duty(author, current, 'lacks the minReadySeconds of its Deployment');
+  }
 
   const needed = strategy?.type === 'Recreate' ? replicas : rolloutBounds(deployment).leastAvailable;
   const hasEnough = availableReplicas >= needed;
-  if (isConditionTrue(conditions, 'Available') !== hasEnough)
+  if (isConditionTrue(conditions, 'Available') !== hasEnough) {
     yield duty(author, deployment, 'has a wrong condition Available');
+  }
   const { reason } = getCondition(conditions, 'Progressing') ?? {};
-  if (!hadClockFault && reason !== 'ProgressDeadlineExceeded' && progressDeadlineMs(deployment) < nowMs)
+  if (!hadClockFault && reason !== 'ProgressDeadlineExceeded' && progressDeadlineMs(deployment) < nowMs) {
     yield duty(author, deployment, 'does not report that its progress deadline has passed');
+  }
 
   const isComplete = current.status?.availableReplicas === replicas && deployment.status?.replicas === replicas;
-  if (isComplete && asked(old) === 0 && old.length > revisionHistoryLimit)
+  if (isComplete && asked(old) === 0 && old.length > revisionHistoryLimit) {
     yield duty(author, deployment, `keeps more than ${revisionHistoryLimit} old ReplicaSets`);
+  }
 }
 
 /**
@@ -185,8 +214,9 @@ function* historyDuties(author: string, set: StatefulSet | DaemonSet, named: num
   const used = podsOf(set, moment).map(revisionHashOf);
   const revisions = ownedBy(set, moment.list(resources.controllerrevisions));
   const unused = revisions.filter((each) => !used.includes(revisionHashOf(each) ?? each.metadata?.name));
-  if (unused.length > revisionHistoryLimit + named)
+  if (unused.length > revisionHistoryLimit + named) {
     yield duty(author, set, `keeps more than ${revisionHistoryLimit} old revisions`);
+  }
 }
 
 /** A claim goes with its StatefulSet because it names that as its owner. */
@@ -200,8 +230,9 @@ function* retentionDuties(set: StatefulSet, pod: Pod, moment: Moment): Generator
     const owners = (claim?.metadata?.ownerReferences ?? []).map(({ uid }) => uid);
     const isForeign = owners.some((uid) => uid !== set.metadata?.uid && uid !== pod.metadata?.uid);
     const wanted = whenDeleted === 'Delete' ? set.metadata?.uid : undefined;
-    if (claim !== undefined && !isForeign && owners[0] !== wanted)
+    if (claim !== undefined && !isForeign && owners[0] !== wanted) {
       yield duty('statefulset-controller', claim, `has owners that do not fit the policy ${whenDeleted}`);
+    }
   }
 }
 
@@ -223,7 +254,9 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
       .some(
         (pod) => pod.metadata?.name?.startsWith(`${set.metadata?.name}-`) && !pods.includes(pod) && isBeingDeleted(pod),
       );
-  if (isBlocked) return;
+  if (isBlocked) {
+    return;
+  }
   yield* statusDuties(author, set, {
     observedGeneration: set.metadata?.generation,
     replicas: pods.length,
@@ -231,25 +264,34 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
     updatedReplicas: pods.filter((pod) => !isBeingDeleted(pod) && revisionHashOf(pod) === set.status?.updateRevision)
       .length,
   });
-  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas })) yield { ...each, withinMs };
+  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas })) {
+    yield { ...each, withinMs };
+  }
   yield* historyDuties(author, set, 2, moment);
-  if (isWaiting && podManagementPolicy !== 'Parallel') return;
+  if (isWaiting && podManagementPolicy !== 'Parallel') {
+    return;
+  }
   const wanted = Array.from({ length: replicas }, (_, index) => index + (ordinals?.start ?? 0));
-  for (const ordinal of wanted)
-    if (!pods.some((pod) => ordinalOf(pod) === ordinal))
+  for (const ordinal of wanted) {
+    if (!pods.some((pod) => ordinalOf(pod) === ordinal)) {
       yield duty(author, set, `lacks pod ${ordinal}`, withinMs + 1000 * ordinal);
+    }
+  }
   for (const pod of pods.filter((each) => !isBeingDeleted(each))) {
-    if (!wanted.includes(ordinalOf(pod)) || isPodTerminal(pod))
+    if (!wanted.includes(ordinalOf(pod)) || isPodTerminal(pod)) {
       yield duty(author, pod, 'is not deleted by its StatefulSet', withinMs);
-    else yield* retentionDuties(set, pod, moment);
+    } else {
+      yield* retentionDuties(set, pod, moment);
+    }
   }
   const isRolling = updateStrategy?.type === 'RollingUpdate';
   const updated = wanted.slice(updateStrategy?.rollingUpdate?.partition ?? 0);
   const outdated = pods
     .filter((pod) => updated.includes(ordinalOf(pod)))
     .filter((pod) => revisionHashOf(pod) !== set.status?.updateRevision);
-  if (isRolling && !isWaiting && outdated.length > 0)
+  if (isRolling && !isWaiting && outdated.length > 0) {
     yield duty(author, set, `stays at ${counted(outdated.length, 'old pod')}`, withinMs);
+  }
 }
 
 function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
@@ -260,33 +302,42 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
   const podsOn = Map.groupBy(pods, daemonNodeOf);
   for (const node of nodes.filter((each) => wantsNode(set, each))) {
     const own = podsOn.get(node.metadata?.name) ?? [];
-    if (own.length === 0 && mayCreatePods(set, moment))
+    if (own.length === 0 && mayCreatePods(set, moment)) {
       yield duty(author, set, `has no pod for ${node.metadata?.name}`);
-    if (own.filter(isPodActive).length > 1 && !updateStrategy?.rollingUpdate?.maxSurge)
+    }
+    if (own.filter(isPodActive).length > 1 && !updateStrategy?.rollingUpdate?.maxSurge) {
       yield duty(author, set, `has several pods for ${node.metadata?.name}`);
+    }
   }
   for (const { metadata } of nodes) {
     const isSelected = labelsMatch(labelFilterOf(template?.spec?.nodeSelector ?? {}), metadata?.labels);
-    if (!isSelected && podsOn.get(metadata?.name)?.some(isPodActive))
+    if (!isSelected && podsOn.get(metadata?.name)?.some(isPodActive)) {
       yield duty(author, set, `has a pod for ${metadata?.name}, which it does not select`);
+    }
   }
   // A failed pod stays for a back-off, which doubles up to 15 minutes.
-  for (const pod of pods.filter((each) => isPodTerminal(each) && !isBeingDeleted(each)))
+  for (const pod of pods.filter((each) => isPodTerminal(each) && !isBeingDeleted(each))) {
     yield duty(author, pod, 'has ended, and is not replaced', PROMPTLY_MS + 900_000);
+  }
   yield* historyDuties(author, set, 1, moment);
 
   const wanted = nodes.filter((node) => !shunsNode(set, node));
   const hasItsPod = (node: Node) => wantsNode(set, node) && podsOn.get(node.metadata?.name)?.every(isPodActive);
-  if (!wanted.every(hasItsPod) || podsOn.size !== wanted.length || !mayCreatePods(set, moment)) return;
+  if (!wanted.every(hasItsPod) || podsOn.size !== wanted.length || !mayCreatePods(set, moment)) {
+    return;
+  }
   const withinMs = availabilityMs(minReadySeconds, moment);
   const images = (spec: Pod['spec']) => spec?.containers.map(({ image }) => image).join();
   const outdated = pods.filter(({ spec }) => images(spec) !== images(template?.spec));
   // An old pod that is not ready is replaced whatever the bounds are, or no broken rollout could be undone.
   const canGoOn = pods.every(isServing) || !outdated.every(isServing);
-  if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0 && canGoOn)
+  if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0 && canGoOn) {
     yield duty(author, set, `stays at ${counted(outdated.length, 'old pod')} of ${pods.length}`, withinMs);
+  }
 
-  if (pods.length !== wanted.length) return;
+  if (pods.length !== wanted.length) {
+    return;
+  }
   const numberReady = pods.filter(isPodReady).length;
   yield* statusDuties(author, set, {
     observedGeneration: set.metadata?.generation,
@@ -295,5 +346,7 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
     numberMisscheduled: 0,
     numberReady,
   });
-  for (const each of statusDuties(author, set, { numberAvailable: numberReady })) yield { ...each, withinMs };
+  for (const each of statusDuties(author, set, { numberAvailable: numberReady })) {
+    yield { ...each, withinMs };
+  }
 }

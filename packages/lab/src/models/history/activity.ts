@@ -19,7 +19,9 @@ export class Activity {
   }
 
   requestBegan(nowMs: number): void {
-    if (this.isIdle(nowMs)) this.#busySinceMs = nowMs;
+    if (this.isIdle(nowMs)) {
+      this.#busySinceMs = nowMs;
+    }
     this.#openRequests++;
   }
 

@@ -36,7 +36,9 @@ export class CacheFollower {
     this.#clock = clock;
     this.#selects = selectorOf(reflected.selection);
     const { cache } = reflected;
-    if (cache.hasSynced) this.#progress.push({ atMs: 0, revision: Number(cache.resourceVersion) });
+    if (cache.hasSynced) {
+      this.#progress.push({ atMs: 0, revision: Number(cache.resourceVersion) });
+    }
     this.#stops = [cache.onChange((change) => this.#onChange(change)), cache.onProgress(() => this.#onProgress())];
   }
 
@@ -45,7 +47,9 @@ export class CacheFollower {
   }
 
   stop(): void {
-    for (const stop of this.#stops) stop();
+    for (const stop of this.#stops) {
+      stop();
+    }
   }
 
   /** @returns undefined if it had not listed yet */
@@ -56,7 +60,9 @@ export class CacheFollower {
   /** Whether it lacks its first list, or a write that was made before this time. */
   isBehind(beforeMs: number): boolean {
     const { cache } = this.#reflected;
-    if (!cache.hasSynced) return true;
+    if (!cache.hasSynced) {
+      return true;
+    }
     const after = Math.max(this.#history.firstRevision, Number(cache.resourceVersion));
     return this.#history.between(this.kind, after).some((write) => write.atMs < beforeMs && this.#concerns(write));
   }
@@ -68,25 +74,34 @@ export class CacheFollower {
   #onChange({ kind, key, object }: Change<ApiObject>): void {
     this.#changed.add(key);
     const known = this.#announced.get(key);
-    if (kind !== 'deleted' && known !== undefined && known.metadata?.uid !== object.metadata?.uid)
+    if (kind !== 'deleted' && known !== undefined && known.metadata?.uid !== object.metadata?.uid) {
       this.problem ??= `has a new ${this.kind} ${key}, and has not told its handlers that the old one is gone`;
-    if (kind === 'deleted') this.#announced.delete(key);
-    else this.#announced.set(key, object);
+    }
+    if (kind === 'deleted') {
+      this.#announced.delete(key);
+    } else {
+      this.#announced.set(key, object);
+    }
   }
 
   #onProgress(): void {
     const history = this.#history;
     const revision = Number(this.#reflected.cache.resourceVersion);
     this.#progress.push({ atMs: this.#clock.now(), revision });
-    if (revision < history.firstRevision || !this.isActive) return;
-    if (revision < (this.#comparedRevision ?? 0))
+    if (revision < history.firstRevision || !this.isActive) {
+      return;
+    }
+    if (revision < (this.#comparedRevision ?? 0)) {
       this.problem ??= `has gone back from revision ${this.#comparedRevision} to ${revision} in its cache of ${this.kind}`;
+    }
     // The rest was equal at the last comparison, and has changed on neither side.
     const written =
       this.#comparedRevision === undefined
         ? history.keys(this.kind)
         : history.between(this.kind, this.#comparedRevision, revision).map(({ key }) => key);
-    for (const key of new Set([...written, ...this.#changed])) this.problem ??= this.#difference(key, revision);
+    for (const key of new Set([...written, ...this.#changed])) {
+      this.problem ??= this.#difference(key, revision);
+    }
     this.#changed.clear();
     this.#comparedRevision = revision;
     this.comparisons++;
@@ -96,11 +111,14 @@ export class CacheFollower {
     const write = this.#history.writeAt(this.kind, key, revision);
     const stored = write?.after !== undefined && this.#selects(write.after) ? String(write.revision) : undefined;
     const cached = this.#reflected.cache.get(key);
-    if (cached !== this.#announced.get(key))
+    if (cached !== this.#announced.get(key)) {
       return `has reached revision ${revision} without telling its handlers what became of ${this.kind} ${key}`;
+    }
     // An informer may drop the resourceVersion of its objects.
     const found = cached && (cached.metadata?.resourceVersion ?? stored ?? 'some version');
-    if (found === stored) return undefined;
+    if (found === stored) {
+      return undefined;
+    }
     const state = (version: string | undefined) => (version === undefined ? 'absent' : `at ${version}`);
     return `has reached revision ${revision} with ${this.kind} ${key} ${state(found)}, where the store has it ${state(stored)}`;
   }
@@ -118,6 +136,8 @@ function selectorOf(selection: ReflectedCache['selection']): (object: ApiObject)
 
 function fieldOf(object: ApiObject, path: string): string {
   let value: unknown = object;
-  for (const name of path.split('.')) value = isObject(value) ? value[name] : undefined;
+  for (const name of path.split('.')) {
+    value = isObject(value) ? value[name] : undefined;
+  }
   return String(value ?? '');
 }

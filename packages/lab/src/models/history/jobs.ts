@@ -40,10 +40,11 @@ const containersOf = ({ status }: Pod) => [
 ];
 
 function matches({ onExitCodes, onPodConditions = [] }: PodFailurePolicyRule, pod: Pod): boolean {
-  if (onExitCodes === undefined)
+  if (onExitCodes === undefined) {
     return onPodConditions.some(({ type, status }) =>
       pod.status?.conditions?.some((each) => each.type === type && each.status === status),
     );
+  }
   const { containerName, operator, values } = onExitCodes;
   const codes = containersOf(pod)
     .filter(({ name }) => name === (containerName ?? name))
@@ -54,7 +55,9 @@ function matches({ onExitCodes, onPodConditions = [] }: PodFailurePolicyRule, po
 /** What a Job's podFailurePolicy makes of a pod. Undefined if the pod has not failed. */
 export function failureAction({ spec }: Job, pod: Pod): string | undefined {
   const isGivenUp = isBeingDeleted(pod) && !hasSucceeded(pod) && spec?.podReplacementPolicy !== 'Failed';
-  if (pod.status?.phase !== 'Failed' && !isGivenUp) return undefined;
+  if (pod.status?.phase !== 'Failed' && !isGivenUp) {
+    return undefined;
+  }
   return spec?.podFailurePolicy?.rules.find((rule) => matches(rule, pod))?.action ?? 'Count';
 }
 

@@ -98,8 +98,9 @@ export const revisionHashOf = ({ metadata }: ApiObject): string | undefined =>
 /** When a rollout without further progress has failed. Infinite if it is paused or complete. */
 export function progressDeadlineMs({ spec, status }: Deployment): number {
   const { reason = '', lastUpdateTime = '' } = getCondition(status?.conditions, 'Progressing') ?? {};
-  if (spec?.paused || ['', 'NewReplicaSetAvailable', 'DeploymentPaused'].includes(reason))
+  if (spec?.paused || ['', 'NewReplicaSetAvailable', 'DeploymentPaused'].includes(reason)) {
     return Number.POSITIVE_INFINITY;
+  }
   return Date.parse(lastUpdateTime) + 1000 * (spec?.progressDeadlineSeconds ?? 600);
 }
 
@@ -123,6 +124,8 @@ export function shunsNode({ spec }: DaemonSet, node: Node): boolean {
 export function wantsNode({ spec }: DaemonSet, node: Node): boolean {
   const { nodeSelector = {}, affinity, nodeName } = spec?.template.spec ?? {};
   const isTainted = node.spec?.taints?.some(({ key }) => key !== 'node.kubernetes.io/unschedulable') === true;
-  if (isTainted || affinity !== undefined || nodeName) return false;
+  if (isTainted || affinity !== undefined || nodeName) {
+    return false;
+  }
   return labelsMatch(labelFilterOf(nodeSelector), node.metadata?.labels);
 }

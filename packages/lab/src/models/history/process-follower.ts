@@ -63,31 +63,45 @@ export class ProcessFollower {
   }
 
   stop(): void {
-    for (const cache of this.caches) cache.stop();
+    for (const cache of this.caches) {
+      cache.stop();
+    }
   }
 
   /** See `InternalsObserver.onRequest`. */
   onRequest(request: ApiRequest): (response?: ApiResponse) => void {
-    if (request.path.includes('watch=true')) return () => undefined;
+    if (request.path.includes('watch=true')) {
+      return () => undefined;
+    }
     const sentMs = this.#clock.now();
     const process = this.#process;
     const author = authorOf(process, request);
     // A leader that renews its Lease is not paused.
-    if (process.kind === 'controller-manager' && request.path.includes('/leases/')) this.#noteIdleControllers(sentMs);
+    if (process.kind === 'controller-manager' && request.path.includes('/leases/')) {
+      this.#noteIdleControllers(sentMs);
+    }
 
     const { activity = this.#activity, idleViews = [] } = this.#controllers.get(author) ?? {};
     const plannedMs = activity.oldestPlanMs(sentMs);
     const view = this.#viewAt(plannedMs);
     const sequence = this.#sequence++;
     const waiting = this.#waitingFor(request, author);
-    for (const each of waiting) each.requestBegan(sentMs);
+    for (const each of waiting) {
+      each.requestBegan(sentMs);
+    }
 
     return (response) => {
       const status = response?.status ?? 500;
-      for (const each of waiting) each.requestEnded(status, this.#clock.now());
-      if (response === undefined || status >= 300 || request.method === 'GET' || UNJUDGED.test(request.path)) return;
+      for (const each of waiting) {
+        each.requestEnded(status, this.#clock.now());
+      }
+      if (response === undefined || status >= 300 || request.method === 'GET' || UNJUDGED.test(request.path)) {
+        return;
+      }
       const write = causedBy(request, response, this.#history.between(undefined, view.lastRevision));
-      if (write === undefined) return;
+      if (write === undefined) {
+        return;
+      }
       const { method } = request;
       this.decisions.push({ ...write, process, author, method, sequence, sentMs, plannedMs, view, idleViews });
     };
@@ -102,8 +116,9 @@ export class ProcessFollower {
 
   #noteIdleControllers(nowMs: number): void {
     for (const { activity, idleViews } of this.#controllers.values()) {
-      if (activity.isIdle(nowMs) && idleViews.length < IDLE_VIEWS_MAX)
+      if (activity.isIdle(nowMs) && idleViews.length < IDLE_VIEWS_MAX) {
         idleViews.push(this.#viewAt(activity.oldestPlanMs(nowMs)));
+      }
     }
   }
 
@@ -119,7 +134,9 @@ export class ProcessFollower {
 
 /** A controller's user agent ends with the name of its ServiceAccount. */
 export function authorOf({ kind }: DaemonProcess, { headers }: ApiRequest): string {
-  if (kind !== 'controller-manager') return kind;
+  if (kind !== 'controller-manager') {
+    return kind;
+  }
   return String(headers?.['user-agent']).split(/[/:]/).at(-1) ?? kind;
 }
 
@@ -134,7 +151,9 @@ function causedBy({ method, path }: ApiRequest, response: ApiResponse, writes: r
   const [, namespace, plural = '', name, subresource] = OBJECT_PATH.exec(path.split('?')[0] ?? '') ?? [];
   const body = response.body instanceof WholeBody ? String(response.body.bytes) : '';
   const revision = Number(/"resourceVersion":"(\d+)"/.exec(body)?.[1]);
-  if (name === undefined) return writes.find((write) => write.revision === revision && write.before === undefined);
+  if (name === undefined) {
+    return writes.find((write) => write.revision === revision && write.before === undefined);
+  }
   const key = namespace === undefined ? name : `${namespace}/${name}`;
   const own = writes.filter((write) => write.key === key && isOfResource(write, plural));
   if (method === 'DELETE') {
@@ -142,7 +161,9 @@ function causedBy({ method, path }: ApiRequest, response: ApiResponse, writes: r
     const deletions = own.filter(isDeletion);
     return deletions.find(({ before }) => body.includes(`"${before?.metadata?.uid}"`)) ?? deletions[0];
   }
-  if (subresource === 'binding') return own.find(isBinding);
+  if (subresource === 'binding') {
+    return own.find(isBinding);
+  }
   // An update that removes the last finalizer removes the object.
   return own.find((write) => write.revision === revision) ?? own.find(({ after }) => after === undefined);
 }
@@ -156,7 +177,9 @@ function isOfResource({ storeKey, before, after }: Write, plural: string): boole
 
 /** Whether a write removes an object, marks it as being deleted, or shortens its grace period. */
 function isDeletion({ before, after }: Write): boolean {
-  if (after === undefined) return true;
+  if (after === undefined) {
+    return true;
+  }
   return after.metadata?.deletionTimestamp !== before?.metadata?.deletionTimestamp;
 }
 

@@ -48,7 +48,9 @@ export class StoreHistory {
 
   /** @param existing all that the store has at that revision */
   constructor(revision: number, existing: readonly StoreWrite[], nowMs: number) {
-    for (const write of existing.toSorted((left, right) => left.revision - right.revision)) this.add(write, nowMs);
+    for (const write of existing.toSorted((left, right) => left.revision - right.revision)) {
+      this.add(write, nowMs);
+    }
     this.firstRevision = revision;
     this.revision = revision;
   }
@@ -58,9 +60,14 @@ export class StoreHistory {
     const before = this.#latest.get(storeKey);
     const after = value === undefined || storeKey.startsWith('/registry/events/') ? undefined : parseObject(value);
     const object = after ?? before;
-    if (object === undefined) return;
-    if (after === undefined) this.#latest.delete(storeKey);
-    else this.#latest.set(storeKey, after);
+    if (object === undefined) {
+      return;
+    }
+    if (after === undefined) {
+      this.#latest.delete(storeKey);
+    } else {
+      this.#latest.set(storeKey, after);
+    }
     const write = { revision, atMs, storeKey, kind: kindOf(object), key: objectKey(object), before, after };
     const ofKind = getOrInsert(this.#kinds, write.kind, () => ({ writes: [], byKey: new Map() }));
     this.writes.push(write);
@@ -126,8 +133,11 @@ export function countUpTo<Field extends string>(
   let high = sorted.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if ((sorted[middle]?.[field] ?? 0) <= most) low = middle + 1;
-    else high = middle;
+    if ((sorted[middle]?.[field] ?? 0) <= most) {
+      low = middle + 1;
+    } else {
+      high = middle;
+    }
   }
   return low;
 }
@@ -136,8 +146,12 @@ const OPENING_BRACE = 0x7b;
 
 /** @returns undefined for the values that are no objects of the API, such as the record of the last compaction */
 function parseObject(value: Buffer): ApiObject | undefined {
-  if (value[0] !== OPENING_BRACE) return undefined;
+  if (value[0] !== OPENING_BRACE) {
+    return undefined;
+  }
   const object = JSON.parse(String(value)) as ApiObject;
-  if (object.kind === undefined || !object.metadata?.name) return undefined;
+  if (object.kind === undefined || !object.metadata?.name) {
+    return undefined;
+  }
   return { ...object, metadata: omit(object.metadata, 'managedFields') };
 }

@@ -56,7 +56,9 @@ export class View {
   /** Whether there is a revision at which the objects of a kind pass a test. */
   some<T extends ApiObject>(resource: Resource<T>, test: (snapshot: Snapshot<T>) => boolean): boolean {
     for (const snapshot of this.snapshots(resource)) {
-      if (test(snapshot)) return true;
+      if (test(snapshot)) {
+        return true;
+      }
     }
     return false;
   }
@@ -68,13 +70,18 @@ export class View {
     const objects = new Map<string, T>();
     for (const key of this.history.keys(kind)) {
       const object = this.history.writeAt<T>(kind, key, first)?.after;
-      if (object !== undefined) objects.set(key, object);
+      if (object !== undefined) {
+        objects.set(key, object);
+      }
     }
     yield { revision: first, objects: [...objects.values()] };
 
     for (const { revision, key, after } of this.history.between<T>(kind, first, this.lastRevision)) {
-      if (after === undefined) objects.delete(key);
-      else objects.set(key, after);
+      if (after === undefined) {
+        objects.delete(key);
+      } else {
+        objects.set(key, after);
+      }
       yield { revision, objects: [...objects.values()] };
     }
   }

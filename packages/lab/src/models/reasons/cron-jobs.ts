@@ -29,15 +29,21 @@ export const cronJobRules: readonly Rule[] = [
       const scheduledMs = Date.parse(
         object.metadata?.annotations?.['batch.kubernetes.io/cronjob-scheduled-timestamp'] ?? '',
       );
-      if (scheduledMs > atMs && !process.hadClockFault) return 'its time had not come';
+      if (scheduledMs > atMs && !process.hadClockFault) {
+        return 'its time had not come';
+      }
       const mayStart = (cronJob: CronJob) =>
         cronJob.spec?.concurrencyPolicy !== 'Forbid' ||
         (cronJob.status?.active ?? []).length === 0 ||
         view.some(resources.jobs, ({ objects }) => ownedBy(cronJob, objects).every(hasFinished));
       const cronJobs = ownersSeen(decision, resources.cronjobs).filter(({ spec }) => spec?.suspend !== true);
-      if (!cronJobs.some(mayStart)) return 'its CronJob was suspended, or forbids a second Job';
+      if (!cronJobs.some(mayStart)) {
+        return 'its CronJob was suspended, or forbids a second Job';
+      }
       const isLate = ({ spec }: CronJob) => scheduledMs + 1000 * Number(spec?.startingDeadlineSeconds) < plannedMs;
-      if (cronJobs.every(isLate) && !process.hadClockFault) return 'its startingDeadlineSeconds had passed';
+      if (cronJobs.every(isLate) && !process.hadClockFault) {
+        return 'its startingDeadlineSeconds had passed';
+      }
       const hasRun = ({ status }: CronJob) => Date.parse(status?.lastScheduleTime ?? '') >= scheduledMs;
       return cronJobs.every(hasRun) ? 'its CronJob had already run for that time' : undefined;
     },
@@ -51,8 +57,12 @@ export const cronJobRules: readonly Rule[] = [
       const { view, key, object } = decision;
       const cronJobs = ownersSeen(decision, resources.cronjobs);
       const replaces = cronJobs.some(({ spec }) => spec?.concurrencyPolicy === 'Replace');
-      if (replaces && !view.existing(resources.jobs, key).every(hasFinished)) return undefined;
-      if (!hasFinished(object)) return 'it had not finished';
+      if (replaces && !view.existing(resources.jobs, key).every(hasFinished)) {
+        return undefined;
+      }
+      if (!hasFinished(object)) {
+        return 'it had not finished';
+      }
       return unless(
         cronJobs.some((each) => isBeyondHistory(decision, each)),
         'the history had room for it',
@@ -68,8 +78,9 @@ export const cronJobRules: readonly Rule[] = [
       const { active = [], lastScheduleTime } = after?.status ?? {};
       const { concurrencyPolicy = 'Allow' } = cronJob.spec ?? {};
       const hasStartedOne = lastScheduleTime !== cronJob.status?.lastScheduleTime;
-      if (hasStartedOne && concurrencyPolicy !== 'Allow' && active.length > 1)
+      if (hasStartedOne && concurrencyPolicy !== 'Allow' && active.length > 1) {
         return `its policy ${concurrencyPolicy} allows only one active Job`;
+      }
       const dropped = cronJob.status?.active?.filter(({ uid }) => !active.some((each) => each.uid === uid));
       const running = dropped?.find(({ name, uid }) =>
         view

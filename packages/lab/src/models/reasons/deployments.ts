@@ -192,7 +192,9 @@ export const deploymentRules: readonly Rule[] = [
     violation(decision) {
       const { view, key } = decision;
       const empty = view.existing(resources.replicasets, key).find((set) => replicasOf(set) === 0);
-      if (empty === undefined) return 'it asked for pods';
+      if (empty === undefined) {
+        return 'it asked for pods';
+      }
       const isBeyondHistory = (deployment: Deployment) =>
         view.some(resources.replicasets, ({ objects }) => {
           const { template, revisionHistoryLimit = 10 } = deployment.spec ?? {};

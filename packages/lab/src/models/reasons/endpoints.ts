@@ -18,7 +18,9 @@ export const endpointRules: readonly Rule[] = [
       const { object: slice, after, key, view } = decision;
       const [service] = ownersSeen(decision, resources.services);
       // A change of a Service can move its endpoints to other slices.
-      if (service === undefined || view.history.writesOf('Service', objectKey(service)).length > 1) return undefined;
+      if (service === undefined || view.history.writesOf('Service', objectKey(service)).length > 1) {
+        return undefined;
+      }
 
       const belongs = (pod: Pod | undefined, uid: string | undefined) =>
         pod !== undefined &&

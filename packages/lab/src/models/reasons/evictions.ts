@@ -11,7 +11,9 @@ const isEvicted = (pod: Pod | undefined): boolean =>
 /** Finds the ready pods that were evicted without using up a disruption that their budget allowed. */
 export function evictionProblems(history: StoreHistory): readonly string[] {
   return history.between<Pod>('Pod', history.firstRevision).flatMap(({ key, revision, before: pod, after }) => {
-    if (pod === undefined || !isServing(pod) || isEvicted(pod) || !isEvicted(after)) return [];
+    if (pod === undefined || !isServing(pod) || isEvicted(pod) || !isEvicted(after)) {
+      return [];
+    }
     const { name = '', uid } = pod.metadata ?? {};
     const life = history.writesOf<Pod>('Pod', key).filter((write) => write.after?.metadata?.uid === uid);
     const covers = (budget: PodDisruptionBudget | undefined) =>

@@ -61,7 +61,9 @@ function wantedPods({ spec }: Job, succeeded: number): number {
  * As upstream, a new leader does not know the failures that its predecessor has counted.
  */
 function isBackingOff({ spec, status }: Job, pods: readonly Pod[], { sentMs, ofProcess }: WriteContext<Pod>): boolean {
-  if (spec?.backoffLimitPerIndex !== undefined || pods.some(hasSucceeded) || (status?.succeeded ?? 0) > 0) return false;
+  if (spec?.backoffLimitPerIndex !== undefined || pods.some(hasSucceeded) || (status?.succeeded ?? 0) > 0) {
+    return false;
+  }
   const isKnown = (pod: Pod) => {
     const { uid = '' } = pod.metadata ?? {};
     const isNew = isTracked(pod) && status?.uncountedTerminatedPods?.failed?.includes(uid) !== true;
@@ -76,35 +78,57 @@ function isBackingOff({ spec, status }: Job, pods: readonly Pod[], { sentMs, ofP
 function objectionToCreation(decision: WriteContext<Pod>, job: Job, snapshot: Snapshot<Pod>): string | undefined {
   const { object: created, process } = decision;
   const { suspend, completions, podReplacementPolicy, backoffLimitPerIndex } = job.spec ?? {};
-  if (isDecided(job) || suspend || isBeingDeleted(job)) return 'its Job had finished, or was suspended or deleted';
+  if (isDecided(job) || suspend || isBeingDeleted(job)) {
+    return 'its Job had finished, or was suspended or deleted';
+  }
   const pods = ownedBy(job, snapshot.objects);
   const [reason] = reasonsToEnd(job, pods);
-  if (reason !== undefined) return `its Job had to end with ${reason}`;
+  if (reason !== undefined) {
+    return `its Job had to end with ${reason}`;
+  }
 
   const { succeeded, succeededIndexes, failedIndexes } = tally(job, pods);
   const terminating = pods.filter((pod) => isBeingDeleted(pod) && !isPodTerminal(pod));
   const present = [...activePods(job, snapshot, decision), ...(podReplacementPolicy === 'Failed' ? terminating : [])];
-  if (present.length >= wantedPods(job, succeeded)) return 'its Job had enough pods';
-  if (completions === undefined && succeeded > 0) return 'its Job needed only one success';
+  if (present.length >= wantedPods(job, succeeded)) {
+    return 'its Job had enough pods';
+  }
+  if (completions === undefined && succeeded > 0) {
+    return 'its Job needed only one success';
+  }
 
   const index = indexOf(created);
   const hasIndex = (pod: Pod) => indexOf(pod) === index;
-  if (succeededIndexes.has(index) || failedIndexes.has(index) || index >= Number(completions) || present.some(hasIndex))
+  if (
+    succeededIndexes.has(index) ||
+    failedIndexes.has(index) ||
+    index >= Number(completions) ||
+    present.some(hasIndex)
+  ) {
     return `the index ${index} needed no pod`;
+  }
   const failures = pods.filter((pod) => hasIndex(pod) && isTracked(pod) && countsAsFailure(job, pod));
   const isForgotten =
     failures.length > 0 && failures.every((pod) => earlierFailuresOf(pod) >= earlierFailuresOf(created));
-  if (backoffLimitPerIndex !== undefined && isForgotten) return `the index ${index} had failed more often than it says`;
+  if (backoffLimitPerIndex !== undefined && isForgotten) {
+    return `the index ${index} had failed more often than it says`;
+  }
 
   return unless(process.hadClockFault || !isBackingOff(job, pods, decision), 'the back-off of its Job had not passed');
 }
 
 function mayDeletePod({ object: pod, sentMs, process }: WriteContext<Pod>, job: Job, pods: readonly Pod[]): boolean {
-  if (job.spec?.suspend || isDecided(job) || reasonsToEnd(job, pods).length > 0) return true;
-  if (isPastDeadline(job, process.hadClockFault ? Number.POSITIVE_INFINITY : sentMs)) return true;
+  if (job.spec?.suspend || isDecided(job) || reasonsToEnd(job, pods).length > 0) {
+    return true;
+  }
+  if (isPastDeadline(job, process.hadClockFault ? Number.POSITIVE_INFINITY : sentMs)) {
+    return true;
+  }
   const active = pods.filter(isPodActive);
   const isDuplicate = active.filter((each) => indexOf(each) === indexOf(pod)).length > 1;
-  if (isDuplicate || indexOf(pod) >= Number(job.spec?.completions)) return true;
+  if (isDuplicate || indexOf(pod) >= Number(job.spec?.completions)) {
+    return true;
+  }
   return active.length > wantedPods(job, tally(job, pods).succeeded);
 }
 
@@ -143,7 +167,9 @@ export const jobRules: readonly Rule[] = [
 /** How many pods of a Job have ever passed a test. Infinite if the Job is older than the history. */
 function podsEver({ object: job, view, kind, key }: WriteContext<Job>, test: (pod: Pod) => boolean): number {
   const { history } = view;
-  if (history.writeAt(kind, key, history.firstRevision) !== undefined) return Number.POSITIVE_INFINITY;
+  if (history.writeAt(kind, key, history.firstRevision) !== undefined) {
+    return Number.POSITIVE_INFINITY;
+  }
   const versions = history.between<Pod>('Pod', 0, view.lastRevision).flatMap(({ after }) => after ?? []);
   const passed = ownedBy(job, versions).filter(test);
   return new Set(passed.map(({ metadata }) => metadata?.uid)).size;
@@ -155,7 +181,9 @@ const countedPods = (job: Job | undefined): number => (job?.status?.succeeded ??
 
 function isRecorded(pod: Pod, job: Job): boolean {
   const { completedIndexes, uncountedTerminatedPods: { succeeded = [], failed = [] } = {} } = job.status ?? {};
-  if ([...succeeded, ...failed].includes(pod.metadata?.uid ?? '')) return true;
+  if ([...succeeded, ...failed].includes(pod.metadata?.uid ?? '')) {
+    return true;
+  }
   return hasSucceeded(pod) && indexesIn(completedIndexes).includes(indexOf(pod));
 }
 
@@ -168,10 +196,13 @@ export const jobStatusRules: readonly Rule[] = [
     violation({ object: job, after = {}, plannedMs, process }) {
       const had = tally(job, []);
       const has = tally(after, []);
-      if (has.succeeded < had.succeeded || has.failed < had.failed || has.failedIndexes.size < had.failedIndexes.size)
+      if (has.succeeded < had.succeeded || has.failed < had.failed || has.failedIndexes.size < had.failedIndexes.size) {
         return 'that forgets a pod that had ended';
+      }
       const isSuspended = ({ status }: Job) => isConditionTrue(status?.conditions, 'Suspended');
-      if (!isSuspended(job) || isSuspended(after) || process.hadClockFault) return undefined;
+      if (!isSuspended(job) || isSuspended(after) || process.hadClockFault) {
+        return undefined;
+      }
       // The API's times are cut to seconds.
       return unless(
         Date.parse(after.status?.startTime ?? '') + 1000 > plannedMs,
@@ -188,9 +219,12 @@ export const jobStatusRules: readonly Rule[] = [
       const { conditions } = after.status ?? {};
       const { reason } =
         getCondition(conditions, 'FailureTarget') ?? getCondition(conditions, 'SuccessCriteriaMet') ?? {};
-      if (reason === undefined || reason === 'CompletionsReached') return undefined;
-      if (reason === 'DeadlineExceeded')
+      if (reason === undefined || reason === 'CompletionsReached') {
+        return undefined;
+      }
+      if (reason === 'DeadlineExceeded') {
         return unless(process.hadClockFault || isPastDeadline(after, sentMs), 'its deadline had not passed');
+      }
       const holds = view.some(resources.pods, ({ objects }) =>
         reasonsToEnd(job, ownedBy(job, objects)).includes(reason),
       );
@@ -204,7 +238,9 @@ export const jobStatusRules: readonly Rule[] = [
     applies: ({ before, after }) => countedPods(after) > countedPods(before),
     violation(decision) {
       const { succeeded = 0, failed = 0 } = decision.after?.status ?? {};
-      if (succeeded > podsEver(decision, hasSucceeded)) return `fewer than ${succeeded} of its pods had succeeded`;
+      if (succeeded > podsEver(decision, hasSucceeded)) {
+        return `fewer than ${succeeded} of its pods had succeeded`;
+      }
       return unless(failed <= podsEver(decision, mayHaveFailed), `fewer than ${failed} of its pods had failed`);
     },
   }),
@@ -215,7 +251,9 @@ export const jobStatusRules: readonly Rule[] = [
     applies: removesFinalizer(TRACKING),
     violation({ object: pod, view }) {
       const owner = controllerOf(pod.metadata);
-      if (owner === undefined || !isPodTerminal(pod) || isBeingDeleted(pod)) return undefined;
+      if (owner === undefined || !isPodTerminal(pod) || isBeingDeleted(pod)) {
+        return undefined;
+      }
       const key = keyBeside(pod, owner.name);
       const isCounting = (job: Job | undefined) =>
         job?.metadata?.uid === owner.uid &&
@@ -224,9 +262,13 @@ export const jobStatusRules: readonly Rule[] = [
         !job.status?.conditions?.length &&
         (hasSucceeded(pod) || countsAsFailure(job, pod)) &&
         (!isIndexed(job) || indexOf(pod) < Number(job.spec?.completions));
-      if (!view.versions(resources.jobs, key).every(isCounting)) return undefined;
+      if (!view.versions(resources.jobs, key).every(isCounting)) {
+        return undefined;
+      }
       // It also stops tracking a running pod that it is about to delete.
-      if (!view.existing(resources.pods, keyBeside(pod, pod.metadata?.name)).every(isPodTerminal)) return undefined;
+      if (!view.existing(resources.pods, keyBeside(pod, pod.metadata?.name)).every(isPodTerminal)) {
+        return undefined;
+      }
       const writes = view.history
         .writesOf<Job>('Job.batch', key)
         .filter(({ revision }) => revision <= view.lastRevision);
@@ -249,8 +291,12 @@ export const jobStatusRules: readonly Rule[] = [
         return unless(hasEnough, `fewer than ${completions} of its pods had succeeded`);
       }
       // With another policy, the restarts of containers count too.
-      if (template?.spec?.restartPolicy !== 'Never') return undefined;
-      if (getCondition(status?.conditions, 'Failed')?.reason !== 'BackoffLimitExceeded') return undefined;
+      if (template?.spec?.restartPolicy !== 'Never') {
+        return undefined;
+      }
+      if (getCondition(status?.conditions, 'Failed')?.reason !== 'BackoffLimitExceeded') {
+        return undefined;
+      }
       return unless(podsEver(decision, mayHaveFailed) > backoffLimit, 'it had not exceeded its backoffLimit');
     },
   }),

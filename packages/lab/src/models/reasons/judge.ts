@@ -42,7 +42,9 @@ export function judgeDecisions(processes: readonly (readonly Decision[])[], circ
       const object = decision.before ?? decision.after ?? {};
       for (const rule of rulesFor(decision)) {
         judgements++;
-        if (judgements > JUDGEMENTS_MAX) continue;
+        if (judgements > JUDGEMENTS_MAX) {
+          continue;
+        }
         judged[rule.what] = (judged[rule.what] ?? 0) + 1;
         const violation = rule.violation({
           ...decision,
@@ -51,11 +53,15 @@ export function judgeDecisions(processes: readonly (readonly Decision[])[], circ
           earlier: earlierThan(decision, decisions),
           ofProcess: decisions,
         });
-        if (violation !== undefined) problems.push(`${describe(decision)}, although ${violation}`);
+        if (violation !== undefined) {
+          problems.push(`${describe(decision)}, although ${violation}`);
+        }
       }
     }
   }
-  if (judgements > JUDGEMENTS_MAX) return { problems, judged, unchecked: `only ${JUDGEMENTS_MAX} writes were judged` };
+  if (judgements > JUDGEMENTS_MAX) {
+    return { problems, judged, unchecked: `only ${JUDGEMENTS_MAX} writes were judged` };
+  }
   return { problems, judged, unchecked: judgements === 0 ? 'no daemon made such a write' : undefined };
 }
 
@@ -79,7 +85,11 @@ function describe(decision: Decision): string {
 }
 
 function verbOf(decision: Decision): string {
-  if (creates(decision)) return 'created';
-  if (deletes(decision)) return 'deleted';
+  if (creates(decision)) {
+    return 'created';
+  }
+  if (deletes(decision)) {
+    return 'deleted';
+  }
   return isBinding(decision) ? 'bound' : 'changed';
 }

@@ -158,7 +158,9 @@ const budgetRules = [
       // The fewest replicas that the controller of a pod, or the Deployment above that, can have asked for.
       const leastScale = (object: ApiObject): number => {
         const owner = controllerOf(object.metadata);
-        if (owner === undefined) return 0;
+        if (owner === undefined) {
+          return 0;
+        }
         const versions = view.existing<ReplicaSet>(kindOf(owner), keyBeside(object, owner.name));
         const scaleOf = (each: ReplicaSet) =>
           controllerOf(each.metadata)?.kind === 'Deployment' ? leastScale(each) : (each.spec?.replicas ?? 0);

@@ -28,7 +28,9 @@ function podsOn(
 
 /** A pod with volumes or devices waits for them between the choice of its node and its binding. */
 function viewOfChoice({ view, object: pod, kind, key }: WriteContext<Pod>): View {
-  if (claimsOf(pod).length === 0 && pod.spec?.resourceClaims === undefined) return view;
+  if (claimsOf(pod).length === 0 && pod.spec?.resourceClaims === undefined) {
+    return view;
+  }
   const creation = view.history.writesOf(kind, key).find(({ after }) => after?.metadata?.uid === pod.metadata?.uid);
   return view.since(creation?.revision ?? 0);
 }
@@ -40,12 +42,16 @@ function volumeViolation(
   const state = view.history.stateAt(revision);
   for (const key of claimsOf(pod)) {
     const names = view.existing(resources.persistentvolumeclaims, key).flatMap(({ spec }) => spec?.volumeName || []);
-    if (names.length === 0) return `its claim ${key} had no volume`;
+    if (names.length === 0) {
+      return `its claim ${key} had no volume`;
+    }
     const reaches = (name: string) => {
       const required = state.get(resources.persistentvolumes, name)?.spec?.nodeAffinity?.required;
       return required === undefined || nodes.some((node) => nodeSelectorMatches(required, node));
     };
-    if (!names.some(reaches)) return `the volume of its claim ${key} is on another node`;
+    if (!names.some(reaches)) {
+      return `the volume of its claim ${key} is on another node`;
+    }
   }
   return undefined;
 }
@@ -60,14 +66,18 @@ const schedulerRules = [
       const view = viewOfChoice(decision);
       const nodeName = decision.after?.spec?.nodeName ?? '';
       const nodes = view.existing(resources.nodes, nodeName);
-      if (nodes.length === 0) return `${nodeName} did not exist`;
+      if (nodes.length === 0) {
+        return `${nodeName} did not exist`;
+      }
 
       let reasons: readonly (string | undefined)[] = [];
       for (const snapshot of view.snapshots(resources.pods)) {
         const others = podsOn(nodeName, snapshot, decision);
         reasons = nodes.map((node) => unfitReason(decision.object, node, others));
         const fits = reasons.includes(undefined);
-        if (fits) return volumeViolation(decision, nodes);
+        if (fits) {
+          return volumeViolation(decision, nodes);
+        }
       }
       return `${nodeName} ${reasons.at(-1)}`;
     },
@@ -82,7 +92,9 @@ const schedulerRules = [
         .all(resources.pods)
         .filter(({ spec }) => !spec?.nodeName && spec?.preemptionPolicy !== 'Never');
       const preemptors = waiting.filter((pod) => priorityOf(pod) > priorityOf(victim));
-      if (preemptors.length === 0) return 'no pod of a higher priority waited';
+      if (preemptors.length === 0) {
+        return 'no pod of a higher priority waited';
+      }
       // Other pods of the node may matter to a preemptor too, so this asks only whether an empty node would do.
       // A victim whose binding is still on its way takes room on a node that only the scheduler knows.
       const nodeName = victim.spec?.nodeName;
@@ -111,7 +123,9 @@ function tolerationEndMs({ object: pod, key, view, idleViews, process }: WriteCo
     .writesOf<Pod>('Pod', key)
     .filter(({ after }) => after?.metadata?.uid === pod.metadata?.uid && after?.spec?.nodeName);
   const [arrival] = bound;
-  if (arrival?.after === undefined || process.hadClockFault) return 0;
+  if (arrival?.after === undefined || process.hadClockFault) {
+    return 0;
+  }
 
   // An eviction that has begun is carried through.
   const marking = bound.find(({ after }) => getCondition(after?.status?.conditions, 'DisruptionTarget'));
@@ -143,8 +157,9 @@ const nodeRules = [
       const { history } = view;
       const kind = 'Lease.coordination.k8s.io';
       const heartbeat = history.writeAt(kind, `kube-node-lease/${key}`, view.firstRevision(kind));
-      if (heartbeat === undefined || heartbeat.revision <= history.firstRevision || process.hadClockFault)
+      if (heartbeat === undefined || heartbeat.revision <= history.firstRevision || process.hadClockFault) {
         return undefined;
+      }
       const silentMs = sentMs - heartbeat.atMs;
       return unless(silentMs + ROUNDING_MS >= nodeGraceMs, `its Lease had been renewed ${silentMs} ms before`);
     },
@@ -165,7 +180,9 @@ const nodeRules = [
       const { object: pod, view, sentMs } = decision;
       const nodeName = pod.spec?.nodeName ?? '';
       const allowedMs = Math.min(...view.existing(resources.nodes, nodeName).map((node) => toleratedMs(pod, node)));
-      if (!Number.isFinite(allowedMs)) return `no taint of ${nodeName} drove it away`;
+      if (!Number.isFinite(allowedMs)) {
+        return `no taint of ${nodeName} drove it away`;
+      }
       const leftMs = tolerationEndMs(decision, nodeName) - sentMs;
       return unless(leftMs <= ROUNDING_MS, `${leftMs} ms of its toleration were left`);
     },
@@ -181,7 +198,9 @@ const nodeRules = [
         (each) => each.key === key && each.before !== undefined && !isPodTerminal(each.before),
       );
       const isAbandoned = (pod: Pod) => {
-        if (!pod.spec?.nodeName) return isBeingDeleted(pod);
+        if (!pod.spec?.nodeName) {
+          return isBeingDeleted(pod);
+        }
         const isOutOfService = (node: Node) =>
           !isNodeReady(node) && node.spec?.taints?.some(({ key }) => key === 'node.kubernetes.io/out-of-service');
         return view
@@ -200,7 +219,9 @@ const nodeRules = [
     resource: resources.pods,
     applies: deletes,
     violation({ object, containerRuns, sentMs }) {
-      if (!isBeingDeleted(object)) return 'nobody had deleted it';
+      if (!isBeingDeleted(object)) {
+        return 'nobody had deleted it';
+      }
       const own = containerRuns.filter(
         ({ podUid, startedMs }) => podUid === object.metadata?.uid && startedMs < sentMs,
       );

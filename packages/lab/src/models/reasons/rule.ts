@@ -93,7 +93,9 @@ export function objectionTo<T>(
   for (const snapshot of view.snapshots(resources.pods)) {
     for (const owner of owners) {
       last = objection(owner, snapshot);
-      if (last === undefined) return undefined;
+      if (last === undefined) {
+        return undefined;
+      }
     }
   }
   return last;

@@ -69,7 +69,9 @@ function isMember({ spec }: StatefulSet, ordinal: number): boolean {
 
 /** An ordered StatefulSet removes its surplus pods one at a time, from the highest ordinal down. */
 function mayRemoveSurplus({ view, object }: WriteContext<Pod>, set: StatefulSet): boolean {
-  if (set.spec?.podManagementPolicy === 'Parallel') return true;
+  if (set.spec?.podManagementPolicy === 'Parallel') {
+    return true;
+  }
   const goesFirst = (pod: Pod) => ordinalOf(pod) > ordinalOf(object) && !isMember(set, ordinalOf(pod));
   return view.some(resources.pods, ({ objects }) => !ownedBy(set, objects).some(goesFirst));
 }
@@ -99,7 +101,9 @@ function hasIdentity(pod: Pod, { spec }: StatefulSet): boolean {
 /** A pod below the partition comes back at the current revision, if the controller can find that. */
 function keepsPartition({ object: pod, view }: WriteContext<Pod>, set: StatefulSet): boolean {
   const { ordinals, updateStrategy } = set.spec ?? {};
-  if (ordinalOf(pod) >= (ordinals?.start ?? 0) + (updateStrategy?.rollingUpdate?.partition ?? 0)) return true;
+  if (ordinalOf(pod) >= (ordinals?.start ?? 0) + (updateStrategy?.rollingUpdate?.partition ?? 0)) {
+    return true;
+  }
   const { currentRevision } = set.status ?? {};
   const versions = view.versions(resources.controllerrevisions, keyBeside(set, currentRevision));
   return (
@@ -117,10 +121,18 @@ export const statefulSetRules: readonly Rule[] = [
     violation(decision) {
       const ordinal = ordinalOf(decision.object);
       const sets = ownersSeen(decision, resources.statefulsets).filter((set) => isMember(set, ordinal));
-      if (sets.length === 0) return 'its StatefulSet had fewer replicas';
-      if (sets.every(isBeingDeleted)) return 'its StatefulSet was being deleted';
-      if (!sets.some((set) => hasIdentity(decision.object, set))) return 'it lacks its hostname or its claims';
-      if (!sets.some((set) => keepsPartition(decision, set))) return 'the partition keeps it at the current revision';
+      if (sets.length === 0) {
+        return 'its StatefulSet had fewer replicas';
+      }
+      if (sets.every(isBeingDeleted)) {
+        return 'its StatefulSet was being deleted';
+      }
+      if (!sets.some((set) => hasIdentity(decision.object, set))) {
+        return 'it lacks its hostname or its claims';
+      }
+      if (!sets.some((set) => keepsPartition(decision, set))) {
+        return 'the partition keeps it at the current revision';
+      }
       const isItsTurn = (set: StatefulSet) =>
         set.spec?.podManagementPolicy === 'Parallel' || wereAvailable(decision, set, (other) => other < ordinal);
       return unless(sets.some(isItsTurn), 'a pod before it was not available');
@@ -135,18 +147,30 @@ export const statefulSetRules: readonly Rule[] = [
       const { view, key, object } = decision;
       const pods = view.existing(resources.pods, key);
       const sets = ownersSeen(decision, resources.statefulsets);
-      if (pods.some(isPodTerminal)) return undefined;
+      if (pods.some(isPodTerminal)) {
+        return undefined;
+      }
       const shrinking = sets.filter((set) => !isMember(set, ordinalOf(object)));
       const mayChange = (set: StatefulSet) =>
         set.spec?.podManagementPolicy === 'Parallel' ||
         wereAvailable(decision, set, (other) => other !== ordinalOf(object));
-      if (!sets.some(mayChange)) return 'another pod of its StatefulSet was not available';
-      if (shrinking.some((set) => mayRemoveSurplus(decision, set))) return undefined;
-      if (shrinking.length > 0 && shrinking.length === sets.length) return 'a surplus pod after it was still there';
+      if (!sets.some(mayChange)) {
+        return 'another pod of its StatefulSet was not available';
+      }
+      if (shrinking.some((set) => mayRemoveSurplus(decision, set))) {
+        return undefined;
+      }
+      if (shrinking.length > 0 && shrinking.length === sets.length) {
+        return 'a surplus pod after it was still there';
+      }
       const changed = sets.filter((set) => pods.some((pod) => mayBeOutdated(decision, pod, set, set.spec?.template)));
-      if (changed.length === 0) return 'it was wanted, had not ended and was up to date';
+      if (changed.length === 0) {
+        return 'it was wanted, had not ended and was up to date';
+      }
       const updating = changed.filter((set) => isUpdatedByController(set, ordinalOf(object)));
-      if (updating.length === 0) return 'its update strategy leaves it alone';
+      if (updating.length === 0) {
+        return 'its update strategy leaves it alone';
+      }
       const isItsTurn = (set: StatefulSet) =>
         (set.spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1) !== 1 ||
         wereAvailable(decision, set, (other) => other > ordinalOf(object));
@@ -187,14 +211,18 @@ function wantedNodes({ view }: WriteContext<Pod>, set: DaemonSet): readonly stri
 function objectionToDaemon(decision: WriteContext<Pod>, set: DaemonSet, snapshot: Snapshot<Pod>): string | undefined {
   const { object: created, view } = decision;
   const nodeName = daemonNodeOf(created) ?? '';
-  if (isBeingDeleted(set) || view.existing(resources.nodes, nodeName).every((node) => shunsNode(set, node)))
+  if (isBeingDeleted(set) || view.existing(resources.nodes, nodeName).every((node) => shunsNode(set, node))) {
     return `its DaemonSet wanted no pod on ${nodeName}`;
+  }
   const podsOn = Map.groupBy(activePods(set, snapshot, decision), daemonNodeOf);
   const [old, second] = podsOn.get(nodeName) ?? [];
-  if (old === undefined) return undefined;
+  if (old === undefined) {
+    return undefined;
+  }
   const maxSurge = boundOf(decision, set, 'maxSurge');
-  if (maxSurge === 0 || second !== undefined || revisionHashOf(old) === revisionHashOf(created))
+  if (maxSurge === 0 || second !== undefined || revisionHashOf(old) === revisionHashOf(created)) {
     return `${nodeName} had a pod of its DaemonSet`;
+  }
 
   // A pod that is not available is replaced without regard to maxSurge.
   const isAvailable = (pod: Pod) => mustBeAvailable(decision, pod, set.spec?.minReadySeconds);
@@ -211,23 +239,37 @@ function objectionToRemoval(decision: WriteContext<Pod>, set: DaemonSet, snapsho
   const nodeName = daemonNodeOf(object) ?? '';
   const here = ownedBy(set, snapshot.objects).filter((each) => daemonNodeOf(each) === nodeName);
   const pod = here.find(({ metadata }) => metadata?.uid === object.metadata?.uid);
-  if (pod === undefined) return 'it did not belong to its DaemonSet';
+  if (pod === undefined) {
+    return 'it did not belong to its DaemonSet';
+  }
   // Only NoExecute drives a pod away that is there already.
   const mayStayOn = (node: Node | undefined) =>
     node !== undefined && wantsNode(set, { ...node, spec: { taints: noExecuteTaints(node) } });
-  if (isPodTerminal(pod) || !view.versions(resources.nodes, nodeName).every(mayStayOn)) return undefined;
+  if (isPodTerminal(pod) || !view.versions(resources.nodes, nodeName).every(mayStayOn)) {
+    return undefined;
+  }
 
   const isOutdated = (each: Pod) => mayBeOutdated(decision, each, set, template);
   const isAvailable = (each: Pod) => mayBeAvailable(decision, each, minReadySeconds);
   const surges = boundOf(decision, set, 'maxSurge') > 0;
   const takesOver = (other: Pod) => !surges || !isOutdated(pod) || isOutdated(other) || isAvailable(other);
-  if (here.some((other) => other !== pod && isPodActive(other) && takesOver(other))) return undefined;
-  if (!isOutdated(pod)) return `it was the only one on ${nodeName}, and up to date`;
-  if (updateStrategy?.type === 'OnDelete') return 'its update strategy leaves it alone';
-  if (!mustBeAvailable(decision, pod, minReadySeconds)) return undefined;
+  if (here.some((other) => other !== pod && isPodActive(other) && takesOver(other))) {
+    return undefined;
+  }
+  if (!isOutdated(pod)) {
+    return `it was the only one on ${nodeName}, and up to date`;
+  }
+  if (updateStrategy?.type === 'OnDelete') {
+    return 'its update strategy leaves it alone';
+  }
+  if (!mustBeAvailable(decision, pod, minReadySeconds)) {
+    return undefined;
+  }
 
   const wanted = wantedNodes(decision, set);
-  if (surges) return unless(!wanted.includes(nodeName), 'its successor was not available');
+  if (surges) {
+    return unless(!wanted.includes(nodeName), 'its successor was not available');
+  }
   const served = activePods(set, snapshot, decision).filter(isAvailable).map(daemonNodeOf);
   const unavailable = wanted.filter((name) => !served.includes(name)).length;
   return unless(unavailable < Math.max(1, boundOf(decision, set, 'maxUnavailable')), 'that exceeds maxUnavailable');

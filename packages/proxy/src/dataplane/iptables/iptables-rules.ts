@@ -38,24 +38,42 @@ export class IptablesRules implements KernelRules {
 
   async resync(rules: readonly ServiceRule[], families: readonly IpFamily[]): Promise<void> {
     this.#families.clear();
-    for (const rule of rules) this.#put(rule);
-    for (const family of families) await this.#write(this.#rulesOf(family));
-    for (const family of IP_FAMILIES) if (!families.includes(family)) await this.#chainsOf(family, []).remove();
-    if (this.#layout.servesLocalhost && families.includes('IPv4')) await this.#routeLocalnet();
+    for (const rule of rules) {
+      this.#put(rule);
+    }
+    for (const family of families) {
+      await this.#write(this.#rulesOf(family));
+    }
+    for (const family of IP_FAMILIES) {
+      if (!families.includes(family)) {
+        await this.#chainsOf(family, []).remove();
+      }
+    }
+    if (this.#layout.servesLocalhost && families.includes('IPv4')) {
+      await this.#routeLocalnet();
+    }
   }
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
     const touched = changes.map((change) => {
-      if (change.kind !== 'remove') return this.#put(change.rule);
+      if (change.kind !== 'remove') {
+        return this.#put(change.rule);
+      }
       const rules = this.#rulesOf(familyOf(change.previous.clusterIp));
       rules.services.delete(change.previous.key);
       return rules;
     });
-    for (const rules of new Set(touched)) await this.#write(rules);
+    for (const rules of new Set(touched)) {
+      await this.#write(rules);
+    }
   }
 
   async isIntact(): Promise<boolean> {
-    for (const { kernel } of this.#families.values()) if (!(await kernel.isIntact())) return false;
+    for (const { kernel } of this.#families.values()) {
+      if (!(await kernel.isIntact())) {
+        return false;
+      }
+    }
     return true;
   }
 
@@ -95,6 +113,8 @@ export class IptablesRules implements KernelRules {
   async #routeLocalnet(): Promise<void> {
     const { run, logger } = this.#options;
     const { code, stderr } = await run(['sh', '-c', ROUTE_LOCALNET]);
-    if (code !== 0) logger.warn({ reason: stderr.trim() }, 'cannot serve NodePorts on 127.0.0.1');
+    if (code !== 0) {
+      logger.warn({ reason: stderr.trim() }, 'cannot serve NodePorts on 127.0.0.1');
+    }
   }
 }

@@ -14,8 +14,12 @@ const listing = [
 it('deletes drained endpoints when asked to, and not when it checks its rules', async () => {
   const inputs: string[] = [];
   const run: RunCommand = async (argv, input) => {
-    if (input !== undefined) inputs.push(input);
-    if (argv.includes('--list')) return { code: 0, stdout: listing, stderr: '' };
+    if (input !== undefined) {
+      inputs.push(input);
+    }
+    if (argv.includes('--list')) {
+      return { code: 0, stdout: listing, stderr: '' };
+    }
     return { code: 0, stdout: argv.includes('show') ? '5: kube-ipvs0 inet 10.96.0.5/32' : '', stderr: '' };
   };
   const options = {

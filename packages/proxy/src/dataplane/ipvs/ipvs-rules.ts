@@ -43,7 +43,9 @@ export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Ref
   if (listed.stderr.includes("Can't initialize ipvs")) {
     return { isInstalled: true, reason: 'this kernel has no IPVS, or its module ip_vs is not loaded' };
   }
-  if (listed.code !== 0) return refusalOf('ipvsadm', listed);
+  if (listed.code !== 0) {
+    return refusalOf('ipvsadm', listed);
+  }
   const sample = ['--tcp-service', '198.51.100.0:20000'];
   const options = serverOptions({ scheduler, affinitySeconds: 0 });
   const added = await run(['ipvsadm', '-A', ...sample, ...options]);
@@ -53,7 +55,9 @@ export async function probeIpvs(run: RunCommand, scheduler: string): Promise<Ref
 
 /** Without the device ipvsadm is not called, since it would load the kernel's module. */
 export async function removeIpvsRules(run: RunCommand): Promise<void> {
-  if ((await readBoundAddresses(run)) === undefined) return;
+  if ((await readBoundAddresses(run)) === undefined) {
+    return;
+  }
   const { changes } = ipvsChanges(await readServers(run), new Map());
   await restore(run, changes);
   await call(run, ['ip', 'link', 'del', IPVS_DEVICE]);
@@ -83,18 +87,25 @@ export class IpvsRules implements KernelRules {
       await call(run, ['ip', 'link', 'add', IPVS_DEVICE, 'type', 'dummy']);
     }
     await call(run, ['sh', '-c', `${ENABLE_SETTINGS} && ${ALLOW_PORT_REUSE}`, 'sh', ...SETTINGS]);
-    if (this.#hasStrictArp) await call(run, ['sh', '-c', ENABLE_STRICT_ARP]);
+    if (this.#hasStrictArp) {
+      await call(run, ['sh', '-c', ENABLE_STRICT_ARP]);
+    }
     this.#nodeAddresses = this.#currentAddresses();
     this.#rules.clear();
-    for (const rule of rules) this.#rules.set(rule.key, rule);
+    for (const rule of rules) {
+      this.#rules.set(rule.key, rule);
+    }
     await this.#nftables.resync(rules, families, { nodeAddresses: this.#nodeAddresses });
     await this.#write();
   }
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
     for (const change of changes) {
-      if (change.kind === 'remove') this.#rules.delete(change.previous.key);
-      else this.#rules.set(change.rule.key, change.rule);
+      if (change.kind === 'remove') {
+        this.#rules.delete(change.previous.key);
+      } else {
+        this.#rules.set(change.rule.key, change.rule);
+      }
     }
     // The table comes first, because it must masquerade for an endpoint before IPVS can choose that endpoint.
     await this.#nftables.apply(changes);
@@ -103,8 +114,12 @@ export class IpvsRules implements KernelRules {
 
   async isIntact(): Promise<boolean> {
     const { changes, addresses } = await this.#plan();
-    if (changes.length > 0 || addresses.length > 0) return false;
-    if (!jsonEqual([...this.#currentAddresses()], [...this.#nodeAddresses])) return false;
+    if (changes.length > 0 || addresses.length > 0) {
+      return false;
+    }
+    if (!jsonEqual([...this.#currentAddresses()], [...this.#nodeAddresses])) {
+      return false;
+    }
     return this.#nftables.isIntact();
   }
 
@@ -131,7 +146,9 @@ export class IpvsRules implements KernelRules {
     const { run } = this.#options;
     const { changes, drained, addresses } = await this.#plan();
     await restore(run, [...changes, ...drained]);
-    if (addresses.length > 0) await call(run, ['ip', '-batch', '-'], addresses);
+    if (addresses.length > 0) {
+      await call(run, ['ip', '-batch', '-'], addresses);
+    }
   }
 
   #wantedServers(): IpvsTable<WantedServer> {
@@ -151,10 +168,14 @@ function addressChanges(bound: ReadonlySet<string>, wanted: ReadonlySet<string>)
   const onDevice = (ip: string) => `${ip}/${bitsOf(familyOf(ip))} dev ${IPVS_DEVICE}`;
   const commands: string[] = [];
   for (const ip of bound) {
-    if (!wanted.has(ip)) commands.push(`addr del ${onDevice(ip)}`);
+    if (!wanted.has(ip)) {
+      commands.push(`addr del ${onDevice(ip)}`);
+    }
   }
   for (const ip of wanted) {
-    if (!bound.has(ip)) commands.push(`addr add ${onDevice(ip)}`);
+    if (!bound.has(ip)) {
+      commands.push(`addr add ${onDevice(ip)}`);
+    }
   }
   return commands;
 }
@@ -166,18 +187,24 @@ async function readServers(run: RunCommand): Promise<IpvsTable<PresentServer>> {
 /** The addresses of the dummy device; undefined if there is none. */
 async function readBoundAddresses(run: RunCommand): Promise<ReadonlySet<string> | undefined> {
   const { code, stdout } = await run(['ip', '-o', 'addr', 'show', 'dev', IPVS_DEVICE, 'scope', 'global']);
-  if (code !== 0) return undefined;
+  if (code !== 0) {
+    return undefined;
+  }
   const matches = [...stdout.matchAll(/ inet6? ([^/]+)/g)];
   return new Set(matches.map(([, ip = '']) => ip));
 }
 
 async function restore(run: RunCommand, commands: readonly string[]): Promise<void> {
-  if (commands.length > 0) await call(run, ['ipvsadm', '--restore'], commands);
+  if (commands.length > 0) {
+    await call(run, ['ipvsadm', '--restore'], commands);
+  }
 }
 
 /** @throws also for a message on standard error: the exit code of `ipvsadm --restore` is only that of its last line */
 async function call(run: RunCommand, argv: readonly string[], lines?: readonly string[]): Promise<string> {
   const result = await run(argv, lines && `${lines.join('\n')}\n`);
-  if (result.code !== 0 || result.stderr !== '') throw new Error(refusalOf(argv.slice(0, 2).join(' '), result).reason);
+  if (result.code !== 0 || result.stderr !== '') {
+    throw new Error(refusalOf(argv.slice(0, 2).join(' '), result).reason);
+  }
   return result.stdout;
 }

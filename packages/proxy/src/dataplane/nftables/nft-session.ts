@@ -51,11 +51,17 @@ export class NftSession {
    * @throws when nft rejects them or does not respond
    */
   async transaction(commands: readonly string[]): Promise<void> {
-    if (commands.length === 0) return;
+    if (commands.length === 0) {
+      return;
+    }
     const line = commands.join('; ');
-    if (!this.#interactive || line.length > INTERACTIVE_BYTES_MAX) return loadNft(this.#options.run, commands);
+    if (!this.#interactive || line.length > INTERACTIVE_BYTES_MAX) {
+      return loadNft(this.#options.run, commands);
+    }
     const output = await this.#send(line);
-    if (output !== '') throw new NftError(output, commands);
+    if (output !== '') {
+      throw new NftError(output, commands);
+    }
   }
 
   close(): void {
@@ -65,8 +71,12 @@ export class NftSession {
   }
 
   async #send(line: string): Promise<string> {
-    if (this.#pending !== undefined) throw new Error('Cannot start a transaction: another one is under way');
-    if (this.#transactions >= TRANSACTIONS_PER_PROCESS_MAX) this.close();
+    if (this.#pending !== undefined) {
+      throw new Error('Cannot start a transaction: another one is under way');
+    }
+    if (this.#transactions >= TRANSACTIONS_PER_PROCESS_MAX) {
+      this.close();
+    }
     const child = this.#child ?? this.#start();
     this.#transactions++;
     const mark = `wherrydone${this.#transactions}`;
@@ -93,7 +103,9 @@ export class NftSession {
     this.#transactions = 0;
     this.#output = '';
     const ended = (reason: string) => {
-      if (this.#child === child) this.#child = undefined;
+      if (this.#child === child) {
+        this.#child = undefined;
+      }
       // An nft built without line editing has no interactive mode: each transaction then gets its own process.
       if (child.pid !== undefined && !this.#hasAnswered && this.#interactive) {
         this.#interactive = false;
@@ -113,9 +125,13 @@ export class NftSession {
   #read(text: string): void {
     this.#output = (this.#output + text).slice(-INTERACTIVE_BYTES_MAX * 4);
     const mark = this.#pending?.mark;
-    if (mark === undefined) return;
+    if (mark === undefined) {
+      return;
+    }
     const at = this.#output.indexOf(`\n${mark}\n`);
-    if (at === -1) return;
+    if (at === -1) {
+      return;
+    }
     const before = this.#output.slice(0, at).replace(TERMINAL_WARNING, '');
     this.#output = this.#output.slice(at + mark.length + 2);
     this.#hasAnswered = true;

@@ -20,7 +20,9 @@ import { NftSession } from './nft-session.ts';
 /** Finds the first form of the rules that this machine's nft and kernel accept. */
 export async function probeNftables(run: RunCommand, families: readonly IpFamily[]): Promise<SlotSource | Refusal> {
   const samples = (source: SlotSource) => families.flatMap((family) => sampleTable(family, source));
-  if ((await nftRefusal(run, samples('numgen'))) === undefined) return 'numgen';
+  if ((await nftRefusal(run, samples('numgen'))) === undefined) {
+    return 'numgen';
+  }
   return (await nftRefusal(run, samples('priority'))) ?? 'priority';
 }
 
@@ -54,8 +56,12 @@ export class NftablesRules implements KernelRules {
     this.#ipvs = ipvs;
     const before = this.#tables;
     this.#tables = new Map();
-    for (const family of families) this.#tableOf(family);
-    for (const rule of rules) this.#put(rule, before);
+    for (const family of families) {
+      this.#tableOf(family);
+    }
+    for (const rule of rules) {
+      this.#put(rule, before);
+    }
     const present = await nftTables(run);
     const unused = IP_FAMILIES.filter((family) => !this.#tables.has(family) && present.has(tableName(family)));
     await loadNft(run, [...unused.flatMap(removeTable), ...this.#takeChanges()]);
@@ -63,15 +69,20 @@ export class NftablesRules implements KernelRules {
 
   async apply(changes: readonly RuleChange[]): Promise<void> {
     for (const change of changes) {
-      if (change.kind !== 'remove') this.#put(change.rule, this.#tables);
-      else this.#tables.get(familyOf(change.previous.clusterIp))?.replace(change.previous.key, undefined);
+      if (change.kind !== 'remove') {
+        this.#put(change.rule, this.#tables);
+      } else {
+        this.#tables.get(familyOf(change.previous.clusterIp))?.replace(change.previous.key, undefined);
+      }
     }
     await this.#session.transaction(this.#takeChanges());
   }
 
   async isIntact(): Promise<boolean> {
     for (const [family, table] of this.#tables) {
-      if (!(await isNftTableIntact(this.#options.run, tableName(family), table.expectation()))) return false;
+      if (!(await isNftTableIntact(this.#options.run, tableName(family), table.expectation()))) {
+        return false;
+      }
     }
     return true;
   }

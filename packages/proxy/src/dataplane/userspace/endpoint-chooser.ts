@@ -37,13 +37,17 @@ export class EndpointChooser {
 
   /** Records for session affinity that the client was connected to this endpoint. */
   chosen(clientIp: string, endpoint: Endpoint): void {
-    if (this.rule.affinitySeconds === 0) return;
+    if (this.rule.affinitySeconds === 0) {
+      return;
+    }
     const bound = { endpoint: endpointKey(endpoint), atMs: this.#clock.monotonicMs() };
     setNewest(this.#affinity, clientIp, bound, AFFINITY_CLIENTS_MAX);
   }
 
   #boundEndpoint(clientIp: string): string | undefined {
-    if (this.rule.affinitySeconds === 0) return undefined;
+    if (this.rule.affinitySeconds === 0) {
+      return undefined;
+    }
     const bound = this.#affinity.get(clientIp);
     const fresh = bound !== undefined && this.#clock.monotonicMs() - bound.atMs < this.rule.affinitySeconds * 1000;
     return fresh ? bound.endpoint : undefined;

@@ -52,6 +52,8 @@ export class ActiveClients {
   }
 
   endAll(): void {
-    for (const end of [...this.#open]) end();
+    for (const end of [...this.#open]) {
+      end();
+    }
   }
 }

@@ -15,7 +15,9 @@ const LISTED = [
 async function commandsOf(change) {
   const commands = [];
   const run = async (_, input) => {
-    if (input !== undefined) commands.push(...input.trim().split('\n'));
+    if (input !== undefined) {
+      commands.push(...input.trim().split('\n'));
+    }
     return { code: 0, stdout: LISTED, stderr: '' };
   };
   const addresses = new LoopbackAddresses(run);

@@ -29,7 +29,9 @@ export class LoopbackAddresses {
         .map((ip) => `addr del ${ip}/${addressOptions(ip).prefix} dev lo`),
       ...[...wanted].filter((ip) => !this.#held.has(ip)).map((ip) => this.#addition(ip)),
     ];
-    if (commands.length === 0) return undefined;
+    if (commands.length === 0) {
+      return undefined;
+    }
     const { code, stderr } = await this.#run(['ip', '-force', '-batch', '-'], `${commands.join('\n')}\n`);
     await this.discover();
     const missing = [...wanted].filter((ip) => !this.#held.has(ip));

@@ -16,7 +16,9 @@ export class ReadMemory {
 
   borrow(): Buffer | undefined {
     const buffer = this.#free.pop();
-    if (buffer !== undefined || this.#made === LARGE_MAX) return buffer;
+    if (buffer !== undefined || this.#made === LARGE_MAX) {
+      return buffer;
+    }
     this.#made++;
     return Buffer.allocUnsafeSlow(LARGE_BYTES);
   }
@@ -42,13 +44,18 @@ export class ConnectionMemory {
 
   /** Chooses the next buffer by the size of the last read. Call it only when that read's data has been written. */
   adapt(sizeBytes: number): void {
-    if (sizeBytes < SMALL_BYTES) this.release();
-    else this.#large ??= this.#shared.borrow();
+    if (sizeBytes < SMALL_BYTES) {
+      this.release();
+    } else {
+      this.#large ??= this.#shared.borrow();
+    }
   }
 
   /** Returns the borrowed buffer to the pool. */
   release(): void {
-    if (this.#large !== undefined) this.#shared.giveBack(this.#large);
+    if (this.#large !== undefined) {
+      this.#shared.giveBack(this.#large);
+    }
     this.#large = undefined;
   }
 }

@@ -10,7 +10,9 @@ import { TcpListener } from './tcp-listener.ts';
 
 const closers: (() => void)[] = [];
 afterEach(() => {
-  for (const close of closers.splice(0)) close();
+  for (const close of closers.splice(0)) {
+    close();
+  }
 });
 
 async function listen(serve: (socket: Socket) => void): Promise<number> {
@@ -58,7 +60,9 @@ it('forwards all bytes in order, in both directions, for concurrent and slow cli
     const heard: Buffer[] = [];
     for await (const piece of socket) {
       heard.push(piece);
-      if (index % 2 === 0 && heard.length % 50 === 1) await new Promise((resolve) => setTimeout(resolve, 20));
+      if (index % 2 === 0 && heard.length % 50 === 1) {
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      }
     }
     expect(digest(...heard)).toEqual(digest(sent));
   });

@@ -70,7 +70,9 @@ function dial(
     client.resetAndDestroy();
     return;
   }
-  if (client.destroyed) return;
+  if (client.destroyed) {
+    return;
+  }
   const upstream = connectFor(client, endpoint, memory);
   const next = () => {
     timer.cancel();
@@ -90,7 +92,9 @@ function dial(
 function connectFor(client: Socket, { ip, port }: Endpoint, memory: ConnectionMemory): Socket {
   let isWaiting = false;
   const resume = () => {
-    if (!isWaiting || client.writableLength > 0) return;
+    if (!isWaiting || client.writableLength > 0) {
+      return;
+    }
     isWaiting = false;
     upstream.resume();
   };
@@ -104,7 +108,9 @@ function connectFor(client: Socket, { ip, port }: Endpoint, memory: ConnectionMe
       callback: (sizeBytes, data) => {
         client.write(data.subarray(0, sizeBytes), resume);
         isWaiting = client.writableLength > 0;
-        if (!isWaiting) memory.adapt(sizeBytes);
+        if (!isWaiting) {
+          memory.adapt(sizeBytes);
+        }
         return !isWaiting;
       },
     },

@@ -47,29 +47,44 @@ export class UdpListener implements Listener {
   refresh(): void {
     const { rule } = this.#options.chooser;
     const valid = validEndpoints(rule, ['internal', 'external', 'shortcut']);
-    for (const [client, session] of this.#sessions) if (!valid.has(session.endpoint)) this.#end(client, session);
+    for (const [client, session] of this.#sessions) {
+      if (!valid.has(session.endpoint)) {
+        this.#end(client, session);
+      }
+    }
   }
 
   close(): void {
     this.#sweeper?.cancel();
-    for (const [client, session] of this.#sessions) this.#end(client, session);
+    for (const [client, session] of this.#sessions) {
+      this.#end(client, session);
+    }
     this.#socket.close();
   }
 
   #forward(data: Buffer, client: RemoteInfo): void {
     const key = `${client.address}:${client.port}`;
     const session = this.#sessions.get(key) ?? this.#begin(key, client);
-    if (session === undefined) return;
+    if (session === undefined) {
+      return;
+    }
     session.lastMs = this.#options.clock.monotonicMs();
-    if (session.waiting === undefined) send(session.socket, data);
-    else if (session.waiting.length < WAITING_MAX) session.waiting.push(data);
+    if (session.waiting === undefined) {
+      send(session.socket, data);
+    } else if (session.waiting.length < WAITING_MAX) {
+      session.waiting.push(data);
+    }
   }
 
   #begin(key: string, client: RemoteInfo): Session | undefined {
     const { chooser, kind, clock, load, admits } = this.#options;
-    if (!admits(client.address)) return undefined;
+    if (!admits(client.address)) {
+      return undefined;
+    }
     const endpoint = chooser.candidates(kind, client.address)[0];
-    if (endpoint === undefined || load.full) return undefined;
+    if (endpoint === undefined || load.full) {
+      return undefined;
+    }
     chooser.chosen(client.address, endpoint);
     const socket = socketFor(endpoint.ip);
     const session: Session = {
@@ -88,14 +103,18 @@ export class UdpListener implements Listener {
     socket.connect(endpoint.port, endpoint.ip, () => {
       const waiting = session.waiting ?? [];
       session.waiting = undefined;
-      for (const data of waiting) send(socket, data);
+      for (const data of waiting) {
+        send(socket, data);
+      }
     });
     this.#sessions.set(key, session);
     return session;
   }
 
   #end(key: string, session: Session): void {
-    if (this.#sessions.get(key) !== session) return;
+    if (this.#sessions.get(key) !== session) {
+      return;
+    }
     this.#sessions.delete(key);
     session.unregister();
     session.socket.close();
@@ -104,7 +123,9 @@ export class UdpListener implements Listener {
   #sweep(): void {
     const { clock } = this.#options;
     for (const [key, session] of this.#sessions) {
-      if (clock.monotonicMs() - session.lastMs > IDLE_MS) this.#end(key, session);
+      if (clock.monotonicMs() - session.lastMs > IDLE_MS) {
+        this.#end(key, session);
+      }
     }
     this.#sweeper = clock.setTimer(SWEEP_MS, () => this.#sweep());
   }

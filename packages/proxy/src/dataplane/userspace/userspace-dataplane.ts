@@ -58,7 +58,9 @@ export class UserspaceDataplane implements Dataplane {
     await this.#addresses.discover();
     const before = [...this.#rules.keys()];
     this.#rules.clear();
-    for (const rule of rules) this.#rules.set(rule.key, rule);
+    for (const rule of rules) {
+      this.#rules.set(rule.key, rule);
+    }
     await this.#serve(new Set(before.filter((key) => !this.#rules.has(key))), rules);
   }
 
@@ -80,7 +82,9 @@ export class UserspaceDataplane implements Dataplane {
   /** Checks only the addresses, since another program cannot close this process's sockets. */
   async isIntact(): Promise<boolean> {
     await this.#addresses.discover();
-    if (familiesOf(this.#options.localAddresses()).size !== this.#families.size) return false;
+    if (familiesOf(this.#options.localAddresses()).size !== this.#families.size) {
+      return false;
+    }
     return [...this.#wantedAddresses()].every((ip) => this.#addresses.has(ip));
   }
 
@@ -89,7 +93,11 @@ export class UserspaceDataplane implements Dataplane {
   }
 
   async close(): Promise<void> {
-    for (const { listeners } of this.#served.values()) for (const listener of listeners.values()) listener.close();
+    for (const { listeners } of this.#served.values()) {
+      for (const listener of listeners.values()) {
+        listener.close();
+      }
+    }
     this.#served.clear();
     this.#clients.endAll();
   }
@@ -100,14 +108,20 @@ export class UserspaceDataplane implements Dataplane {
 
   async #serve(gone: ReadonlySet<string>, changed: readonly ServiceRule[]): Promise<void> {
     for (const key of gone) {
-      for (const listener of this.#served.get(key)?.listeners.values() ?? []) listener.close();
+      for (const listener of this.#served.get(key)?.listeners.values() ?? []) {
+        listener.close();
+      }
       this.#served.delete(key);
       this.#unserved.delete(key);
     }
     this.#families = familiesOf(this.#options.localAddresses());
     const problem = await this.#addresses.hold(this.#wantedAddresses());
-    if (problem !== undefined) this.#options.logger.warn({ problem }, 'cannot give the node all service addresses');
-    for (const rule of changed) await this.#serveRule(rule);
+    if (problem !== undefined) {
+      this.#options.logger.warn({ problem }, 'cannot give the node all service addresses');
+    }
+    for (const rule of changed) {
+      await this.#serveRule(rule);
+    }
   }
 
   async #serveRule(rule: ServiceRule): Promise<void> {
@@ -118,16 +132,21 @@ export class UserspaceDataplane implements Dataplane {
     const wanted = this.#listenAddresses(rule);
     const listeners = new Map<string, Listener>();
     for (const [id, listener] of before?.listeners ?? []) {
-      if (!wanted.has(id)) listener.close();
-      else {
+      if (!wanted.has(id)) {
+        listener.close();
+      } else {
         listener.refresh();
         listeners.set(id, listener);
       }
     }
     const problems: string[] = rule.protocol === 'sctp' ? ['SCTP needs the kernel'] : [];
-    if (!this.#families.has(familyOf(rule.clusterIp))) problems.push('this node has no address of that family');
+    if (!this.#families.has(familyOf(rule.clusterIp))) {
+      problems.push('this node has no address of that family');
+    }
     for (const [id, { address, port, kind }] of wanted) {
-      if (listeners.has(id) || rule.protocol === 'sctp') continue;
+      if (listeners.has(id) || rule.protocol === 'sctp') {
+        continue;
+      }
       const admits = sourceRangeFilter(chooser, address);
       const options = { address, port, kind, chooser, clock, load: this.#clients, memory: this.#memory, admits };
       const listener = rule.protocol === 'udp' ? new UdpListener(options) : new TcpListener(options);
@@ -140,22 +159,37 @@ export class UserspaceDataplane implements Dataplane {
       }
     }
     this.#served.set(rule.key, { chooser, listeners });
-    if (problems.length === 0) this.#unserved.delete(rule.key);
-    else this.#unserved.set(rule.key, problems.join('; '));
+    if (problems.length === 0) {
+      this.#unserved.delete(rule.key);
+    } else {
+      this.#unserved.set(rule.key, problems.join('; '));
+    }
   }
 
   /** The addresses to listen on. There are none without endpoints, so that the kernel refuses connections. */
   #listenAddresses(rule: ServiceRule): ReadonlyMap<string, ListenAddress> {
     const listeners = new Map<string, ListenAddress>();
-    if (!this.#families.has(familyOf(rule.clusterIp))) return listeners;
+    if (!this.#families.has(familyOf(rule.clusterIp))) {
+      return listeners;
+    }
     const add = (address: string, port: number, kind: 'internal' | 'external') =>
       listeners.set(`${kind} ${address}:${port}`, { address, port, kind });
-    if (rule.internal.kind === 'forward') add(rule.clusterIp, rule.port, 'internal');
+    if (rule.internal.kind === 'forward') {
+      add(rule.clusterIp, rule.port, 'internal');
+    }
     const outside = rule.keepsClientAddress ? [rule.external, rule.shortcut] : [rule.external];
-    if (!outside.some((target) => target.kind === 'forward')) return listeners;
-    for (const ip of externalAddresses(rule)) add(ip, rule.port, 'external');
-    if (rule.nodePort === 0) return listeners;
-    for (const address of this.#nodePortAddresses(rule)) add(address, rule.nodePort, 'external');
+    if (!outside.some((target) => target.kind === 'forward')) {
+      return listeners;
+    }
+    for (const ip of externalAddresses(rule)) {
+      add(ip, rule.port, 'external');
+    }
+    if (rule.nodePort === 0) {
+      return listeners;
+    }
+    for (const address of this.#nodePortAddresses(rule)) {
+      add(address, rule.nodePort, 'external');
+    }
     return listeners;
   }
 
@@ -164,10 +198,13 @@ export class UserspaceDataplane implements Dataplane {
     const family = familyOf(rule.clusterIp);
     const cidrs = ranges.nodePortCidrs.filter((cidr) => familyOf(cidr) === family);
     // A UDP reply must come from the address that the client sent to, so each address has its own socket.
-    if (cidrs.length === 0 && rule.protocol === 'tcp') return [family === 'IPv4' ? '0.0.0.0' : '::'];
+    if (cidrs.length === 0 && rule.protocol === 'tcp') {
+      return [family === 'IPv4' ? '0.0.0.0' : '::'];
+    }
     return [...localAddresses()].filter((address) => {
-      if (familyOf(address) !== family || this.#addresses.has(address) || isWithin(address, NO_NODE_PORTS))
+      if (familyOf(address) !== family || this.#addresses.has(address) || isWithin(address, NO_NODE_PORTS)) {
         return false;
+      }
       return cidrs.length === 0 || isWithin(address, cidrs);
     });
   }
@@ -187,7 +224,9 @@ export class UserspaceDataplane implements Dataplane {
 function sourceRangeFilter(chooser: EndpointChooser, address: string): (clientIp: string) => boolean {
   return (clientIp) => {
     const { sourceRanges, loadBalancerIps } = chooser.rule;
-    if (sourceRanges.length === 0 || !loadBalancerIps.includes(address)) return true;
+    if (sourceRanges.length === 0 || !loadBalancerIps.includes(address)) {
+      return true;
+    }
     return isWithin(clientIp, sourceRanges);
   };
 }

@@ -36,14 +36,18 @@ export function policyRules(
     direction === 'ingress'
       ? ingress.map(({ from = [], ports = [] }) => ({ peers: from, ports }))
       : egress.map(({ to = [], ports = [] }) => ({ peers: to, ports }));
-  for (const rule of rules) builder.add(rule);
+  for (const rule of rules) {
+    builder.add(rule);
+  }
   return builder;
 }
 
 /** Whether the policy applies to this direction. Without policyTypes, the API's default is used. */
 export function governs(policy: NetworkPolicy, direction: Direction): boolean {
   const { policyTypes, egress = [] } = policy.spec ?? {};
-  if (policyTypes !== undefined) return policyTypes.includes(direction === 'ingress' ? 'Ingress' : 'Egress');
+  if (policyTypes !== undefined) {
+    return policyTypes.includes(direction === 'ingress' ? 'Ingress' : 'Egress');
+  }
   return direction === 'ingress' || egress.length > 0;
 }
 
@@ -76,17 +80,24 @@ class Builder implements PolicyRules {
     const numbers = portMatches(rule.ports);
     const destinations = this.#destinations(rule);
     for (const peer of this.#peerMatches(rule.peers)) {
-      for (const port of numbers) this.rules.push(joinMatches(peer, port, 'accept'));
+      for (const port of numbers) {
+        this.rules.push(joinMatches(peer, port, 'accept'));
+      }
       // In an egress rule the set of destinations already restricts the peers.
-      if (destinations !== '' && this.#direction === 'ingress')
+      if (destinations !== '' && this.#direction === 'ingress') {
         this.rules.push(joinMatches(peer, destinations, 'accept'));
+      }
     }
-    if (destinations !== '' && this.#direction === 'egress') this.rules.push(joinMatches(destinations, 'accept'));
+    if (destinations !== '' && this.#direction === 'egress') {
+      this.rules.push(joinMatches(destinations, 'accept'));
+    }
   }
 
   /** One match on the remote address for each peer. Without peers, one empty match, which matches everything. */
   #peerMatches(peers: readonly NetworkPolicyPeer[]): readonly string[] {
-    if (peers.length === 0) return [''];
+    if (peers.length === 0) {
+      return [''];
+    }
     const { ip, address } = this.#syntax;
     const field = `${ip} ${this.#direction === 'ingress' ? 'saddr' : 'daddr'}`;
     return peers.map((peer) => {
@@ -112,7 +123,9 @@ class Builder implements PolicyRules {
   #destinations({ peers, ports }: Rule): string {
     const isIngress = this.#direction === 'ingress';
     const isTarget = (pod: PolicyPod): boolean => {
-      if (isIngress) return pod.isLocal && selectsPod(this.#policy, pod);
+      if (isIngress) {
+        return pod.isLocal && selectsPod(this.#policy, pod);
+      }
       return peers.length === 0 || peers.some((peer) => this.#isPeer(peer, pod));
     };
     const named = ports.filter(({ port }) => typeof port === 'string');
@@ -129,7 +142,9 @@ class Builder implements PolicyRules {
           return ip === undefined ? [] : [`${ip} . ${port.protocol} . ${port.targetPort}`];
         }),
     );
-    if (named.length === 0 && destinations.length === 0) return '';
+    if (named.length === 0 && destinations.length === 0) {
+      return '';
+    }
     const { uid = '', name = '', namespace = '' } = this.#policy.metadata ?? {};
     const set = `places-${fnv1a64(JSON.stringify([uid, namespace, name, this.#direction, peers, ports]))}`;
     const { ip, address } = this.#syntax;
@@ -144,8 +159,12 @@ class Builder implements PolicyRules {
     }
     const { namespaceSelector, podSelector } = peer;
     if (namespaceSelector === undefined) {
-      if (pod.namespace !== this.#policy.metadata?.namespace) return false;
-    } else if (!matchesNamespace(namespaceSelector, this.#view.namespaceLabels(pod.namespace))) return false;
+      if (pod.namespace !== this.#policy.metadata?.namespace) {
+        return false;
+      }
+    } else if (!matchesNamespace(namespaceSelector, this.#view.namespaceLabels(pod.namespace))) {
+      return false;
+    }
     return podSelector === undefined || labelSelectorMatches(podSelector, pod.labels);
   }
 
@@ -162,10 +181,14 @@ function matchesNamespace(selector: NonNullable<NetworkPolicyPeer['namespaceSele
 
 /** Matches for the numeric ports. Without ports, one empty match, which matches everything. */
 function portMatches(ports: readonly NetworkPolicyPort[]): readonly string[] {
-  if (ports.length === 0) return [''];
+  if (ports.length === 0) {
+    return [''];
+  }
   const byProtocol = Map.groupBy(ports, ({ protocol = 'TCP' }) => protocol.toLowerCase());
   return [...byProtocol].flatMap(([protocol, policyPorts]) => {
-    if (policyPorts.some(({ port }) => port === undefined)) return [`meta l4proto ${protocol}`];
+    if (policyPorts.some(({ port }) => port === undefined)) {
+      return [`meta l4proto ${protocol}`];
+    }
     const numbers = policyPorts.flatMap(({ port, endPort }) =>
       typeof port === 'number' ? [endPort === undefined || endPort === port ? `${port}` : `${port}-${endPort}`] : [],
     );
@@ -175,10 +198,16 @@ function portMatches(ports: readonly NetworkPolicyPort[]): readonly string[] {
 }
 
 function isPort(policyPort: NetworkPolicyPort, port: PodPort, pod: PolicyPod): boolean {
-  if ((policyPort.protocol ?? 'TCP').toLowerCase() !== port.protocol) return false;
-  if (typeof policyPort.port === 'string') return policyPort.port === port.name;
+  if ((policyPort.protocol ?? 'TCP').toLowerCase() !== port.protocol) {
+    return false;
+  }
+  if (typeof policyPort.port === 'string') {
+    return policyPort.port === port.name;
+  }
   // Numeric ports of ordinary pods are matched by `portMatches`.
-  if (!pod.isOutsidePodNetwork) return false;
+  if (!pod.isOutsidePodNetwork) {
+    return false;
+  }
   return (
     policyPort.port === undefined ||
     (policyPort.port <= port.port && port.port <= (policyPort.endPort ?? policyPort.port))

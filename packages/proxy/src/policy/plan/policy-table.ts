@@ -74,15 +74,23 @@ function planFamily(view: PolicyView, family: IpFamily, local: readonly PolicyPo
     const entries = new Map<string, string>();
     for (const pod of local) {
       const own = policies.filter((policy) => selectsPod(policy, pod));
-      if (own.length === 0) continue;
+      if (own.length === 0) {
+        continue;
+      }
       isolated.add(pod);
       const ip = pod.ips[family];
-      if (ip === undefined) continue;
+      if (ip === undefined) {
+        continue;
+      }
       for (const policy of own) {
-        if (chains.has(chainOf(policy, direction))) continue;
+        if (chains.has(chainOf(policy, direction))) {
+          continue;
+        }
         const { rules, sets: needed } = policyRules(policy, direction, view, family);
         chains.set(chainOf(policy, direction), { rules });
-        for (const [set, content] of needed) sets.set(set, content);
+        for (const [set, content] of needed) {
+          sets.set(set, content);
+        }
       }
       const names = own.map((policy) => chainOf(policy, direction)).sort();
       const chain = `pods-${fnv1a64(names.join())}`;

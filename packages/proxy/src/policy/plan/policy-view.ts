@@ -51,7 +51,9 @@ export interface PodPort {
 /** The fields of a pod that policies depend on; undefined when policies do not apply to it. */
 export function policyPod(pod: Pod, nodeName: string): PolicyPod | undefined {
   const { metadata, spec, status } = pod;
-  if (spec?.hostNetwork === true || spec?.nodeName === undefined || isPodTerminal(pod)) return undefined;
+  if (spec?.hostNetwork === true || spec?.nodeName === undefined || isPodTerminal(pod)) {
+    return undefined;
+  }
   const ips = [status?.podIP ?? '', ...(status?.podIPs ?? []).map(({ ip }) => ip)];
   const sidecars = (spec.initContainers ?? []).filter(isSidecar);
   const ports = [...(spec.containers ?? []), ...sidecars].flatMap((container) => container.ports ?? []);
@@ -82,7 +84,9 @@ export function dnsServers(service: Service | undefined, slices: readonly Endpoi
   return slices.flatMap((slice) => {
     const ports = (slice.ports ?? []).flatMap(({ name = '', protocol = 'TCP', port: targetPort }) => {
       const servicePort = service?.spec?.ports?.find((entry) => (entry.name ?? '') === name);
-      if (servicePort === undefined || targetPort === undefined) return [];
+      if (servicePort === undefined || targetPort === undefined) {
+        return [];
+      }
       return [{ name, protocol: protocol.toLowerCase(), port: servicePort.port, targetPort }];
     });
     return (slice.endpoints ?? []).flatMap(({ addresses, targetRef }) =>

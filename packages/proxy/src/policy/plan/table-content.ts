@@ -35,7 +35,9 @@ export function expectationOf({ chains, sets }: TableContent): NftExpectation {
 /** Commands that replace the whole table in one transaction, or delete it if `content` is empty. */
 export function replaceTable(table: string, content: TableContent): readonly string[] {
   const removal = [`add table ${table}`, `delete table ${table}`];
-  if (content.chains.size === 0) return removal;
+  if (content.chains.size === 0) {
+    return removal;
+  }
   return [...removal, `add table ${table}`, ...difference(table, NO_TABLE, content)];
 }
 

@@ -47,9 +47,13 @@ export class Backup implements Disposable {
     const leases = [...mvcc.leases.all()].map(({ id, ttlSeconds }) => ({ id, ttlSeconds }));
     const walk = new RevisionWalk(mvcc);
     try {
-      while (!walk.collect(COLLECT_PER_SLICE)) await yieldToLoop();
+      while (!walk.collect(COLLECT_PER_SLICE)) {
+        await yieldToLoop();
+      }
       const writer = new BoltWriter(buckets(walk, leases.map(leaseItem), meta));
-      for (const _ of writer.measure()) await yieldToLoop();
+      for (const _ of writer.measure()) {
+        await yieldToLoop();
+      }
       return new Backup(walk, writer);
     } catch (error) {
       walk[Symbol.dispose]();
@@ -91,14 +95,20 @@ function buckets(walk: RevisionWalk, leases: readonly Item[], meta: BackupMeta):
     [META_BUCKET]: metaItems(walk.compactRevision, meta),
   };
   return [...BUCKETS].sort().map((name) => {
-    if (name !== KEY_BUCKET) return smallBucket(name, small[name] ?? []);
+    if (name !== KEY_BUCKET) {
+      return smallBucket(name, small[name] ?? []);
+    }
     return {
       name,
       *sizes() {
-        for (const version of walk.versions()) yield [keyBytesOf(version), storedBytesOf(version)] as const;
+        for (const version of walk.versions()) {
+          yield [keyBytesOf(version), storedBytesOf(version)] as const;
+        }
       },
       *items() {
-        for (const version of walk.versions()) yield [keyOf(version), storedForm(version)] as const;
+        for (const version of walk.versions()) {
+          yield [keyOf(version), storedForm(version)] as const;
+        }
       },
     };
   });

@@ -13,7 +13,8 @@ function source(name: string, items: readonly Item[]): BucketSource {
 
 function write(sources: readonly BucketSource[]): Buffer {
   const writer = new BoltWriter(sources);
-  for (const _ of writer.measure());
+  for (const _ of writer.measure()) {
+  }
   const bytes = Buffer.concat(Array.from(writer.write(), (chunk) => Buffer.from(chunk)));
   expect(bytes.length).toBe(writer.sizeBytes);
   return bytes;
@@ -28,8 +29,9 @@ async function read(bytes: Buffer): Promise<Record<string, string[]>> {
   const all: Record<string, string[]> = {};
   for (const name of file.bucketNames) {
     all[name] = [];
-    for await (const [key, value] of file.items(name))
+    for await (const [key, value] of file.items(name)) {
       all[name].push(`${key.toString('hex')}=${value.toString('hex')}`);
+    }
   }
   return all;
 }
@@ -112,8 +114,12 @@ describe('a bbolt file', () => {
     await fc.assert(
       fc.property(damage, heads, async (anywhere, inHeads) => {
         const bytes = Buffer.from(whole);
-        for (const [at, value] of anywhere) bytes[at] = value;
-        for (const [page, at, value] of inHeads) bytes[page * PAGE_BYTES + at] = value;
+        for (const [at, value] of anywhere) {
+          bytes[at] = value;
+        }
+        for (const [page, at, value] of inHeads) {
+          bytes[page * PAGE_BYTES + at] = value;
+        }
         try {
           await read(bytes);
         } catch (error) {

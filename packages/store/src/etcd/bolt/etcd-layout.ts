@@ -56,7 +56,9 @@ export function revisionKey(revision: RevisionKey): Buffer {
   writeUint64(key, revision.main, 0);
   key[8] = SEPARATOR;
   writeUint64(key, revision.sub, 9);
-  if (revision.tombstone) key[REVISION_BYTES] = TOMBSTONE_MARK;
+  if (revision.tombstone) {
+    key[REVISION_BYTES] = TOMBSTONE_MARK;
+  }
   return key;
 }
 
@@ -82,7 +84,9 @@ export function storedForm(version: Version, writer = new ByteWriter(storedBytes
   if (version.deleted) {
     writer.u8(0x0a);
     writer.sizedBytes(version.key);
-  } else keyValue.write(writer, version, { clusterId: 0, memberId: 0, term: 0 });
+  } else {
+    keyValue.write(writer, version, { clusterId: 0, memberId: 0, term: 0 });
+  }
   return writer.finish();
 }
 
@@ -91,7 +95,9 @@ export function storedBytesOf(version: Version): number {
   const sized = (length: number) => (length === 0 ? 0 : 1 + varintLength(length) + length);
   const number = (value: number | bigint) => (value === 0 ? 0 : 1 + varintLength(value));
   const key = sized(version.keyLength);
-  if (version.deleted) return key;
+  if (version.deleted) {
+    return key;
+  }
   const { createRevision, modRevision, lease } = version;
   return (
     key + number(createRevision) + number(modRevision) + number(version.version) + sized(version.length) + number(lease)
@@ -117,7 +123,9 @@ export function leaseItem(lease: StoredLease): readonly [Buffer, Buffer] {
 /** @throws MalformedBytes */
 export function parseLease(value: Buffer): StoredLease {
   const { id, ttlSeconds } = storedLease.read(new ByteReader(value));
-  if (id === 0 || ttlSeconds <= 0) throw new MalformedBytes(`lease ${id} of ${ttlSeconds} s`);
+  if (id === 0 || ttlSeconds <= 0) {
+    throw new MalformedBytes(`lease ${id} of ${ttlSeconds} s`);
+  }
   return { id, ttlSeconds };
 }
 
@@ -163,7 +171,9 @@ export function shortId(id: MemberId): number {
 /** @throws MalformedBytes */
 export function parseAlarm(key: Buffer): RaisedAlarm {
   const { memberId, alarm } = alarmMember.read(new ByteReader(key));
-  if (alarm === 'NONE') throw new MalformedBytes('an alarm has no type');
+  if (alarm === 'NONE') {
+    throw new MalformedBytes('an alarm has no type');
+  }
   return { memberId: shortId(memberId) as NodeId, alarm };
 }
 
@@ -176,8 +186,9 @@ export function uint64(value: number): Buffer {
 /** @throws MalformedBytes */
 export function readUint64(bytes: Buffer, offset: number): number {
   const high = bytes.readUInt32BE(offset);
-  if (high > HIGH_WORD_MAX)
+  if (high > HIGH_WORD_MAX) {
     throw new MalformedBytes(`number ${bytes.toString('hex', offset, offset + 8)} is too large`);
+  }
   return high * 2 ** 32 + bytes.readUInt32BE(offset + 4);
 }
 

@@ -31,12 +31,16 @@ export async function hashKv(
 ): Promise<KvHash | Refusal> {
   const upTo = revision > 0 ? revision : mvcc.revision;
   const refusal = checkRevision(mvcc, revision);
-  if (refusal !== undefined) return refusal;
+  if (refusal !== undefined) {
+    return refusal;
+  }
   // Block pruning: `survivors` needs complete version chains.
   const release = mvcc.hold();
   try {
     using walk = new RevisionWalk(mvcc);
-    while (!walk.collect(COLLECT_PER_SLICE)) await yieldToLoop();
+    while (!walk.collect(COLLECT_PER_SLICE)) {
+      await yieldToLoop();
+    }
     const old = await survivors(mvcc, walk, upTo, yieldToLoop);
     const hash = await hashVersions(mvcc, walk, upTo, old, yieldToLoop);
     return { hash, compactRevision: walk.compactRevision === 0 ? -1 : walk.compactRevision, hashRevision: upTo };
@@ -59,9 +63,15 @@ async function survivors(
   const atRevision = (row: VersionRow) => mvcc.versionAt(versions.key(row), upTo);
   let seen = 0;
   for (const row of walk.rows()) {
-    if (++seen % COLLECT_PER_SLICE === 0) await yieldToLoop();
-    if (versions.modRevision(row) > upTo) break;
-    if (atRevision(row) !== NO_VERSION) return (version) => atRevision(version) === version;
+    if (++seen % COLLECT_PER_SLICE === 0) {
+      await yieldToLoop();
+    }
+    if (versions.modRevision(row) > upTo) {
+      break;
+    }
+    if (atRevision(row) !== NO_VERSION) {
+      return (version) => atRevision(version) === version;
+    }
   }
   return (version) => !versions.isDeleted(version);
 }
@@ -78,15 +88,21 @@ async function hashVersions(
   let bytes = 0;
   for (const row of walk.rows()) {
     const modRevision = mvcc.versions.modRevision(row);
-    if (modRevision > upTo) break;
-    if (modRevision <= walk.compactRevision && !survives(row)) continue;
+    if (modRevision > upTo) {
+      break;
+    }
+    if (modRevision <= walk.compactRevision && !survives(row)) {
+      continue;
+    }
     const version = mvcc.read(row);
     buffer.restart();
     const value = storedForm(version, buffer);
     hash = crc32c(keyOf(version), undefined, undefined, hash);
     hash = crc32c(value, undefined, undefined, hash);
     bytes += value.length + 100;
-    if (bytes < HASHED_BYTES_PER_SLICE) continue;
+    if (bytes < HASHED_BYTES_PER_SLICE) {
+      continue;
+    }
     bytes = 0;
     await yieldToLoop();
   }

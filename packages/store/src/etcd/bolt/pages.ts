@@ -35,6 +35,8 @@ const FNV_PRIME = 0x100_0000_01b3n;
 /** FNV-1a of 64 bits: a meta page's checksum. */
 export function fnv64(bytes: Buffer): bigint {
   let hash = FNV_OFFSET;
-  for (const byte of bytes) hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * FNV_PRIME);
+  for (const byte of bytes) {
+    hash = BigInt.asUintN(64, (hash ^ BigInt(byte)) * FNV_PRIME);
+  }
   return hash;
 }

@@ -50,19 +50,27 @@ export class BoltFile {
   static async open(read: ReadAt): Promise<BoltFile> {
     const metas: Meta[] = [];
     const first = readMeta(await read(0, PAGE_HEADER_BYTES + META_BYTES + 8));
-    if (first !== undefined) metas.push(first);
+    if (first !== undefined) {
+      metas.push(first);
+    }
     // The second meta page is one page in. If the first is damaged, every possible page size is tried.
     const sizes = first === undefined ? possiblePageSizes() : [first.pageBytes];
     for (const pageBytes of sizes) {
       const second = readMeta(await read(pageBytes, PAGE_HEADER_BYTES + META_BYTES + 8));
-      if (second?.pageBytes === pageBytes) metas.push(second);
+      if (second?.pageBytes === pageBytes) {
+        metas.push(second);
+      }
     }
     metas.sort((a, b) => b.transaction - a.transaction);
     const [meta] = metas;
-    if (meta === undefined) throw new MalformedBytes('neither of its two meta pages is whole: it is no bbolt file');
+    if (meta === undefined) {
+      throw new MalformedBytes('neither of its two meta pages is whole: it is no bbolt file');
+    }
     const file = new BoltFile(read, meta);
     for await (const { bucket, key, value } of file.#tree(meta.root)) {
-      if (!bucket) throw new MalformedBytes(`an item beside the buckets: ${JSON.stringify(key.toString('latin1'))}`);
+      if (!bucket) {
+        throw new MalformedBytes(`an item beside the buckets: ${JSON.stringify(key.toString('latin1'))}`);
+      }
       file.#buckets.set(key.toString('utf8'), value);
     }
     return file;
@@ -88,13 +96,19 @@ export class BoltFile {
    */
   async *items(bucket: string): AsyncGenerator<readonly [key: Buffer, value: Buffer]> {
     const value = this.#buckets.get(bucket);
-    if (value === undefined) return;
-    if (value.length < BUCKET_BYTES) throw new MalformedBytes(`bucket ${bucket} of ${value.length} bytes`);
+    if (value === undefined) {
+      return;
+    }
+    if (value.length < BUCKET_BYTES) {
+      throw new MalformedBytes(`bucket ${bucket} of ${value.length} bytes`);
+    }
     const root = numberAt(value, 0);
     const elements = root === 0 ? inlineElements(value.subarray(BUCKET_BYTES)) : this.#tree(root);
     let last: Buffer | undefined;
     for await (const element of elements) {
-      if (element.bucket) throw new MalformedBytes(`bucket ${bucket} holds another bucket`);
+      if (element.bucket) {
+        throw new MalformedBytes(`bucket ${bucket} holds another bucket`);
+      }
       if (last !== undefined && last.compare(element.key) >= 0) {
         throw new MalformedBytes(`bucket ${bucket} is out of order at ${element.key.toString('hex')}`);
       }
@@ -104,18 +118,31 @@ export class BoltFile {
   }
 
   async *#tree(root: number, depth = 0): AsyncGenerator<Element> {
-    if (depth > DEPTH_MAX) throw new MalformedBytes(`page ${root} is more than ${DEPTH_MAX} levels deep`);
+    if (depth > DEPTH_MAX) {
+      throw new MalformedBytes(`page ${root} is more than ${DEPTH_MAX} levels deep`);
+    }
     const page = await this.#page(root);
-    if (page.kind === 'leaf') yield* page.elements;
-    else for (const child of page.children) yield* this.#tree(child, depth + 1);
+    if (page.kind === 'leaf') {
+      yield* page.elements;
+    } else {
+      for (const child of page.children) {
+        yield* this.#tree(child, depth + 1);
+      }
+    }
   }
 
   async #page(id: number): Promise<Page> {
     const { pageBytes, pages } = this.#meta;
-    if (id < 2 || id >= pages) throw new MalformedBytes(`page ${id} of ${pages}`);
-    if (++this.#visited > 2 * pages) throw new MalformedBytes(`page ${id} is reached in a circle`);
+    if (id < 2 || id >= pages) {
+      throw new MalformedBytes(`page ${id} of ${pages}`);
+    }
+    if (++this.#visited > 2 * pages) {
+      throw new MalformedBytes(`page ${id} is reached in a circle`);
+    }
     let bytes = await this.#read(id * pageBytes, pageBytes);
-    if (bytes.length < pageBytes) throw new MalformedBytes(`page ${id} is cut off`);
+    if (bytes.length < pageBytes) {
+      throw new MalformedBytes(`page ${id} is cut off`);
+    }
     const overflow = bytes.readUInt32LE(12);
     if (overflow > 0) {
       const length = pageBytes * (overflow + 1);
@@ -123,43 +150,65 @@ export class BoltFile {
         throw new MalformedBytes(`page ${id} goes on over ${overflow} pages`);
       }
       bytes = await this.#read(id * pageBytes, length);
-      if (bytes.length < length) throw new MalformedBytes(`page ${id} is cut off`);
+      if (bytes.length < length) {
+        throw new MalformedBytes(`page ${id} is cut off`);
+      }
     }
-    if (numberAt(bytes, 0) !== id) throw new MalformedBytes(`page ${id} says it is page ${numberAt(bytes, 0)}`);
+    if (numberAt(bytes, 0) !== id) {
+      throw new MalformedBytes(`page ${id} says it is page ${numberAt(bytes, 0)}`);
+    }
     return readPage(bytes, `page ${id}`);
   }
 }
 
 function possiblePageSizes(): number[] {
   const sizes: number[] = [];
-  for (let size = PAGE_BYTES_SMALLEST; size <= PAGE_BYTES_LARGEST; size *= 2) sizes.push(size);
+  for (let size = PAGE_BYTES_SMALLEST; size <= PAGE_BYTES_LARGEST; size *= 2) {
+    sizes.push(size);
+  }
   return sizes;
 }
 
 function readMeta(page: Buffer): Meta | undefined {
-  if (page.length < PAGE_HEADER_BYTES + META_BYTES + 8) return undefined;
+  if (page.length < PAGE_HEADER_BYTES + META_BYTES + 8) {
+    return undefined;
+  }
   const meta = page.subarray(PAGE_HEADER_BYTES);
-  if (meta.readUInt32LE(0) !== META_MAGIC || meta.readUInt32LE(4) !== META_VERSION) return undefined;
-  if (meta.readBigUInt64LE(META_BYTES) !== fnv64(meta.subarray(0, META_BYTES))) return undefined;
+  if (meta.readUInt32LE(0) !== META_MAGIC || meta.readUInt32LE(4) !== META_VERSION) {
+    return undefined;
+  }
+  if (meta.readBigUInt64LE(META_BYTES) !== fnv64(meta.subarray(0, META_BYTES))) {
+    return undefined;
+  }
   const pageBytes = meta.readUInt32LE(8);
-  if (!possiblePageSizes().includes(pageBytes)) return undefined;
+  if (!possiblePageSizes().includes(pageBytes)) {
+    return undefined;
+  }
   return { pageBytes, root: numberAt(meta, 16), pages: numberAt(meta, 40), transaction: numberAt(meta, 48) };
 }
 
 function inlineElements(bytes: Buffer): readonly Element[] {
   const page = readPage(bytes, 'a page inside a bucket');
-  if (page.kind !== 'leaf') throw new MalformedBytes('a page inside a bucket has others below it');
+  if (page.kind !== 'leaf') {
+    throw new MalformedBytes('a page inside a bucket has others below it');
+  }
   return page.elements;
 }
 
 function readPage(bytes: Buffer, name: string): Page {
-  if (bytes.length < PAGE_HEADER_BYTES) throw new MalformedBytes(`${name} of ${bytes.length} bytes`);
+  if (bytes.length < PAGE_HEADER_BYTES) {
+    throw new MalformedBytes(`${name} of ${bytes.length} bytes`);
+  }
   const flags = bytes.readUInt16LE(8);
   const count = bytes.readUInt16LE(10);
-  if (PAGE_HEADER_BYTES + count * ELEMENT_BYTES > bytes.length) throw new MalformedBytes(`${name} has ${count} items`);
+  if (PAGE_HEADER_BYTES + count * ELEMENT_BYTES > bytes.length) {
+    throw new MalformedBytes(`${name} has ${count} items`);
+  }
   const starts = Array.from({ length: count }, (_, i) => PAGE_HEADER_BYTES + i * ELEMENT_BYTES);
   const part = (start: number, length: number) => {
-    if (start + length > bytes.length) throw new MalformedBytes(`${name}: an item lies outside`);
+    if (start + length > bytes.length) {
+      throw new MalformedBytes(`${name}: an item lies outside`);
+    }
     return bytes.subarray(start, start + length);
   };
   if (flags === pageFlags.leaf) {
@@ -170,7 +219,9 @@ function readPage(bytes: Buffer, name: string): Page {
     });
     return { kind: 'leaf', elements };
   }
-  if (flags !== pageFlags.branch || count === 0) throw new MalformedBytes(`${name} has flags ${flags}, ${count} items`);
+  if (flags !== pageFlags.branch || count === 0) {
+    throw new MalformedBytes(`${name} has flags ${flags}, ${count} items`);
+  }
   return { kind: 'branch', children: starts.map((start) => numberAt(bytes, start + 8)) };
 }
 
@@ -180,6 +231,8 @@ function words(bytes: Buffer, offset: number): readonly number[] {
 
 function numberAt(bytes: Buffer, offset: number): number {
   const value = Number(bytes.readBigUInt64LE(offset));
-  if (!Number.isSafeInteger(value)) throw new MalformedBytes(`number ${value} is too large`);
+  if (!Number.isSafeInteger(value)) {
+    throw new MalformedBytes(`number ${value} is too large`);
+  }
   return value;
 }

@@ -78,7 +78,9 @@ export class BoltWriter {
     this.#meta(pages, 1);
     writePageHeader(pages.take(PAGE_BYTES), FREELIST_PAGE, pageFlags.freelist, 0, 0);
     this.#root(pages);
-    for (const plan of this.#plans) yield* writeBucket(plan, pages);
+    for (const plan of this.#plans) {
+      yield* writeBucket(plan, pages);
+    }
     yield pages.filled();
   }
 
@@ -103,7 +105,9 @@ export class BoltWriter {
       return [Buffer.from(source.name), value] as const;
     });
     const written = leafPage(pages, ROOT_PAGE, items, BUCKET_FLAG);
-    if (written !== 1) throw new Error(`Cannot write ${items.length} buckets: they must fit in a page`);
+    if (written !== 1) {
+      throw new Error(`Cannot write ${items.length} buckets: they must fit in a page`);
+    }
   }
 }
 
@@ -177,11 +181,15 @@ function* measureBucket(source: BucketSource, firstPage: number): Generator<void
     }
     open = packer.pages;
     keyBytesMax = Math.max(keyBytesMax, keyBytes);
-    if (++seen % ITEMS_PER_SLICE === 0) yield;
+    if (++seen % ITEMS_PER_SLICE === 0) {
+      yield;
+    }
   }
   pages += open;
   const rootLeaf = firstPage + pages - open;
-  for (const level of branchLevels(leaves, keyBytesMax)) pages += level;
+  for (const level of branchLevels(leaves, keyBytesMax)) {
+    pages += level;
+  }
   const rootPage = leaves === 1 ? rootLeaf : firstPage + pages - 1;
   return { source, firstPage, leaves, keyBytesMax, pages, rootPage };
 }
@@ -213,9 +221,13 @@ function* writeBucket(plan: BucketPlan, pages: PageBuffer): Generator<Buffer, vo
     items = [];
   };
   for (const item of plan.source.items()) {
-    if (packer.opensPage(item[0].length, item[1].length)) close();
+    if (packer.opensPage(item[0].length, item[1].length)) {
+      close();
+    }
     items.push(item);
-    if (pages.full) yield pages.filled();
+    if (pages.full) {
+      yield pages.filled();
+    }
   }
   close();
   for (const count of branchLevels(plan.leaves, plan.keyBytesMax)) {
@@ -225,13 +237,17 @@ function* writeBucket(plan: BucketPlan, pages: PageBuffer): Generator<Buffer, vo
       const from = Math.floor((i * children.length) / count);
       const below = children.slice(from, Math.floor(((i + 1) * children.length) / count));
       branchPage(pages, page, below);
-      if (pages.full) yield pages.filled();
+      if (pages.full) {
+        yield pages.filled();
+      }
       parents.push({ page, firstKey: (below[0] as Child).firstKey });
       page++;
     }
     children = parents;
   }
-  if (page !== plan.firstPage + plan.pages) throw new Error(`Bucket ${plan.source.name} changed while it was written`);
+  if (page !== plan.firstPage + plan.pages) {
+    throw new Error(`Bucket ${plan.source.name} changed while it was written`);
+  }
 }
 
 /** @returns the number of pages written */
@@ -242,7 +258,9 @@ function leafPage(
   itemFlags: number,
 ): number {
   let bytes = PAGE_HEADER_BYTES + items.length * ELEMENT_BYTES;
-  for (const [key, value] of items) bytes += key.length + value.length;
+  for (const [key, value] of items) {
+    bytes += key.length + value.length;
+  }
   const pages = Math.ceil(bytes / PAGE_BYTES);
   const page = to.take(pages * PAGE_BYTES);
   writePageHeader(page, id, pageFlags.leaf, items.length, pages - 1);

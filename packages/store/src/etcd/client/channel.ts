@@ -57,12 +57,16 @@ export class GrpcChannel {
     this.#session.on('error', (error) => {
       this.#failure = error;
     });
-    if (onClose !== undefined) this.#session.on('close', onClose);
+    if (onClose !== undefined) {
+      this.#session.on('close', onClose);
+    }
   }
 
   /** Fails all calls if the TLS handshake has not finished, as with a paused server, whose kernel still accepts. */
   failUnlessConnected(reason: Error): void {
-    if (!this.#session.connecting) return;
+    if (!this.#session.connecting) {
+      return;
+    }
     // The calls end before the session emits its error.
     this.#failure = reason;
     this.#session.destroy();
@@ -80,7 +84,9 @@ export class GrpcChannel {
 
   /** Sends an HTTP/2 PING. `onAnswer` is not called on failure, so the caller needs its own timeout. */
   ping(onAnswer: () => void): void {
-    if (!this.closed) this.#session.ping((error) => error === null && onAnswer());
+    if (!this.closed) {
+      this.#session.ping((error) => error === null && onAnswer());
+    }
   }
 
   /**
@@ -99,23 +105,32 @@ export class GrpcChannel {
     let isEnded = false;
     const onHeaders = (headers: Readonly<Record<string, unknown>>) => {
       this.#received += 1;
-      if (headers['grpc-status'] !== undefined) status = readStatus(headers);
-      else if (headers[':status'] !== undefined && headers[':status'] !== 200) {
+      if (headers['grpc-status'] !== undefined) {
+        status = readStatus(headers);
+      } else if (headers[':status'] !== undefined && headers[':status'] !== 200) {
         cause = new Error(`HTTP status ${headers[':status']}`);
       }
     };
     const end = () => {
-      if (isEnded) return;
+      if (isEnded) {
+        return;
+      }
       isEnded = true;
-      if (status?.code === 0) events.ended(undefined);
-      else if (status !== undefined) events.ended(new CallFailed(status.code, status.message));
-      else events.ended(this.#connectionError(cause, stream.rstCode !== constants.NGHTTP2_REFUSED_STREAM));
+      if (status?.code === 0) {
+        events.ended(undefined);
+      } else if (status !== undefined) {
+        events.ended(new CallFailed(status.code, status.message));
+      } else {
+        events.ended(this.#connectionError(cause, stream.rstCode !== constants.NGHTTP2_REFUSED_STREAM));
+      }
     };
     stream.on('response', onHeaders);
     stream.on('trailers', onHeaders);
     stream.on('data', (chunk: Buffer) => {
       this.#received += 1;
-      if (isEnded) return;
+      if (isEnded) {
+        return;
+      }
       try {
         reader.push(chunk, (message) => events.message(message));
       } catch (error) {
@@ -172,10 +187,13 @@ export class GrpcChannel {
         },
         ended: (failure) => {
           signal?.removeEventListener('abort', abort);
-          if (failure !== undefined) reject(failure);
-          else if (answer === undefined)
+          if (failure !== undefined) {
+            reject(failure);
+          } else if (answer === undefined) {
             reject(new CallFailed(constants.NGHTTP2_INTERNAL_ERROR, `${this.url} sent no answer`));
-          else resolve(response.read(new ByteReader(answer)));
+          } else {
+            resolve(response.read(new ByteReader(answer)));
+          }
         },
       });
       try {
@@ -206,7 +224,9 @@ export class GrpcChannel {
           work = work.then(async () => {
             await onMessage(bytes);
             waiting -= 1;
-            if (waiting === 0) call.resume();
+            if (waiting === 0) {
+              call.resume();
+            }
           });
           work.catch((error) => {
             call.cancel();
@@ -230,7 +250,9 @@ export class GrpcChannel {
   }
 
   #request(path: string, requiresLeader: boolean): ClientHttp2Stream | undefined {
-    if (this.closed) return undefined;
+    if (this.closed) {
+      return undefined;
+    }
     return this.#session.request({
       ':method': 'POST',
       ':path': `/etcdserverpb.${path}`,

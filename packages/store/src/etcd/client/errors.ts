@@ -35,7 +35,9 @@ export function toStoreError(failure: CallFailed, closeCause?: unknown): StoreEr
     return new StoreError(sent ? 'connectionLost' : 'unavailable', { cause: closeCause ?? failure, detail: message });
   }
   const kind = kindOf(code, message);
-  if (kind === 'timeout') return new StoreError(kind, { cause: failure, message });
+  if (kind === 'timeout') {
+    return new StoreError(kind, { cause: failure, message });
+  }
   const isKnown = kinds.get(message) === kind;
   return new StoreError(kind, isKnown ? { cause: failure } : { cause: failure, detail: message });
 }
@@ -43,9 +45,13 @@ export function toStoreError(failure: CallFailed, closeCause?: unknown): StoreEr
 /** @param code 0 if there is none, as for a watch's cancel reason */
 export function kindOf(code: number, message: string): StoreErrorKind {
   const known = kinds.get(message);
-  if (known !== undefined) return known;
+  if (known !== undefined) {
+    return known;
+  }
   // etcd adds suffixes such as ", possibly due to previous leader failure".
-  if (message.startsWith(storeErrors.timeout.message)) return 'timeout';
+  if (message.startsWith(storeErrors.timeout.message)) {
+    return 'timeout';
+  }
   switch (code) {
     case CANCELLED:
     case DEADLINE_EXCEEDED:

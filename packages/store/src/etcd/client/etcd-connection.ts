@@ -74,7 +74,9 @@ export class EtcdConnection implements StoreConnection {
       const response = method.etcdResponse ?? method.response;
       const answer = await this.#channel.unary(method.path, method.request, request, response, signal);
       const refused = method.etcdRefusal?.(answer);
-      if (refused !== undefined) throw new StoreError(refused);
+      if (refused !== undefined) {
+        throw new StoreError(refused);
+      }
       if (method.kind === methods.status.kind) {
         this.#reportsInOrder = reportsProgressInOrder((answer as StatusResponse).version);
       }
@@ -91,7 +93,9 @@ export class EtcdConnection implements StoreConnection {
     for (;;) {
       const status = await this.call(methods.status, {}, signal);
       const hasNewLeader = status.leader !== 0 && status.leader !== not;
-      if (hasNewLeader || this.#clock.monotonicMs() >= untilMs) return status;
+      if (hasNewLeader || this.#clock.monotonicMs() >= untilMs) {
+        return status;
+      }
       await this.#clock.sleep(LEADER_POLL_MS, signal);
     }
   }
@@ -109,8 +113,11 @@ export class EtcdConnection implements StoreConnection {
   }
 
   watchProgress(id: number, key: string | undefined): void {
-    if (this.#reportsInOrder) this.#watches.get(id)?.askProgress();
-    else if (key !== undefined) void this.#touch(key);
+    if (this.#reportsInOrder) {
+      this.#watches.get(id)?.askProgress();
+    } else if (key !== undefined) {
+      void this.#touch(key);
+    }
   }
 
   watchCancel(id: number): void {
@@ -124,7 +131,9 @@ export class EtcdConnection implements StoreConnection {
   }
 
   retire(): void {
-    if (this.#retired) return;
+    if (this.#retired) {
+      return;
+    }
     this.#retired = true;
     const moved = new StoreError('connectionLost', { detail: `${this.endpoint} does not lead any more` });
     for (const [id, events] of [...this.#watchEvents]) {
@@ -137,7 +146,9 @@ export class EtcdConnection implements StoreConnection {
   /** Writes the progress key. Requests during a write trigger one more, because they need a later revision. */
   async #touch(key: string): Promise<void> {
     this.#touchAgain = this.#touching;
-    if (this.#touching) return;
+    if (this.#touching) {
+      return;
+    }
     this.#touching = true;
     try {
       do {
@@ -146,7 +157,9 @@ export class EtcdConnection implements StoreConnection {
       } while (this.#touchAgain);
     } catch (error) {
       // A failed write is harmless: the caller repeats its progress request.
-      if (!(error instanceof CallFailed)) throw error;
+      if (!(error instanceof CallFailed)) {
+        throw error;
+      }
     } finally {
       this.#touching = false;
     }
@@ -159,7 +172,9 @@ export class EtcdConnection implements StoreConnection {
 
   /** Without keepalives, a connection to a vanished host would look healthy for many minutes. */
   #sendKeepAlive(): void {
-    if (this.#isChannelClosed) return;
+    if (this.#isChannelClosed) {
+      return;
+    }
     if (this.#calls + this.#watches.size === 0) {
       this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
       return;
@@ -167,7 +182,9 @@ export class EtcdConnection implements StoreConnection {
     this.#keepAlive = this.#clock.setTimer(PONG_MS_MAX, () => this.#channel.close());
     this.#channel.ping(() => {
       this.#keepAlive.cancel();
-      if (!this.#isChannelClosed) this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
+      if (!this.#isChannelClosed) {
+        this.#keepAlive = this.#clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
+      }
     });
   }
 

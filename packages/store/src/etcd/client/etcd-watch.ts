@@ -36,11 +36,15 @@ export class EtcdWatch {
   /** The reader has taken a batch. */
   taken(): void {
     this.#unacknowledged -= 1;
-    if (this.#unacknowledged === WATCH_WINDOW_BATCHES - 1) this.#call.resume();
+    if (this.#unacknowledged === WATCH_WINDOW_BATCHES - 1) {
+      this.#call.resume();
+    }
   }
 
   askProgress(): void {
-    if (!this.#isEnded) this.#call.send(watchCall, { progress: {} });
+    if (!this.#isEnded) {
+      this.#call.send(watchCall, { progress: {} });
+    }
   }
 
   cancel(): void {
@@ -49,16 +53,22 @@ export class EtcdWatch {
   }
 
   #message(bytes: Buffer): void {
-    if (this.#isEnded) return;
+    if (this.#isEnded) {
+      return;
+    }
     const { created, canceled, compactRevision, cancelReason, revision, events, fragment } = watchResponse.read(
       new ByteReader(bytes),
     );
     if (canceled) {
       this.#call.cancel();
       this.#end(compactRevision > 0 ? new StoreError('compacted', { compactRevision }) : refusal(cancelReason));
-    } else if (created) this.#events.created(revision);
-    else if (events.length === 0) this.#deliver(revision, []);
-    else this.#take(events, fragment);
+    } else if (created) {
+      this.#events.created(revision);
+    } else if (events.length === 0) {
+      this.#deliver(revision, []);
+    } else {
+      this.#take(events, fragment);
+    }
   }
 
   #take(events: readonly WatchEvent[], fragment: boolean): void {
@@ -67,17 +77,23 @@ export class EtcdWatch {
     const complete = fragment ? all.filter(({ kv }) => kv.modRevision !== last) : all;
     this.#held = fragment ? all.filter(({ kv }) => kv.modRevision === last) : [];
     const reached = complete.at(-1)?.kv.modRevision;
-    if (reached !== undefined) this.#deliver(reached, complete);
+    if (reached !== undefined) {
+      this.#deliver(reached, complete);
+    }
   }
 
   #deliver(revision: WatchEvent['kv']['modRevision'], events: readonly WatchEvent[]): void {
     this.#unacknowledged += 1;
-    if (this.#unacknowledged === WATCH_WINDOW_BATCHES) this.#call.pause();
+    if (this.#unacknowledged === WATCH_WINDOW_BATCHES) {
+      this.#call.pause();
+    }
     this.#events.batch({ revision, events, progress: events.length === 0 });
   }
 
   #ended(failure: CallFailed | undefined): void {
-    if (this.#isEnded) return;
+    if (this.#isEnded) {
+      return;
+    }
     const error = failure === undefined ? new StoreError('connectionLost') : toStoreError(failure);
     // For any other Unavailable error, another member or a later attempt may succeed.
     const isTransient = error.kind !== 'noLeader' && storeErrors[error.kind].grpcCode === storeErrors.noLeader.grpcCode;

@@ -7,6 +7,8 @@ const firstPatches: Readonly<Record<string, number>> = { '3.4': 31, '3.5': 13 };
  */
 export function reportsProgressInOrder(version: string): boolean {
   const [major = 0, minor = 0, patch = 0] = version.split(/[.+-]/).map(Number);
-  if (major !== 3) return major > 3;
+  if (major !== 3) {
+    return major > 3;
+  }
   return patch >= (firstPatches[`3.${minor}`] ?? (minor > 5 ? 0 : Number.POSITIVE_INFINITY));
 }

@@ -96,28 +96,43 @@ export class GrpcCall {
     this.#handler = handler;
     const reader = new GrpcMessageReader(messageBytesMax);
     const take = (message: Buffer) => {
-      if (this.open) handler.message(message);
+      if (this.open) {
+        handler.message(message);
+      }
     };
     this.#stream.on('data', (chunk: Buffer) => {
-      if (!this.open) return;
+      if (!this.open) {
+        return;
+      }
       try {
         reader.push(chunk, take);
       } catch (error) {
         this.#refuse(error);
       }
-      if (!this.open) return;
+      if (!this.open) {
+        return;
+      }
       this.#hold(reader.heldBytes);
-      if (this.#connection.heldBytes <= HELD_BYTES_MAX) return;
+      if (this.#connection.heldBytes <= HELD_BYTES_MAX) {
+        return;
+      }
       this.#end();
       this.#stream.close(constants.NGHTTP2_ENHANCE_YOUR_CALM);
     });
     this.#stream.on('end', () => {
-      if (!this.open) return;
-      if (reader.heldBytes === 0) handler.halfClosed?.();
-      else this.finish({ code: grpcCodes.internal, message: 'the call ended inside a message' });
+      if (!this.open) {
+        return;
+      }
+      if (reader.heldBytes === 0) {
+        handler.halfClosed?.();
+      } else {
+        this.finish({ code: grpcCodes.internal, message: 'the call ended inside a message' });
+      }
     });
     this.#stream.on('drain', () => {
-      if (this.open) handler.drained?.();
+      if (this.open) {
+        handler.drained?.();
+      }
     });
     this.#stream.on('close', () => this.#end());
     this.#armDeadline(clock);
@@ -128,7 +143,9 @@ export class GrpcCall {
    * @param sizeBytes an estimate of its size
    */
   send(write: (writer: ByteWriter) => void, sizeBytes = 1024): void {
-    if (!this.open) return;
+    if (!this.open) {
+      return;
+    }
     if (this.#writer === undefined) {
       this.#writer = new ByteWriter(sizeBytes);
       queueMicrotask(() => this.#flush());
@@ -143,7 +160,9 @@ export class GrpcCall {
   }
 
   finish(status: GrpcStatus): void {
-    if (!this.open) return;
+    if (!this.open) {
+      return;
+    }
     this.#flush();
     this.#end(status.code);
     this.#connection.pings.dataSent();
@@ -151,7 +170,9 @@ export class GrpcCall {
     // A client that is still sending gets RST_STREAM with NO_ERROR after the status (RFC 9113 §8.1).
     // Node submits trailers in an immediate, and an earlier reset would discard them.
     const stopClient = (): void => {
-      if (!stream.readableEnded) setImmediate(() => stream.close());
+      if (!stream.readableEnded) {
+        setImmediate(() => stream.close());
+      }
     };
     if (stream.headersSent) {
       stream.end();
@@ -168,9 +189,13 @@ export class GrpcCall {
   #flush(): void {
     const writer = this.#writer;
     this.#writer = undefined;
-    if (writer === undefined || !this.open) return;
+    if (writer === undefined || !this.open) {
+      return;
+    }
     this.#connection.pings.dataSent();
-    if (!this.#stream.headersSent) this.#stream.respond(RESPONSE_HEADERS, { waitForTrailers: true, ...NO_DATE });
+    if (!this.#stream.headersSent) {
+      this.#stream.respond(RESPONSE_HEADERS, { waitForTrailers: true, ...NO_DATE });
+    }
     this.#stream.write(writer.finish());
   }
 
@@ -180,7 +205,9 @@ export class GrpcCall {
   }
 
   #end(code?: number): void {
-    if (this.#isFinished) return;
+    if (this.#isFinished) {
+      return;
+    }
     this.#isFinished = true;
     this.#ended?.(code);
     this.#hold(0);
@@ -190,7 +217,9 @@ export class GrpcCall {
 
   #armDeadline(clock: Clock): void {
     const header = this.#headers['grpc-timeout']?.toString();
-    if (header === undefined) return;
+    if (header === undefined) {
+      return;
+    }
     const timeoutMs = parseTimeout(header);
     if (timeoutMs === undefined) {
       this.finish({ code: grpcCodes.internal, message: `malformed grpc-timeout: ${header}` });
@@ -208,11 +237,15 @@ export class GrpcCall {
     } else if (error instanceof MalformedBytes) {
       this.#logger.debug({ err: error }, 'message refused');
       this.finish({ code: grpcCodes.internal, message: `grpc: error unmarshalling request: ${error.message}` });
-    } else throw error;
+    } else {
+      throw error;
+    }
   }
 }
 
 function statusHeaders({ code, message }: GrpcStatus): OutgoingHttpHeaders {
-  if (message === '') return { 'grpc-status': code };
+  if (message === '') {
+    return { 'grpc-status': code };
+  }
   return { 'grpc-status': code, 'grpc-message': encodeGrpcStatusText(message) };
 }

@@ -33,7 +33,9 @@ export function createEtcdApi(
     calls,
     pages,
     leaderLost() {
-      for (const watch of [...watches]) watch.leaderLost();
+      for (const watch of [...watches]) {
+        watch.leaderLost();
+      }
     },
   };
 }

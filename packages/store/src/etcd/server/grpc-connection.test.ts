@@ -59,7 +59,9 @@ describe('a connection', () => {
       await clock.advance(GRPC_PING_INTERVAL_MS_MIN);
       expect(await ping(session)).toBeNull();
     }
-    for (let count = 0; count < 3; count++) await ping(session);
+    for (let count = 0; count < 3; count++) {
+      await ping(session);
+    }
     const [code, , text] = await goaway;
     expect([code, String(text)]).toEqual([constants.NGHTTP2_ENHANCE_YOUR_CALM, 'too_many_pings']);
     await expect.poll(() => calls[0].events).toEqual(['closed']);
@@ -89,7 +91,9 @@ describe('a connection', () => {
       return stream;
     };
     const first = await send();
-    for (let count = 1; count < 63; count++) await send();
+    for (let count = 1; count < 63; count++) {
+      await send();
+    }
     // A call that ends gives its part back.
     first.destroy();
     await send();
@@ -110,7 +114,9 @@ describe('a call', () => {
     call.send((writer) => writer.bytes(Buffer.alloc(3 << 20)));
     await once(stream, 'response');
     // Go's client pings throughout a large response, to size its windows.
-    for (let count = 0; count < 6; count++) expect(await ping(session)).toBeNull();
+    for (let count = 0; count < 6; count++) {
+      expect(await ping(session)).toBeNull();
+    }
     expect(call.waitingBytes).toBeGreaterThan(2 << 20);
     expect(events).toEqual([]);
     stream.resume();
@@ -123,9 +129,13 @@ describe('a call', () => {
     const stream = open(session);
     const got = { bytes: 0, status: undefined };
     stream.on('data', (chunk) => (got.bytes += chunk.length));
-    for (const event of ['response', 'trailers']) stream.on(event, (headers) => (got.status = headers['grpc-status']));
+    for (const event of ['response', 'trailers']) {
+      stream.on(event, (headers) => (got.status = headers['grpc-status']));
+    }
     await expect.poll(() => calls.length).toBe(1);
-    if (bytes > 0) calls[0].call.send((writer) => writer.bytes(Buffer.alloc(bytes)));
+    if (bytes > 0) {
+      calls[0].call.send((writer) => writer.bytes(Buffer.alloc(bytes)));
+    }
     calls[0].call.finish(OK);
     await closed(stream);
     expect(got).toEqual({ bytes: bytes && bytes + 5, status: '0' });
@@ -136,8 +146,11 @@ describe('a call', () => {
     const { session, socket, calls } = await serve();
     const stream = open(session);
     await expect.poll(() => calls.length).toBe(1);
-    if (what === 'stream') stream.destroy(new Error('canceled'));
-    else socket.resetAndDestroy();
+    if (what === 'stream') {
+      stream.destroy(new Error('canceled'));
+    } else {
+      socket.resetAndDestroy();
+    }
     await expect.poll(() => calls[0].events).toEqual(['closed']);
     calls[0].call.reply(() => expect.unreachable());
     expect(calls[0].call.open).toBe(false);

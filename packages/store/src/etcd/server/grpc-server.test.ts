@@ -22,7 +22,9 @@ let session: ClientHttp2Session;
 beforeAll(async () => {
   await member.start();
   const { replica } = member;
-  if (replica === undefined) throw new Error('the member has not started');
+  if (replica === undefined) {
+    throw new Error('the member has not started');
+  }
   await replica.leaderKnown();
   const requests = new Requests(replica, seededRandom(2));
   const cluster = testCluster(requests);
@@ -190,7 +192,9 @@ describe('the gRPC server', () => {
   it('serves the HTTP endpoints on GET', async () => {
     const stream = session.request({ ':path': '/health' });
     const chunks: Buffer[] = [];
-    for await (const chunk of stream) chunks.push(chunk as Buffer);
+    for await (const chunk of stream) {
+      chunks.push(chunk as Buffer);
+    }
     expect(Buffer.concat(chunks).toString()).toBe('/health'.repeat(10_000));
   });
 

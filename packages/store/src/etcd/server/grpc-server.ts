@@ -56,8 +56,12 @@ export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
   });
   session.on('ping', () => {
     // A large response leaves window by window, and the client pings after each.
-    if ([...streams].some((stream) => stream.writableLength > 0)) connection.pings.dataSent();
-    if (session.destroyed || connection.pings.allows(streams.size > 0)) return;
+    if ([...streams].some((stream) => stream.writableLength > 0)) {
+      connection.pings.dataSent();
+    }
+    if (session.destroyed || connection.pings.allows(streams.size > 0)) {
+      return;
+    }
     // gRPC's clients ping less often after this text.
     session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
     session.destroy(new Error('too_many_pings'), constants.NGHTTP2_ENHANCE_YOUR_CALM);
@@ -74,8 +78,11 @@ function serveStream(
   const verb = headers[':method'];
   const path = headers[':path'] ?? '';
   if (verb !== 'POST' || !/^application\/grpc($|[+;])/.test(headers['content-type'] ?? '')) {
-    if (verb === 'GET') void sendPage(stream, parts.pages(path));
-    else stream.respond({ ':status': verb === 'POST' ? 415 : 405 }, { endStream: true });
+    if (verb === 'GET') {
+      void sendPage(stream, parts.pages(path));
+    } else {
+      stream.respond({ ':status': verb === 'POST' ? 415 : 405 }, { endStream: true });
+    }
     return;
   }
   const method = parts.methods.get(path);
@@ -83,14 +90,20 @@ function serveStream(
   const encoding = headers['grpc-encoding'] ?? 'identity';
   if (encoding !== 'identity') {
     call.finish({ code: grpcCodes.unimplemented, message: `grpc: no decompressor for "${encoding}"` });
-  } else if (method === undefined) call.finish({ code: grpcCodes.unimplemented, message: unknownPath(path, parts) });
-  else if (lacksLeader(call, parts)) call.finish(toGrpcStatus({ refused: 'noLeader' }));
-  else call.serve(method(call), parts.clock, parts.messageBytesMax);
+  } else if (method === undefined) {
+    call.finish({ code: grpcCodes.unimplemented, message: unknownPath(path, parts) });
+  } else if (lacksLeader(call, parts)) {
+    call.finish(toGrpcStatus({ refused: 'noLeader' }));
+  } else {
+    call.serve(method(call), parts.clock, parts.messageBytesMax);
+  }
 }
 
 async function sendPage(stream: ServerHttp2Stream, page: Promise<Page>): Promise<void> {
   const { status, type, headers, body } = await page;
-  if (stream.closed || stream.destroyed) return;
+  if (stream.closed || stream.destroyed) {
+    return;
+  }
   stream.respond({ ...headers, ':status': status, 'content-type': type });
   stream.end(body);
 }

@@ -41,8 +41,11 @@ export function kvMethods(parts: ServiceParts): Readonly<Record<string, GrpcMeth
       const { revision, physical } = request;
       const compacted = answer as Answer<object>;
       requests.command({ kind: 'compact', request: { revision } }, encoded, (outcome) => {
-        if (physical !== true || 'refused' in outcome) compacted(outcome);
-        else prune(parts, () => compacted(outcome));
+        if (physical !== true || 'refused' in outcome) {
+          compacted(outcome);
+        } else {
+          prune(parts, () => compacted(outcome));
+        }
       });
     }),
   };
@@ -50,6 +53,9 @@ export function kvMethods(parts: ServiceParts): Readonly<Record<string, GrpcMeth
 
 /** Runs a physical compaction to its end, yielding to the event loop between steps. */
 function prune(parts: ServiceParts, done: () => void): void {
-  if (parts.replica.mvcc.prune(PRUNE_STEPS)) done();
-  else parts.clock.setTimer(0, () => prune(parts, done));
+  if (parts.replica.mvcc.prune(PRUNE_STEPS)) {
+    done();
+  } else {
+    parts.clock.setTimer(0, () => prune(parts, done));
+  }
 }

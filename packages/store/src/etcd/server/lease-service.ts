@@ -52,7 +52,9 @@ function keepAlive(parts: ServiceParts): GrpcMethod {
     let unanswered = 0;
     let ending = false;
     const endIfDone = () => {
-      if (ending && unanswered === 0) call.finish(OK);
+      if (ending && unanswered === 0) {
+        call.finish(OK);
+      }
     };
     return {
       message(bytes) {
@@ -60,9 +62,13 @@ function keepAlive(parts: ServiceParts): GrpcMethod {
         unanswered++;
         requests.leaseKeepAlive(id, (outcome) => {
           unanswered--;
-          if (!isRefusal(outcome)) send(outcome);
-          else if (outcome.refused !== 'leaseNotFound') call.finish(toGrpcStatus(outcome));
-          else send({ revision: replica.mvcc.revision, id: id as LeaseId, ttlSeconds: 0 });
+          if (!isRefusal(outcome)) {
+            send(outcome);
+          } else if (outcome.refused !== 'leaseNotFound') {
+            call.finish(toGrpcStatus(outcome));
+          } else {
+            send({ revision: replica.mvcc.revision, id: id as LeaseId, ttlSeconds: 0 });
+          }
           endIfDone();
         });
       },

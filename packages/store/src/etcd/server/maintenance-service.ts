@@ -82,12 +82,18 @@ function memberStatus({ cluster, replica }: ServiceParts): GrpcStatusResponse {
 
 /** Downgrades are always refused: no version of etcd can read this data directory. */
 function refusedDowngrade({ action, version }: DowngradeRequest): Refusal {
-  if (action === 'cancel') return { refused: 'noDowngrade' };
+  if (action === 'cancel') {
+    return { refused: 'noDowngrade' };
+  }
   return { refused: /^\d+\.\d+(\.\d+)?$/.test(version) ? 'noDowngradeTo' : 'badDowngradeVersion' };
 }
 
 function alarmAction({ action, memberId, alarm }: AlarmRequest): AlarmAction | Refusal {
-  if (action === 'get') return { action };
-  if (alarm === 'NONE') return { refused: 'invalidArgument', detail: 'name an alarm' };
+  if (action === 'get') {
+    return { action };
+  }
+  if (alarm === 'NONE') {
+    return { refused: 'invalidArgument', detail: 'name an alarm' };
+  }
   return { action, memberId, alarm };
 }

@@ -32,12 +32,17 @@ export function unary<Q, R extends object>(
     let received = false;
     let hasWaited = false;
     const answer: Answer<R> = (outcome) => {
-      if (isRefusal(outcome)) call.finish(toGrpcStatus(outcome));
-      else call.reply((writer) => response.write(writer, outcome, context()));
+      if (isRefusal(outcome)) {
+        call.finish(toGrpcStatus(outcome));
+      } else {
+        call.reply((writer) => response.write(writer, outcome, context()));
+      }
     };
     const execute = (bytes: Buffer): void => {
       const retryWithLeader: Answer<R> = (outcome) => {
-        if (hasWaited || !isRefusal(outcome) || outcome.refused !== 'noLeader') return answer(outcome);
+        if (hasWaited || !isRefusal(outcome) || outcome.refused !== 'noLeader') {
+          return answer(outcome);
+        }
         // `noLeader` means that nothing was proposed, so one retry is safe.
         hasWaited = true;
         context.onceLeaderKnown(() => call.open && execute(bytes));
@@ -51,11 +56,16 @@ export function unary<Q, R extends object>(
           return;
         }
         received = true;
-        if (bytes.length > REQUEST_BYTES_MAX) answer({ refused: 'requestTooLarge' });
-        else execute(bytes);
+        if (bytes.length > REQUEST_BYTES_MAX) {
+          answer({ refused: 'requestTooLarge' });
+        } else {
+          execute(bytes);
+        }
       },
       halfClosed() {
-        if (!received) call.finish({ code: grpcCodes.internal, message: 'this method takes one message, not none' });
+        if (!received) {
+          call.finish({ code: grpcCodes.internal, message: 'this method takes one message, not none' });
+        }
       },
     };
   };

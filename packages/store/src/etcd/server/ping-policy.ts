@@ -29,8 +29,11 @@ export class PingPolicy {
     const now = this.#clock.monotonicMs();
     const tooSoon = now - this.#lastMs < (busy ? GRPC_PING_INTERVAL_MS_MIN : IDLE_PING_INTERVAL_MS_MIN);
     this.#lastMs = now;
-    if (this.#dataSent) this.#strikes = 0;
-    else if (tooSoon) this.#strikes++;
+    if (this.#dataSent) {
+      this.#strikes = 0;
+    } else if (tooSoon) {
+      this.#strikes++;
+    }
     this.#dataSent = false;
     return this.#strikes <= STRIKES_MAX;
   }

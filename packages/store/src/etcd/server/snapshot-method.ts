@@ -35,7 +35,9 @@ class SnapshotStream implements CallHandler {
   }
 
   message(): void {
-    if (this.#begun) return;
+    if (this.#begun) {
+      return;
+    }
     this.#begun = true;
     void this.#run();
   }
@@ -79,7 +81,9 @@ class SnapshotStream implements CallHandler {
     let remainingBytes = backup.sizeBytes;
     const revision = backup.revision as Revision;
     for (const blob of backup.chunks()) {
-      if (!this.#call.open) return;
+      if (!this.#call.open) {
+        return;
+      }
       remainingBytes -= blob.length;
       const part = { revision, remainingBytes, blob };
       this.#call.send((writer) => snapshotResponse.write(writer, part, context()), blob.length + PART_OVERHEAD_BYTES);

@@ -54,26 +54,33 @@ class Watches implements CallHandler {
     if (create !== undefined) {
       const request = watchRequest.read(new ByteReader(create));
       this.#create({ ...request, ...watchOptions.read(new ByteReader(create)) });
-    } else if (cancel !== undefined) this.#cancel(cancel.watchId);
-    else if (progress !== undefined) {
+    } else if (cancel !== undefined) {
+      this.#cancel(cancel.watchId);
+    } else if (progress !== undefined) {
       this.#progressAsked = true;
       this.#answerProgress();
     }
   }
 
   drained(): void {
-    for (const watch of this.#watches.values()) watch.pump();
+    for (const watch of this.#watches.values()) {
+      watch.pump();
+    }
   }
 
   closed(): void {
     this.#parts.watches.delete(this);
-    for (const watch of this.#watches.values()) watch.close();
+    for (const watch of this.#watches.values()) {
+      watch.close();
+    }
     this.#watches.clear();
   }
 
   /** The member has been without a leader for too long. */
   leaderLost(): void {
-    if (this.#call.requiresLeader) this.#call.finish(toGrpcStatus({ refused: 'noLeader' }));
+    if (this.#call.requiresLeader) {
+      this.#call.finish(toGrpcStatus({ refused: 'noLeader' }));
+    }
   }
 
   #create(request: WatchCreate): void {
@@ -111,33 +118,45 @@ class Watches implements CallHandler {
   }
 
   #validate({ key, rangeEnd, startRevision = 0, watchId }: WatchCreate): string | undefined {
-    if (startRevision < 0) return storeErrors.compacted.message;
-    if (this.#watches.has(watchId) && watchId !== 0) return 'mvcc: duplicate watch ID provided on the WatchStream';
+    if (startRevision < 0) {
+      return storeErrors.compacted.message;
+    }
+    if (this.#watches.has(watchId) && watchId !== 0) {
+      return 'mvcc: duplicate watch ID provided on the WatchStream';
+    }
     const memberWatches = this.#parts.replica.mvcc.watches.size;
-    if (this.#watches.size >= CONNECTION_WATCHES_MAX || memberWatches >= WATCHES_MAX)
+    if (this.#watches.size >= CONNECTION_WATCHES_MAX || memberWatches >= WATCHES_MAX) {
       return storeErrors.tooManyRequests.message;
+    }
     const start = key.length === 0 ? SMALLEST_KEY : (key as Buffer);
     const toTheEnd = rangeEnd?.length === 1 && rangeEnd[0] === 0;
-    if (rangeEnd === undefined || rangeEnd.length === 0 || toTheEnd) return undefined;
+    if (rangeEnd === undefined || rangeEnd.length === 0 || toTheEnd) {
+      return undefined;
+    }
     return start.compare(rangeEnd as Buffer) < 0 ? undefined : 'mvcc: watcher range is empty';
   }
 
   #cancel(id: number): void {
     const watch = this.#watches.get(id);
-    if (watch === undefined) return;
+    if (watch === undefined) {
+      return;
+    }
     watch.close();
     this.#watches.delete(id);
     this.#send({ watchId: id, canceled: true });
   }
 
   #freeId(): number {
-    while (this.#watches.has(this.#nextId)) this.#nextId++;
+    while (this.#watches.has(this.#nextId)) {
+      this.#nextId++;
+    }
     return this.#nextId++;
   }
 
   #batch(watchId: number, fragment: boolean, { revision, events }: WatchBatch): void {
-    if (!fragment) this.#send({ watchId, revision, events });
-    else {
+    if (!fragment) {
+      this.#send({ watchId, revision, events });
+    } else {
       const parts = fragments(events);
       for (const [i, part] of parts.entries()) {
         this.#send({ watchId, revision, events: part, fragment: i < parts.length - 1 });
@@ -147,8 +166,14 @@ class Watches implements CallHandler {
 
   /** Answers a progress request, once for the stream, when every watch has reached the current revision. */
   #answerProgress(): void {
-    if (!this.#progressAsked) return;
-    for (const watch of this.#watches.values()) if (!watch.current) return;
+    if (!this.#progressAsked) {
+      return;
+    }
+    for (const watch of this.#watches.values()) {
+      if (!watch.current) {
+        return;
+      }
+    }
     this.#progressAsked = false;
     this.#send({ watchId: NO_WATCH });
   }

@@ -51,7 +51,9 @@ export class RaftLoop {
 
   /** Batches the requests of one socket read, so that they share one WAL write and one ReadIndex round. */
   scheduleFlush(): void {
-    if (this.#isFlushScheduled) return;
+    if (this.#isFlushScheduled) {
+      return;
+    }
     this.#isFlushScheduled = true;
     queueMicrotask(() => this.#parts.guard(() => this.flush()));
   }
@@ -62,9 +64,13 @@ export class RaftLoop {
     this.#isFlushScheduled = false;
     const data = this.#toPropose;
     this.#toPropose = [];
-    if (data.length > 0) raft.step({ kind: 'propose', data });
+    if (data.length > 0) {
+      raft.step({ kind: 'propose', data });
+    }
     const context = startReadBatch();
-    if (context !== undefined) raft.step({ kind: 'read', context });
+    if (context !== undefined) {
+      raft.step({ kind: 'read', context });
+    }
     this.takeOutputs();
   }
 
@@ -82,7 +88,9 @@ export class RaftLoop {
   takeOutputs(): void {
     const { raft, stop, handleOutput, afterOutputs } = this.#parts;
     // A handler may give the core another input. The loop below then takes its output too.
-    if (this.#isTaking || stop.aborted) return;
+    if (this.#isTaking || stop.aborted) {
+      return;
+    }
     this.#isTaking = true;
     try {
       let entries = 0;
@@ -91,9 +99,13 @@ export class RaftLoop {
         const output = raft.take();
         handleOutput(output);
         entries += output.apply.length;
-        for (const { data } of output.apply) bytes += data.length;
+        for (const { data } of output.apply) {
+          bytes += data.length;
+        }
       }
-      if (this.#hasOutput) this.#scheduleTake();
+      if (this.#hasOutput) {
+        this.#scheduleTake();
+      }
       afterOutputs();
     } finally {
       this.#isTaking = false;
@@ -105,7 +117,9 @@ export class RaftLoop {
   }
 
   #scheduleTake(): void {
-    if (this.#isTakeScheduled) return;
+    if (this.#isTakeScheduled) {
+      return;
+    }
     this.#isTakeScheduled = true;
     this.#parts.clock.setTimer(0, () => {
       this.#isTakeScheduled = false;

@@ -14,7 +14,9 @@ export class TaskQueue {
 
   add(work: () => void): void {
     this.#waiting.push(work);
-    if (this.#waiting.length === 1) this.#clock.setTimer(0, () => this.#next());
+    if (this.#waiting.length === 1) {
+      this.#clock.setTimer(0, () => this.#next());
+    }
   }
 
   #next(): void {
@@ -23,7 +25,9 @@ export class TaskQueue {
       work?.();
     } finally {
       this.#waiting.shift();
-      if (this.#waiting.length > 0) this.#clock.setTimer(0, () => this.#next());
+      if (this.#waiting.length > 0) {
+        this.#clock.setTimer(0, () => this.#next());
+      }
     }
   }
 }

@@ -18,8 +18,11 @@ export class Ticker {
     const dueMs = this.#clock.monotonicMs() + this.#everyMs;
     this.#timer = this.#clock.setTimer(this.#everyMs, () => {
       // After a stall, first let the event loop read what peers sent meanwhile, to avoid a false election timeout.
-      if (this.#clock.monotonicMs() - dueMs < this.#everyMs) this.#tick();
-      else this.#timer = this.#clock.setTimer(0, () => this.#tick());
+      if (this.#clock.monotonicMs() - dueMs < this.#everyMs) {
+        this.#tick();
+      } else {
+        this.#timer = this.#clock.setTimer(0, () => this.#tick());
+      }
     });
   }
 
@@ -30,6 +33,8 @@ export class Ticker {
 
   #tick(): void {
     this.#onTick();
-    if (!this.#stopped) this.start();
+    if (!this.#stopped) {
+      this.start();
+    }
   }
 }

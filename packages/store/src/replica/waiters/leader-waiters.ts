@@ -21,7 +21,9 @@ export class LeaderWaiters {
       not,
       callback: () => {
         timer.cancel();
-        if (this.#waiters.delete(waiter)) callback();
+        if (this.#waiters.delete(waiter)) {
+          callback();
+        }
       },
     };
     const timer = this.#clock.setTimer(waitMs, () => waiter.callback());
@@ -29,6 +31,10 @@ export class LeaderWaiters {
   }
 
   notify(leader: NodeId): void {
-    for (const waiter of [...this.#waiters]) if (waiter.not !== leader) waiter.callback();
+    for (const waiter of [...this.#waiters]) {
+      if (waiter.not !== leader) {
+        waiter.callback();
+      }
+    }
   }
 }

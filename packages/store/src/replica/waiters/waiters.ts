@@ -53,7 +53,9 @@ export class Waiters<T, C> {
   }
 
   refuseAll(kind: StoreErrorKind): void {
-    for (const { answer } of this.#byNumber.takeAll()) answer({ refused: kind });
+    for (const { answer } of this.#byNumber.takeAll()) {
+      answer({ refused: kind });
+    }
   }
 
   /**
@@ -65,7 +67,9 @@ export class Waiters<T, C> {
     let refused = 0;
     for (const number of this.#byNumber.numbers()) {
       const deadlineMs = this.#byNumber.get(number)?.deadlineMs ?? 0;
-      if (deadlineMs > now) break;
+      if (deadlineMs > now) {
+        break;
+      }
       refused++;
       this.answer(number, refusalFor(number, deadlineMs - this.#timeoutMs));
     }

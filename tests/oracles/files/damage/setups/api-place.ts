@@ -18,7 +18,9 @@ export function asRoot(port: number, path: string, body?: object): Promise<Reply
 /** @throws Error unless it succeeds */
 export async function create(port: number, path: string, body: object): Promise<void> {
   const { code, text } = await asRoot(port, path, body);
-  if (code !== 201) throw new Error(`POST ${path}: ${code} ${text}`);
+  if (code !== 201) {
+    throw new Error(`POST ${path}: ${code} ${text}`);
+  }
 }
 
 export async function isReady(port: number): Promise<boolean> {
@@ -33,7 +35,9 @@ export async function startStore(port: number, parts: AsyncDisposableStack): Pro
   const store = parts.adopt(await StoreProcesses.make(1), (started) => started.close());
   const [{ cert, key }] = twoPairs('ECDSA');
   const given = { 'cert-file': cert, 'key-file': key, 'trusted-ca-file': trusted.cert };
-  for (const [name, text] of Object.entries(given)) writeFileSync(join(store.folder, name), text);
+  for (const [name, text] of Object.entries(given)) {
+    writeFileSync(join(store.folder, name), text);
+  }
   store.start(0, ...Object.keys(given).map((name) => `--${name}=${join(store.folder, name)}`));
   return [
     `--etcd-servers=${store.members[0].clientUrl}`,

@@ -26,12 +26,16 @@ const fasterStart = (side: Side): readonly string[] => (side === 'official' ? FA
 
 /** No webhook allows anything that RBAC does not, and the token webhook knows one kind of token. */
 const answer: Answer = ({ path, body }) => {
-  if (path === '/metrics' || path === '/audit-webhook-config-file') return {};
+  if (path === '/metrics' || path === '/audit-webhook-config-file') {
+    return {};
+  }
   if (path === '/admit') {
     const { apiVersion, kind, request } = JSON.parse(body);
     return { apiVersion, kind, response: { uid: request.uid, allowed: true } };
   }
-  if (body === '') return 404;
+  if (body === '') {
+    return 404;
+  }
   const review = JSON.parse(body);
   const authenticated = review.spec.token?.startsWith('of-erin') === true;
   return { ...review, status: { authenticated, user: { username: 'erin' }, allowed: false } };

@@ -26,7 +26,9 @@ async function startApiserver(folder: string, port: number, parts: AsyncDisposab
     'service-account-key-file': key,
     'service-account-signing-key-file': key,
   };
-  for (const [flag, text] of Object.entries(files)) writeFileSync(join(folder, flag), text);
+  for (const [flag, text] of Object.entries(files)) {
+    writeFileSync(join(folder, flag), text);
+  }
   const flags = [
     ...(await startStore(port, parts)),
     ...Object.keys(files).map((flag) => `--${flag}=${folder}/${flag}`),
@@ -52,7 +54,9 @@ async function signedBy(port: number, signal: AbortSignal): Promise<string> {
     certificate = JSON.parse((await asRoot(port, `${REQUESTS}/${name}`)).text).status.certificate;
     return signal.aborted || certificate !== undefined;
   });
-  if (certificate === undefined) return 'none';
+  if (certificate === undefined) {
+    return 'none';
+  }
   return Buffer.from(parseBundle(atob(certificate))[0].rawIssuer).includes('first') ? 'first' : 'second';
 }
 

@@ -38,7 +38,9 @@ export async function applyMutation(
   const patchValue = await retryUntilWebhooksAnswer(authorizer, () => evaluate(policy, mutation, variables));
   const before = parseJson(text) as Json;
   const after = mutation.type === 'JSONPatch' ? patchedBy(patchValue, before) : mergedWith(patchValue, before, target);
-  if (jsonEqual(before, after)) return object;
+  if (jsonEqual(before, after)) {
+    return object;
+  }
   // Unknown fields of a custom resource are pruned, as in any write.
   return decodeMutated(
     after,
@@ -53,7 +55,9 @@ export async function applyMutation(
 function evaluate(policy: MutatingPolicy, mutation: CompiledMutation, variables: Variables): Json {
   try {
     const result = withBudget(policy, variables, (all, budget) => run(mutation, all, budget));
-    if ('failure' in result) throw new MutationFailure(result.failure);
+    if ('failure' in result) {
+      throw new MutationFailure(result.failure);
+    }
     return json(result.value);
   } catch (error) {
     throw error instanceof OutOfBudget ? new MutationFailure(error.message, { cause: error }) : error;
@@ -64,7 +68,9 @@ function json(value: Value): Json {
   try {
     return toJson(value) as Json;
   } catch (error) {
-    if (!(error instanceof NotJson)) throw error;
+    if (!(error instanceof NotJson)) {
+      throw error;
+    }
     const problem =
       error instanceof Misnamed
         ? 'type mismatch'
@@ -79,7 +85,9 @@ function patchedBy(operations: Json, document: Json): Json {
   try {
     return applyJsonPatch(document, patch);
   } catch (error) {
-    if (error instanceof FailedTest) return document;
+    if (error instanceof FailedTest) {
+      return document;
+    }
     throw error instanceof PatchError ? new MutationFailure(`JSON Patch: ${error.message}`, { cause: error }) : error;
   }
 }
@@ -87,12 +95,16 @@ function patchedBy(operations: Json, document: Json): Json {
 /** Merges like server-side apply, but without recording a field manager. */
 function mergedWith(patchValue: Json, document: Json, target: TargetVersion): Json {
   const expected = expectedKindOf(target);
-  if (expected === undefined) throw new MutationFailure(`Resource kind ${target.kind.kind} not found`);
+  if (expected === undefined) {
+    throw new MutationFailure(`Resource kind ${target.kind.kind} not found`);
+  }
   const shape = shapeOfKind(expected.node);
   const live = document as Fields;
   const config: Fields = { ...(patchValue as Fields), apiVersion: live['apiVersion'], kind: live['kind'] };
   const problems = problemsOf(shape, config);
-  if (problems !== undefined) throw applyFailure(`failed to convert patch object to typed object: ${problems}`);
+  if (problems !== undefined) {
+    throw applyFailure(`failed to convert patch object to typed object: ${problems}`);
+  }
   const atomic = atomicParts(shape, config);
   if (atomic.length > 0) {
     const problem = 'may not mutate atomic arrays, maps or structs';

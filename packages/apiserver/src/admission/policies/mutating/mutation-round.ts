@@ -47,12 +47,24 @@ export class MutationRound {
     const { selection, reinvocation } = this.#options;
     const before = this.#subject.object;
     const found = await selection.find(matches.matched, this.#subject);
-    if (found.length > 0) this.#namespace = namespaceVariable(await selection.namespaceOf(this.#request));
-    for (const item of found) if ('problem' in item) this.#deny(item, item.problem, 'Forbidden');
-    for (const item of found) if ('target' in item) await this.#invoke(item);
+    if (found.length > 0) {
+      this.#namespace = namespaceVariable(await selection.namespaceOf(this.#request));
+    }
+    for (const item of found) {
+      if ('problem' in item) {
+        this.#deny(item, item.problem, 'Forbidden');
+      }
+    }
+    for (const item of found) {
+      if ('target' in item) {
+        await this.#invoke(item);
+      }
+    }
     this.#throwIfDenied();
     // Unlike a webhook, a policy is also reinvoked after its own change.
-    if (this.#subject.object !== before) reinvocation.changed();
+    if (this.#subject.object !== before) {
+      reinvocation.changed();
+    }
     return this.#subject.object as ApiObject;
   }
 
@@ -65,13 +77,21 @@ export class MutationRound {
     const match = await retryUntilWebhooksAnswer(dependencies.authorizer, () =>
       dependencies.conditions.evaluate(owner, policy.conditions, variables),
     );
-    if ('failure' in match) this.#deny(invocation, match.failure);
-    if ('failure' in match || !match.matches) return;
+    if ('failure' in match) {
+      this.#deny(invocation, match.failure);
+    }
+    if ('failure' in match || !match.matches) {
+      return;
+    }
     const { namespace = '', name = '' } = parameter?.metadata ?? {};
     const id = [policy.name, binding.name, namespace, name].join('/');
-    if (round === 'second' && !reinvocation.isDue(id)) return;
+    if (round === 'second' && !reinvocation.isDue(id)) {
+      return;
+    }
     const before = this.#subject.object;
-    for (const mutation of policy.mutations) await this.#mutate(invocation, mutation);
+    for (const mutation of policy.mutations) {
+      await this.#mutate(invocation, mutation);
+    }
     reinvocation.invoked(id, this.#subject.object !== before, policy.isReinvoked);
   }
 
@@ -89,7 +109,9 @@ export class MutationRound {
         this.#requestVariables = new RequestVariables(this.#subject, dependencies.authorizer);
       }
     } catch (error) {
-      if (!(error instanceof MutationFailure)) throw error;
+      if (!(error instanceof MutationFailure)) {
+        throw error;
+      }
       this.#deny(invocation, error.message);
     } finally {
       metrics.checked(policy.name, binding.name, (dependencies.clock.monotonicMs() - startedMs) / 1000, isError);
@@ -102,7 +124,9 @@ export class MutationRound {
   }
 
   #deny({ policy, binding }: PolicyAndBinding, detail: string, reason = 'Invalid'): void {
-    if (policy.ignoresFailures) return;
+    if (policy.ignoresFailures) {
+      return;
+    }
     const subject = binding === undefined ? `"${policy.name}"` : `'${policy.name}' with binding '${binding.name}'`;
     this.#denials.push({ message: `policy ${subject} denied request: ${detail}`, reason });
   }
@@ -113,7 +137,9 @@ export class MutationRound {
    */
   #throwIfDenied(): void {
     const [first] = this.#denials;
-    if (first === undefined) return;
+    if (first === undefined) {
+      return;
+    }
     const { attributes, original } = this.#request;
     const { status } = forbidden(original.served.resource, displayName(attributes), first.message);
     const causes = this.#denials.map(({ message }) => ({ message }));

@@ -27,7 +27,9 @@ export function mutatingAdmissionPolicy(dependencies: PolicyDependencies, metric
     triggersReinvocation: true,
     admit(attributes, object, round) {
       const matches = selection.match(attributes);
-      if (matches === undefined) return object;
+      if (matches === undefined) {
+        return object;
+      }
       return firstRounds.during(attributes, object, round, (reinvocation) =>
         new MutationRound({ dependencies, selection, metrics, round, reinvocation }, matches.request, object).run(
           matches,

@@ -39,7 +39,9 @@ export class PolicyDecisions {
   }
 
   add(policy: ValidatingPolicy, binding: Binding, { failures, annotations }: ValidationResult, seconds: number): void {
-    for (const failed of failures) this.#applyActions(policy, binding, failed, seconds);
+    for (const failed of failures) {
+      this.#applyActions(policy, binding, failed, seconds);
+    }
     for (const [name, value] of annotations) {
       const key = `${policy.name}/${name}`;
       const values = this.#annotations.get(key) ?? new Set();
@@ -48,7 +50,9 @@ export class PolicyDecisions {
   }
 
   misconfigured({ policy, binding, problem }: Misconfiguration<ValidatingPolicy>): void {
-    if (!policy.ignoresFailures) this.#deny(policy, binding, problem, '');
+    if (!policy.ignoresFailures) {
+      this.#deny(policy, binding, problem, '');
+    }
   }
 
   /**
@@ -56,12 +60,16 @@ export class PolicyDecisions {
    * @throws StatusError
    */
   conclude(): void {
-    for (const [key, values] of this.#annotations) this.#audit(key, [...values].join(', '));
+    for (const [key, values] of this.#annotations) {
+      this.#audit(key, [...values].join(', '));
+    }
     if (this.#failures.length > 0) {
       const failures = JSON.stringify(this.#failures.slice(0, FAILURES_MAX));
       this.#audit('validation.policy.admission.k8s.io/validation_failure', failures);
     }
-    if (this.#denial === undefined) return;
+    if (this.#denial === undefined) {
+      return;
+    }
     const { message, reason } = this.#denial;
     const { original, name: requestName, attributes } = this.#request;
     const name = displayName({ name: requestName, object: attributes.object });

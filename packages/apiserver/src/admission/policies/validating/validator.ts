@@ -30,15 +30,21 @@ const passed: ValidationResult = { failures: [], annotations: new Map() };
  * @param match the result of its match conditions
  */
 export function evaluatePolicy(policy: ValidatingPolicy, match: Match, variables: Variables): ValidationResult {
-  if ('failure' in match) return { ...passed, failures: [failure(match.failure, 0)] };
-  if (!match.matches) return passed;
+  if ('failure' in match) {
+    return { ...passed, failures: [failure(match.failure, 0)] };
+  }
+  if (!match.matches) {
+    return passed;
+  }
   try {
     const failures = withBudget(policy, variables, (all, budget) =>
       policy.validations.flatMap((validation, index) => evaluateValidation(validation, index, all, budget)),
     );
     return withBudget(policy, variables, (all, budget) => annotate(policy, failures, all, budget));
   } catch (error) {
-    if (error instanceof OutOfBudget) return { ...passed, failures: [failure(error.message, 0)] };
+    if (error instanceof OutOfBudget) {
+      return { ...passed, failures: [failure(error.message, 0)] };
+    }
     throw error;
   }
 }
@@ -52,8 +58,12 @@ function evaluateValidation(
   budget: Budget,
 ): readonly ValidationFailure[] {
   const result = run(validation.rule, variables, budget);
-  if ('failure' in result) return [failure(result.failure, index)];
-  if (result.value === true) return [];
+  if ('failure' in result) {
+    return [failure(result.failure, index)];
+  }
+  if (result.value === true) {
+    return [];
+  }
   const { message = '', expression, reason = '' } = validation.source;
   const text =
     evaluatedMessage(validation, variables, budget) || message.trim() || `failed expression: ${expression.trim()}`;
@@ -77,9 +87,11 @@ function annotate(
   const annotations = new Map<string, string>();
   for (const [index, expression] of policy.annotations.entries()) {
     const result = run(expression, variables, budget);
-    if ('failure' in result) failures.push({ ...failure(result.failure, index), isAnnotation: true });
-    else if (typeof result.value === 'string' && result.value.trim() !== '')
+    if ('failure' in result) {
+      failures.push({ ...failure(result.failure, index), isAnnotation: true });
+    } else if (typeof result.value === 'string' && result.value.trim() !== '') {
       annotations.set(expression.key, result.value.trim());
+    }
   }
   return { failures, annotations };
 }
