@@ -1,9 +1,11 @@
 // The oracle's experiments, and the runs that the command in each description asks for.
+
 import { readdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Experiment, type GivenValues, parseSettings, readExperiment } from '@wherry/lab';
 import { combinationsOf } from '../../../packages/lab/src/study/settings.ts';
+import { repository } from '../../harness/repository.ts';
 
 const folder = join(import.meta.dirname, 'experiments');
 
@@ -54,9 +56,11 @@ export function caseOf(file: string, text: string): TimesCase {
       seeds: { type: 'string', default: '1' },
     },
   });
+  // The record has a hash of the steps, so their paths must not depend on the checkout's place.
+  const locate = (path: string): string => relative(repository, join(dirname(file), path));
   const variants = combinationsOf(parseSettings(flags.set)).map((values) => ({
     values,
-    experiment: readExperiment(name, text, true, values),
+    experiment: readExperiment(name, text, true, values, 'upstream', locate),
   }));
   return { name, file, official: flags.official, seeds: Number(flags.seeds), variants };
 }

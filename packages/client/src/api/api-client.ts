@@ -59,12 +59,12 @@ export class ApiClient {
   /** As `list`, but passes each item to `onItem` as it arrives. The list is valid only if the call succeeds. */
   async listEach<T extends ApiObject>(
     resource: Resource<T>,
-    options: ListOptions & Pick<WatchOptions, 'skipsManagedFields'>,
+    options: ListOptions & Pick<WatchOptions, 'skipsManagedFields'> & Pick<ApiRequest, 'isInformerList'>,
     onItem: (item: Stored<T>) => void,
   ): Promise<ApiList<T>['metadata']> {
-    const { multiplexed, signal, skipsManagedFields } = options;
+    const { multiplexed, signal, skipsManagedFields, isInformerList } = options;
     const request = { method: 'GET', path: listPath(resource, options), whole: true, headers: ACCEPT } as const;
-    const { body } = await this.raw({ ...request, ...withoutUndefined({ multiplexed, signal }) });
+    const { body } = await this.raw({ ...request, ...withoutUndefined({ multiplexed, signal, isInformerList }) });
     return readList(body, (bytes) =>
       onItem(listedObject(resource, parseObject(bytes, skipsManagedFields) as Stored<T>)),
     );

@@ -26,12 +26,21 @@ function setUp(answers = []) {
   const client = new ApiClient(withRetryAfter(transport, clock));
   const limited = (qps, burst) => {
     const own = throttle.limited(client, { qps, burst });
-    return (path, signal) => own.raw({ method: 'GET', path, signal });
+    return (path, signal, more) => own.raw({ method: 'GET', path, signal, ...more });
   };
   return { clock, sent, logged, limited, metrics };
 }
 
 describe('ClientThrottle', () => {
+  it("takes no token for an informer's list", async () => {
+    const { clock, sent, limited } = setUp();
+    const get = limited(1, 1);
+    void get('/pods', undefined, { isInformerList: true });
+    void get('/a');
+    await clock.advance(1_000);
+    expect(sent).toEqual(['/pods 0', '/a 0']);
+  });
+
   it('sends the burst at once and the rest in order, but holds back no watch and no other client', async () => {
     const { clock, sent, limited } = setUp();
     const get = limited(2, 2);

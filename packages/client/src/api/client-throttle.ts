@@ -61,8 +61,9 @@ export class ClientThrottle {
 
   /**
    * A client with a token bucket of its own, on the connections of `client`. Requests wait for a token in the order of
-   * their arrival, and so does each retry after `Retry-After`. The first attempt of a watch needs none. A request fails
-   * at once if its wait would exceed the deadline of `withTimeout`.
+   * their arrival, and so does each retry after `Retry-After`. The first attempt of a watch needs none, and nor does
+   * an informer's list, which upstream is a watch. A request fails at once if its wait would exceed the deadline of
+   * `withTimeout`.
    * @param limit undefined for none
    * @param controller whose client it is, if not the whole daemon's
    * @param name the declaration under which a wait for a token is logged
@@ -80,7 +81,7 @@ export class ClientThrottle {
     const log = queueLog(this.#logger, controller, name);
     return client.intercepted(async (request, send) => {
       const wait = () => this.#wait(bucket, request, log);
-      if (!isWatch(request)) {
+      if (!isWatch(request) && request.isInformerList !== true) {
         await wait();
       }
       return send({ ...request, beforeRetry: wait });

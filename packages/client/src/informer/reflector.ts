@@ -209,6 +209,7 @@ async function list<T extends ApiObject>(
       signal,
       ...withoutUndefined({ limit: seen === 0n ? first : later }),
       multiplexed: true,
+      isInformerList: true,
       skipsManagedFields,
       ...(token === undefined ? {} : { continue: token }),
       ...(token === undefined && seen > 0n

@@ -18,6 +18,8 @@ export interface ApiRequest {
   readonly whole?: boolean;
   /** A GET that is not sent again when its connection breaks: a log, as with client-go's `Stream`, or a poll. */
   readonly failsWhenBroken?: boolean;
+  /** An informer's list, for which client-go sends a watch that begins with the state. */
+  readonly isInformerList?: boolean;
   /** Set by `withRetries` on a request that it sends again. */
   readonly isRetry?: boolean;
   /** `withRetries` awaits this before it sends the request again. */

@@ -260,6 +260,11 @@ const rows = {
     ['Node UpdateNodeLabel', [a, placed(app('x')), waiting(near)], inZone('a')],
     ['Pod Add', [inZone('a'), waiting(near)], placed(app('x'))],
     ['Pod Delete', [inZone('a'), placed(app('x')), waiting(apart)], gone(placed())],
+    [
+      'Pod Delete of one that avoids it',
+      [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))],
+      gone(placed({ spec: apart })),
+    ],
     ['Pod UpdatePodLabel for affinity', [inZone('a'), placed(), waiting(near)], placed(app('x'))],
     ['Pod UpdatePodLabel for anti-affinity', [inZone('a'), placed(app('x')), waiting(apart)], placed(app('y'))],
     [
@@ -297,9 +302,8 @@ describe.each(Object.entries(rows))('a pod that %s refused', (plugin, events) =>
   });
 });
 
-// isSchedulableAfterPodChange of interpodaffinity/plugin.go looks only at the anti-affinity of the waiting pod.
+// After a deletion, isSchedulableAfterAssignedPodChange of interpodaffinity/plugin.go looks only at anti-affinity.
 it.each([
-  ['Pod Delete of one that avoids it', [inZone('a'), placed({ spec: apart }), waiting({}, app('x'))], gone(placed())],
   [
     'Pod Delete of the last of its group',
     [inZone('a', 'a', tiny), inZone('b'), placed(app('x')), waiting(near, { ...app('x'), ...cpu('1') })],

@@ -293,12 +293,12 @@ describe('the queueing hint of InterPodAffinity', () => {
   it.each([
     ['pod-left', apart('db'), info('db'), true],
     ['pod-left', apart('db'), info('cache'), false],
-    ['pod-left', {}, info('db', apart('web')), false],
+    ['pod-left', {}, info('db', apart('web')), true],
     ['pod-left', {}, info('db', apart('cache')), false],
     ['pod-placed', near('db'), info('db'), true],
     ['pod-placed', near('db'), info('cache'), false],
   ] as const)(
-    'lets %s through only if a term of the waiting pod concerns the other pod (%#)',
+    'lets %s through only if a term of one of the two pods concerns the other (%#)',
     (kind, affinity, other, helps) => {
       expect(interPodAffinity.mayHelp({ kind, pod: other }, info('web', affinity))).toBe(helps);
     },

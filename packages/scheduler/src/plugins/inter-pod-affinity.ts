@@ -62,10 +62,10 @@ function mayHelp(event: ClusterEvent, pod: PodInfo): boolean {
     case 'pod-changed':
       return (
         (!matchesAll(near, event.previous) && matchesAll(near, event.pod)) ||
-        (matchesAll(apart, event.previous) && !matchesAll(apart, event.pod))
+        (matchesAny(apart, event.previous) && !matchesAny(apart, event.pod))
       );
     case 'pod-left':
-      return matchesAll(apart, event.pod);
+      return matchesAny(apart, event.pod) || matchesAny(event.pod.antiAffinity.required, pod);
     case 'node-removed':
     case 'volume-detached':
     case 'claim-changed':
@@ -81,6 +81,10 @@ const domainOf = (node: Node, { topologyKey }: AffinityTerm): string | undefined
 /** As upstream's, a hint has no labels of namespaces. */
 function matchesAll(terms: readonly AffinityTerm[], pod: PodTraits): boolean {
   return terms.length > 0 && terms.every((term) => termMatches(term, pod, () => undefined));
+}
+
+function matchesAny(terms: readonly AffinityTerm[], pod: PodTraits): boolean {
+  return terms.some((term) => matchesAll([term], pod));
 }
 
 /** For each required term, the node's domain must have a pod that matches all terms. */

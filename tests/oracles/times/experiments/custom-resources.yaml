@@ -16,7 +16,7 @@ steps:
           names: { plural: widgets, singular: widget, kind: Widget }
           versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]
   - until: { object: customresourcedefinitions/widgets.example.com, contains: { status: { conditions: [{ type: Established, status: 'True' }] } } }
-  - { run: create -f tests/oracles/times/manifests/widget.yaml, name: created }
+  - { run: create -f ../manifests/widget.yaml, name: created }
   - { delete: customresourcedefinitions/widgets.example.com, name: deleted }
   - wait: '{{held}}'
   - run: patch widget a --type merge -p '{"metadata":{"finalizers":null}}'

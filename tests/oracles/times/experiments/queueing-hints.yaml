@@ -1,7 +1,7 @@
 title: When is a pod tried again after another pod has left?
 description: |
-  Two pods wait for the only node. One avoids the pod that is there, and is tried again when that is deleted. The other is avoided by it,
-  which the plugin's hint does not look at, so it waits for a flush. A first such pod ends at a flush, so that the times do not depend on the phase of the flushes.
+  Two pods wait for the only node. One avoids the pod that is there, and the other is avoided by it. Both are tried again when that pod is
+  deleted, and neither waits for a flush.
 
   wherry lab run queueing-hints.yaml --official all --set most=5s,35s
 parameters: { most: 5s }
