@@ -55,10 +55,10 @@ test.each([
     ["spec.persistentVolumeReclaimPolicy: Forbidden: may not be 'recycle' for a hostPath mount of '/'"],
   ],
   [
-    'a template whose image volume gets its reference later',
+    'a template whose image volume has no reference',
     templates,
     { template: { spec: { containers: [{ name: 'a', image: 'a' }], volumes: [{ name: 'a', image: {} }] } } },
-    [],
+    ['template.spec.volumes[0].image.reference: Required value'],
   ],
   [
     'a core Event without its reporter',

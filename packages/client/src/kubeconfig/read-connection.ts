@@ -7,7 +7,7 @@ import { type CredentialsHost, followCredentials } from '../credentials/follow-c
 import type { ClientCredentials, ServerConnection } from '../transport/undici-transport.ts';
 import { fileWarnings } from '../yaml/typed-file.ts';
 import { connectionOf, selectContext } from './kubeconfig.ts';
-import { decodeKubeconfig, type KubeconfigCluster, type KubeconfigUser } from './kubeconfig-file.ts';
+import { decodeKubeconfig, type KubeconfigUser } from './kubeconfig-file.ts';
 
 /**
  * The connection of a kubeconfig file's current context, with the credentials that it has now.
@@ -15,7 +15,7 @@ import { decodeKubeconfig, type KubeconfigCluster, type KubeconfigUser } from '.
  * @throws Error that names the file and the field
  */
 export function readConnection(kubeconfig: string, logger?: Pick<Logger, 'warn'>): ServerConnection {
-  return load(kubeconfig, logger, (user) => readCredentials(user, (path) => readBeside(kubeconfig, path)));
+  return load(kubeconfig, logger, (user) => readCredentials(user, (path) => readBeside(kubeconfig, path))).connection;
 }
 
 /**
@@ -24,14 +24,11 @@ export function readConnection(kubeconfig: string, logger?: Pick<Logger, 'warn'>
  */
 export function followConnection(kubeconfig: string, host: CredentialsHost): ServerConnection {
   const folder = dirname(kubeconfig);
-  return load(kubeconfig, host.logger, (user, cluster) => {
-    const credentials = followCredentials(user, folder, host);
-    const name = cluster['certificate-authority'];
-    if (!name) {
-      return credentials;
-    }
-    return { ...credentials, caSource: followAuthority(resolve(folder, name), readBeside(kubeconfig, name), host) };
-  });
+  const { connection, caFile } = load(kubeconfig, host.logger, (user) => followCredentials(user, folder, host));
+  if (!caFile) {
+    return connection;
+  }
+  return { ...connection, caSource: followAuthority(resolve(folder, caFile), connection.ca ?? '', host) };
 }
 
 function readBeside(kubeconfig: string, path: string): string {
@@ -41,12 +38,12 @@ function readBeside(kubeconfig: string, path: string): string {
 function load(
   kubeconfig: string,
   logger: Pick<Logger, 'warn'> | undefined,
-  credentialsOf: (user: KubeconfigUser, cluster: KubeconfigCluster) => ClientCredentials,
-): ServerConnection {
+  credentialsOf: (user: KubeconfigUser) => ClientCredentials,
+): { readonly connection: ServerConnection; readonly caFile: string | undefined } {
   return explaining(`error loading config file "${kubeconfig}"`, () => {
     const source = readBytes(kubeconfig);
     const { cluster, user } = selectContext(decodeKubeconfig(source, fileWarnings(logger, kubeconfig)));
-    const connection = connectionOf(cluster, credentialsOf(user, cluster), (path) => readBeside(kubeconfig, path));
+    const connection = connectionOf(cluster, credentialsOf(user), (path) => readBeside(kubeconfig, path));
     const headers = headersOf(user, connection);
     const { ca } = connection;
     // Otherwise the first connection would report this, without the file's name. An empty file means the machine's CAs.
@@ -54,7 +51,8 @@ function load(
       explaining(cluster['certificate-authority'] || 'certificate-authority-data', () => parseBundle(ca));
     }
     checkPlugins(user);
-    return Object.keys(headers).length === 0 ? connection : { ...connection, headers };
+    const caFile = cluster['certificate-authority'];
+    return { connection: Object.keys(headers).length === 0 ? connection : { ...connection, headers }, caFile };
   });
 }
 

@@ -15,8 +15,6 @@ export interface ClientCredentials {
   readonly certificateSource?: CertificateSource;
   /** Gives the token for each request. */
   readonly tokenSource?: () => string;
-  /** Gives the CAs that are trusted now, in the place of `ca`. */
-  readonly caSource?: () => string;
 }
 
 export interface ServerConnection extends ClientCredentials {
@@ -24,6 +22,8 @@ export interface ServerConnection extends ClientCredentials {
   readonly server: string;
   /** PEM. */
   readonly ca?: string;
+  /** Gives the CAs that are trusted now, in the place of `ca`. */
+  readonly caSource?: () => string;
   /** Name expected in the server's certificate when it differs from the host of `server`. */
   readonly tlsServerName?: string;
   readonly insecureSkipTlsVerify?: boolean;

@@ -25,7 +25,7 @@ it('subtracts both reservations and the hard thresholds, with a percentage as a 
 });
 
 it('does not subtract a threshold of imagefs', () => {
-  expect(allocatable(node, [], [], ['imagefs.available<15%'])['ephemeral-storage']).toBe('104857600Ki');
+  expect(allocatable(node, [], [], ['imagefs.available<15%'])['ephemeral-storage']).toBe('107374182400');
 });
 
 it('leaves a node that is smaller than the default threshold nine tenths', () => {
