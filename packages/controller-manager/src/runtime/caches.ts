@@ -118,7 +118,6 @@ const CACHED: Readonly<Record<string, InformerOptions<never>>> = {
   ...cached(resources.resourceslices, {}),
   ...cached(resources.devicetaintrules, {}),
   ...cached(resources.storageversionmigrations, {}),
-  ...cached(resources.clustertrustbundles, {}),
   ...cached(resources.configmaps, {
     // Controllers read only kube-root-ca.crt and cluster-info.
     project: (map) => (isReadByControllers(map) ? map : metadataOnly(map)),

@@ -1,6 +1,6 @@
 // Upstream: pkg/controller/certificates/clustertrustbundlepublisher/publisher.go.
 import { type ClusterTrustBundle, ignoreErrors, isNotFound, resources, type Stored } from '@wherry/api';
-import type { Informer } from '@wherry/client';
+import { type Informer, InformerFactory } from '@wherry/client';
 import { sha256 } from '@wherry/formats';
 import type { ControllerContext } from '../../runtime/context.ts';
 
@@ -8,7 +8,7 @@ const SIGNER = 'kubernetes.io/kube-apiserver-serving';
 
 /** Publishes --root-ca-file as the only ClusterTrustBundle of the API server's signer, which is the only key. */
 export function startTrustBundlePublisher(context: ControllerContext): void {
-  const { caches, controller } = context;
+  const { controller } = context;
   const { rootCa: trustBundle } = context.options;
   if (trustBundle === undefined) {
     context.logger.info({ controller: controller.name }, 'not started: no --root-ca-file');
@@ -25,11 +25,13 @@ export function startTrustBundlePublisher(context: ControllerContext): void {
         controller.logger.info({}, 'no known scheme version was found for clustertrustbundles');
         return undefined;
       }
-      bundles = caches.of(resource);
-      controller.watch(bundles, ({ object }) => (object.spec.signerName === SIGNER ? [SIGNER] : []));
+      // No other controller watches through its own client. That connection is mostly quiet, so its ping notices a
+      // frozen API server before the ping of the shared informers does.
+      bundles = new InformerFactory(context).informer(resource, { fieldSelector: `spec.signerName=${SIGNER}` });
+      controller.watch(bundles, () => [SIGNER]);
     }
     await bundles.synced(sync.signal);
-    const published = bundles.list().filter(({ spec }) => spec.signerName === SIGNER);
+    const published = bundles.list();
     const current = bundles.get(name);
     const spec = { signerName: SIGNER, trustBundle };
     if (current === undefined) {
