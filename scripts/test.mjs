@@ -1,4 +1,4 @@
-// npm test, test:system, test:full and test:long, from a fresh clone: see runner/main.ts.
+// npm test, test:system, test:full, test:long and test:release, from a fresh clone: see runner/main.ts.
 import { spawn } from 'node:child_process';
 import { join } from 'node:path';
 import { ensureInstalled } from './install.mjs';

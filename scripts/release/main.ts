@@ -1,22 +1,17 @@
-// npm run release:check, which `npm version` and `npm publish` run first.
+// npm run release:check, which `npm publish` runs first.
+import { messageOf } from '@wherry/formats';
 import { repository } from '../../tests/harness/repository.ts';
-import { readRecord } from '../runner/record.ts';
-import { outsideGate } from '../runner/suite.ts';
 import { sets } from '../runner/suites.ts';
-import { CANDIDATE, commitsSinceCandidate, obstacleOf } from './readiness.ts';
+import { cleanCommit, stillToPass } from './passes.ts';
 
-const commits = await commitsSinceCandidate();
-const record = readRecord(repository);
-const suites = outsideGate(sets);
-const found = suites.flatMap(({ name }) => {
-  const obstacle = obstacleOf(record.get(name), commits);
-  return obstacle === undefined ? [] : [`${name} ${obstacle}`];
-});
-if (found.length === 0) {
-  console.log(`All ${suites.length} suites have passed since ${CANDIDATE}.`);
-} else {
-  console.error(found.join('\n'));
-  console.error(`\nCannot release: ${found.length} of ${suites.length} suites have not passed since ${CANDIDATE}.`);
-  console.error('"npm run test:release" runs them.');
+try {
+  const commit = await cleanCommit(repository);
+  const missing = stillToPass(sets.release.flat(), repository, commit).map(({ name }) => name);
+  if (missing.length > 0) {
+    throw new Error(`These suites have not passed on ${commit}: ${missing.join(', ')}.\nRun "npm run test:release".`);
+  }
+  console.log(`The release's set has passed on ${commit}.`);
+} catch (error) {
+  console.error(messageOf(error));
   process.exitCode = 1;
 }

@@ -6,22 +6,16 @@ import { join } from 'node:path';
 import { isCi } from '../../tests/harness/left-out.ts';
 import { repository } from '../../tests/harness/repository.ts';
 import { GATE_SEED, SEED_MAX, seedIn } from '../../tests/harness/seed.ts';
-import { commitsSinceCandidate, obstacleOf } from '../release/readiness.ts';
+import { addPass, cleanCommit, stillToPass } from '../release/passes.ts';
 import { choose, type Run } from './choose.ts';
 import { buildCommonBundles, Machine } from './machine.ts';
-import { fitsInto, oldestFirst } from './oldest.ts';
 import { type Outcome, summaryOf } from './outcome.ts';
-import { longestFirst, runOverlapped } from './overlap.ts';
-import { readRecord, type SuiteRecord } from './record.ts';
-import { startRecording } from './recording.ts';
+import { runOverlapped } from './overlap.ts';
 import { resultsFolder, runSuite } from './run-suite.ts';
-import { commandOf, isGate, outsideGate, type Queue, type Suite } from './suite.ts';
-import { sets, sharingMachines } from './suites.ts';
+import { commandOf, isGate, type Queue, type Suite } from './suite.ts';
+import { sets } from './suites.ts';
 
 const USAGE_ERROR = 2;
-const OUT_OF_TIME = 'stopped at the end of --minutes';
-/** A longer timer would fire at once. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
 const isRootOnLinux = process.getuid?.() === 0 && process.platform === 'linux';
 
 async function main(): Promise<number> {
@@ -31,24 +25,21 @@ async function main(): Promise<number> {
     return choice.kind === 'help' ? 0 : USAGE_ERROR;
   }
   const forRoot = choice.queues.flat().flatMap(({ name, packages }) => (packages === undefined ? [] : [name]));
-  if (forRoot.length > 0 && !isRootOnLinux && !choice.isOldestFirst) {
+  if (forRoot.length > 0 && !isRootOnLinux) {
     process.stderr.write(`These suites need root on Linux: ${forRoot.join(', ')}. The others can be run by name.\n`);
     return USAGE_ERROR;
   }
-  const seed = seedIn(process.env) ?? (isGate(choice.group) ? GATE_SEED : randomInt(SEED_MAX));
+  const seed =
+    seedIn(process.env) ?? (isGate(choice.group) || choice.group === 'release' ? GATE_SEED : randomInt(SEED_MAX));
   if (seed !== GATE_SEED) {
     process.stdout.write(`Seed: ${seed}\n`);
   }
-  // It is read before any suite runs, so that a damaged record costs no run.
-  const record: SuiteRecord = isGate(choice.group) ? new Map() : readRecord(repository);
-  const queues = await inOrder(choice, record);
   const startMs = performance.now();
-  const outcomes = await run({ ...choice, queues }, seed, record);
-  const postponed = queues.flat().filter((suite) => !outcomes.some(({ name }) => name === suite.name));
-  const notRun = postponed.length === 0 ? [] : [`for the next run: ${postponed.map(({ name }) => name).join(', ')}`];
+  await buildCommonBundles();
+  const outcomes = await run(choice, seed);
   const summary = summaryOf(outcomes, {
     seconds: (performance.now() - startMs) / 1000,
-    elsewhere: [...elsewhere(choice), ...notRun],
+    elsewhere: elsewhere(choice),
     seed: seed === GATE_SEED ? undefined : seed,
   });
   mkdirSync(resultsFolder, { recursive: true });
@@ -57,66 +48,22 @@ async function main(): Promise<number> {
   return outcomes.some(({ failures }) => failures.length > 0) ? 1 : 0;
 }
 
-async function inOrder({ queues, isOldestFirst, isForRelease }: Run, record: SuiteRecord): Promise<readonly Queue[]> {
-  if (isOldestFirst) {
-    return [oldestFirst(queues.flat(), record)];
-  }
-  if (!isForRelease) {
-    return queues;
-  }
-  const commits = await commitsSinceCandidate();
-  const open = queues.flat().filter(({ name }) => obstacleOf(record.get(name), commits) !== undefined);
-  return [longestFirst(sharingMachines(open), record)];
-}
+type RunOne = (suite: Suite) => Promise<Outcome>;
 
-/** @returns the outcomes of the suites for which there was time */
-async function run(choice: Run, seed: number, record: SuiteRecord): Promise<readonly Outcome[]> {
-  const { group, queues, minutes, isForRelease } = choice;
-  const limitMs = Math.min(Math.ceil(minutes * 60_000), TIMER_MS_MAX);
-  const endMs = performance.now() + limitMs;
-  const timeLimit = AbortSignal.timeout(limitMs);
-  await buildCommonBundles();
+async function run({ group, queues }: Run, seed: number): Promise<readonly Outcome[]> {
   const interruption = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(name, () => interruption.abort());
   }
-  const signal = AbortSignal.any([interruption.signal, timeLimit]);
-  // With a time limit most suites do not run, so packages are installed only as they are needed.
-  // But suites that start together cannot each run apt-get.
-  const machine = new Machine(Number.isFinite(minutes) && !isForRelease ? [] : queues.flat());
-
-  const runAndRecord = async (suite: Suite): Promise<Outcome> => {
-    const isRecorded = !isGate(group) && outsideGate(sets).includes(suite);
-    const recording = isRecorded ? await startRecording(repository, process.env) : undefined;
-    const outcome = await runSuite(suite, { isAlone: queues.length === 1 && !isForRelease, seed, signal });
-    const { name, seconds, failures, leftOut, wasStopped } = outcome;
-    const result = { suite: name, seed: suite.program === undefined ? seed : null, seconds };
-    if (!wasStopped) {
-      const caveats = leftOut.length === 0 ? [] : ['tests were left out'];
-      await recording?.finish({ ...result, hasFailed: failures.length > 0, caveats });
-      return outcome;
-    }
-    if (interruption.signal.aborted) {
-      return outcome;
-    }
-    // Recording its time keeps the next run from trying it in as little, but that is not worth losing a pass.
-    if (record.get(name)?.verdict !== 'passed') {
-      await recording?.finish({ ...result, hasFailed: false, caveats: [OUT_OF_TIME] });
-    }
-    return { ...outcome, failures: [], leftOut: [OUT_OF_TIME] };
-  };
-  const runOne = async (suite: Suite): Promise<Outcome> => {
+  const { signal } = interruption;
+  const machine = new Machine(queues.flat());
+  const isAlone = queues.length === 1 && group !== 'release';
+  const runOne: RunOne = async (suite) => {
     const notRun = { name: suite.name, seconds: 0, passed: 0, failures: [], leftOut: [] };
     const failed = (text: string): Outcome => ({ ...notRun, failures: [{ text, atMs: Date.now() }] });
-    if (suite.packages !== undefined && !isRootOnLinux) {
-      return { ...notRun, leftOut: ['it needs root on Linux'] };
-    }
     const obstacle = signal.aborted ? undefined : await machine.prepare(suite).catch((error: Error) => error);
-    if (interruption.signal.aborted) {
+    if (signal.aborted) {
       return failed('interrupted');
-    }
-    if (timeLimit.aborted) {
-      return { ...notRun, leftOut: [OUT_OF_TIME] };
     }
     if (obstacle instanceof Error) {
       return failed(obstacle.message);
@@ -124,30 +71,34 @@ async function run(choice: Run, seed: number, record: SuiteRecord): Promise<read
     if (obstacle !== undefined) {
       return isCi ? failed(obstacle) : { ...notRun, leftOut: [obstacle] };
     }
-    return runAndRecord(suite);
+    return runSuite(suite, { isAlone, seed, signal });
   };
-  const runIfTime = async (suite: Suite): Promise<readonly Outcome[]> => {
-    if (isForRelease && interruption.signal.aborted) {
-      return [];
-    }
-    const secondsLeft = timeLimit.aborted ? 0 : (endMs - performance.now()) / 1000;
-    return fitsInto(secondsLeft, record.get(suite.name)) ? [await runOne(suite)] : [];
-  };
-  const runQueue = async (queue: Queue): Promise<readonly Outcome[]> => {
-    if (isForRelease) {
-      return (await runOverlapped(queue, availableParallelism(), runIfTime)).flat();
-    }
-    const outcomes: Outcome[] = [];
-    for (const suite of queue) {
-      outcomes.push(...(await runIfTime(suite)));
-    }
-    return outcomes;
-  };
+  const runQueue = group === 'release' ? runForRelease : runInTurn;
   try {
-    return (await Promise.all(queues.map(runQueue))).flat();
+    return (await Promise.all(queues.map((queue) => runQueue(queue, runOne)))).flat();
   } finally {
     await machine.close();
   }
+}
+
+async function runInTurn(queue: Queue, runOne: RunOne): Promise<readonly Outcome[]> {
+  const outcomes: Outcome[] = [];
+  for (const suite of queue) {
+    outcomes.push(await runOne(suite));
+  }
+  return outcomes;
+}
+
+/** Runs the suites that have not passed on this commit. One that leaves tests out has not passed. */
+async function runForRelease(queue: Queue, runOne: RunOne): Promise<readonly Outcome[]> {
+  const commit = await cleanCommit(repository);
+  return runOverlapped(stillToPass(queue, repository, commit), availableParallelism(), async (suite) => {
+    const outcome = await runOne(suite);
+    if (outcome.failures.length === 0 && outcome.leftOut.length === 0) {
+      await addPass(suite.name, repository, commit);
+    }
+    return outcome;
+  });
 }
 
 function elsewhere({ group, isNamed, without }: Run): readonly string[] {

@@ -14,8 +14,6 @@ export interface Outcome {
   readonly leftOut: readonly string[];
   /** The files and folders with its output and its daemons' logs. */
   readonly logs?: readonly string[];
-  /** Whether the run's signal ended it, so that it has no verdict. */
-  readonly wasStopped?: boolean;
 }
 
 export interface Failure {

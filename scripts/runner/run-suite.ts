@@ -92,7 +92,7 @@ export async function runSuite(suite: Suite, { isAlone, seed, signal }: RunSetti
   const reasons = new Set(read(files.leftOut).match(/.+/g));
   const logs = [files.log, files.daemons].filter(existsSync).map((path) => relative(repository, path));
   const leftOut = [...reasons, ...counts.leftOut];
-  return { name, seconds, passed: counts.passed, failures, leftOut, logs, wasStopped };
+  return { name, seconds, passed: counts.passed, failures, leftOut, logs };
 }
 
 function commandLine(suite: Suite, report: string): readonly string[] {

@@ -34,7 +34,7 @@ describe('choose', () => {
     [['--full', 'containers/hosts', 'unit'], [['unit', 'containers/hosts']]],
     [['--full', 'lab/console', 'containers/nodes'], [['containers/nodes', 'lab/console']]],
     [['--long', 'lab/bugs.long'], [['lab/bugs.long']]],
-    [['--full', '--oldest', 'lab/bugs.long', 'slow'], [['slow', 'lab/bugs.long']]],
+    [['--release', 'unit', 'containers/readme'], [['containers/readme', 'unit']]],
     [
       ['--system', 'lab/console', 'containers/nodes', '--without', 'containers/nodes,containers/hosts'],
       [['lab/console']],
@@ -49,24 +49,12 @@ describe('choose', () => {
     expect(new Set(shards)).toEqual(new Set([sets.full, sets.long].flat(2)));
   });
 
-  it('gives --oldest the suites of test:full and test:vm', () => {
-    const { queues, minutes } = choose(['--full', '--oldest', '--minutes', '1.5'], sets);
-    expect(queues).toEqual([[...sets.full, ...sets.vm].flat()]);
-    expect(minutes).toBe(1.5);
-  });
-
   it.each([
     [['unti'], 'There is no suite "unti".'],
     [['--without', 'unti'], 'There is no suite "unti".'],
     [['--full', '--shard=4/3'], '--shard needs a part and the number of parts, such as 2/6.'],
     [['--sistem'], 'There is no flag --sistem.'],
-    [['--oldest'], 'The gate has no record, and so no --oldest.'],
-    [['--full', '--minutes', '5'], '--minutes needs --oldest.'],
-    [['--full', '--oldest', '--minutes'], '--minutes needs a number above 0.'],
-    [['--full', '--oldest', '--minutes', '0'], '--minutes needs a number above 0.'],
-    [['--full', '--oldest', '--minutes', '1h'], '--minutes needs a number above 0.'],
-    [['--release'], '--release needs --full, and no --oldest.'],
-    [['--system', '--long'], 'Give only one of --system, --full and --long.'],
+    [['--system', '--long'], 'Give only one of --system, --full, --long and --release.'],
   ])('refuses %j and lists the suites', (args, why) => {
     const { kind, text } = choose(args, sets);
     expect([kind, text.split('\n')[0]]).toEqual(['refused', why]);

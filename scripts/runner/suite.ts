@@ -3,14 +3,14 @@ import { dirname, join } from 'node:path';
 import { repository } from '../../tests/harness/repository.ts';
 
 /** Which command runs a suite. The gate is `test` and `system`. */
-export type Group = 'test' | 'system' | 'full' | 'long' | 'vm';
+export type Group = 'test' | 'system' | 'full' | 'long' | 'release';
 
 export const commandOf: Readonly<Record<Group, string>> = {
   test: 'npm test',
   system: 'npm run test:system',
   full: 'npm run test:full',
   long: 'npm run test:long',
-  vm: 'npm run test:vm',
+  release: 'npm run test:release',
 };
 
 export const isGate = (group: Group): boolean => group === 'test' || group === 'system';
@@ -45,8 +45,6 @@ export interface Suite {
    * measures times or needs all cores runs `alone`.
    */
   readonly load?: 'waits' | 'alone';
-  /** The suites that it runs in one go. It writes their record itself. */
-  readonly parts?: readonly string[];
   /** Debian packages that are installed for it, as root. With `docker.io` among them the engine is started, too. */
   readonly packages?: readonly string[];
 }
@@ -56,11 +54,8 @@ export type Queue = readonly Suite[];
 
 export type Sets = Readonly<Record<Group, readonly Queue[]>>;
 
-/** Each suite once: `test:full` repeats some of the gate's. */
+/** Each suite once: the later sets repeat some of the earlier ones. */
 export const suitesOf = (sets: Sets): readonly Suite[] => [...new Set(Object.values(sets).flat(2))];
-
-/** The suites of which the record has the latest run. */
-export const outsideGate = ({ full, vm }: Sets): Queue => [full, vm].flat(2);
 
 const exists = (path: string): boolean => existsSync(join(repository, path));
 

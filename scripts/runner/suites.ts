@@ -1,6 +1,6 @@
 // The table of suites; suite.ts explains its columns. `npm run reference` writes tests/SUITES.md from it.
 
-import { extrasOfParts, partsOnOneMachine, suiteOfPart, vmParts } from '../../tests/containers/vm/parts.ts';
+import assert from 'node:assert/strict';
 import { containerd2, podmanFolders, registryProgram, tiltFolder } from '../../tests/harness/fetched-programs.ts';
 import { largeUnitTests } from './large-unit-tests.ts';
 import type { Queue, Sets, Suite } from './suite.ts';
@@ -134,7 +134,7 @@ const drillSuite = (part: string, what: string): Suite => ({
   packages: machines,
 });
 
-/** One queue. Only `test:release` overlaps them, as their `load` allows. */
+/** They run one after another, except in `test:release`. */
 const full: Queue = [
   unit,
   largeUnit,
@@ -612,34 +612,36 @@ const long: Queue = [
   longSuite('simulation/control-plane/control-plane.long', 'the checkers find each planted bug'),
 ];
 
-function vmSuite(parts: readonly string[]): Suite {
-  const isShared = parts.length > 1;
-  return {
-    name: suiteOfPart(parts.join('+')),
-    what: parts.map((part) => vmParts[part]).join('; '),
-    program: [process.execPath, 'tests/containers/vm/main.ts', ...parts, ...(isShared ? [] : ['--no-record'])],
-    ...(isShared && { parts: parts.map(suiteOfPart) }),
-    packages: [
-      ...['qemu-system-x86', 'qemu-utils', 'debootstrap', 'e2fsprogs', 'openssh-client'],
-      ...(parts.some((part) => part in extrasOfParts) ? machines : []),
-    ],
-    minutesMax: 120 * parts.length,
-  };
+/** What a release needs besides the gate. The longest come first, so that none is left to run alone at the end. */
+const releaseSuites: readonly string[] = [
+  // It measures times, and so runs alone.
+  'lab/real-facts',
+  // The upgrade from the latest release.
+  'containers/machines/released',
+  'upgrade/other-releases',
+  'containers/hosts/rolling-upgrade',
+  // One path through each kind of cluster.
+  'containers/in-container',
+  'processes/with-cluster',
+  'processes/package/library',
+  'containers/readme',
+  'containers/hosts',
+  'containers/compose/tour',
+  'processes/package',
+  'containers/machines/tour',
+  'processes/integration/official-programs',
+  // More samples of the oracles than the gate has.
+  'oracles/evidence',
+  'lab/facts',
+  'oracles/apiserver/stored-bytes',
+];
+
+function fullSuite(name: string): Suite {
+  const suite = full.find((each) => each.name === name);
+  assert(suite !== undefined, `There is no suite ${name}`);
+  return suite;
 }
 
-const vm: Queue = Object.keys(vmParts).map((part) => vmSuite([part]));
+const release: Queue = [...releaseSuites.map(fullSuite), ...test.flat(), ...system.flat()];
 
-/** Replaces the parts that can share a VM by one suite, so that its set-up is done once. */
-export function sharingMachines(suites: Queue): Queue {
-  const isWanted = (part: string): boolean => suites.some(({ name }) => name === suiteOfPart(part));
-  const groups = partsOnOneMachine.map((parts) => parts.filter(isWanted)).filter((parts) => parts.length > 1);
-  return suites.flatMap((suite) => {
-    const group = groups.find((parts) => parts.map(suiteOfPart).includes(suite.name));
-    if (group === undefined) {
-      return [suite];
-    }
-    return suite.name === suiteOfPart(group[0] ?? '') ? [vmSuite(group)] : [];
-  });
-}
-
-export const sets: Sets = { test, system, full: [[...full, ...long]], long: [long], vm: [vm] };
+export const sets: Sets = { test, system, full: [[...full, ...long]], long: [long], release: [release] };

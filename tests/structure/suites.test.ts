@@ -3,8 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { readRecord } from '../../scripts/runner/record.ts';
-import { configOf, filesOf, filesOfOthers, outsideGate, suitesOf } from '../../scripts/runner/suite.ts';
+import { configOf, filesOf, filesOfOthers, suitesOf } from '../../scripts/runner/suite.ts';
 import { sets } from '../../scripts/runner/suites.ts';
 import { renderSuitesPage, suitesPagePath } from '../../scripts/runner/suites-page.ts';
 import { testSeed } from '../harness/seed.ts';
@@ -43,11 +42,6 @@ it('has no test in npm test that asks for root, or skips by anything but the ope
 
 it('has a current tests/SUITES.md: "npm run reference" rewrites it', () => {
   expect(readFileSync(join(root, suitesPagePath), 'utf8')).toBe(renderSuitesPage(sets));
-});
-
-it('has a readable record, which names only suites outside the gate', () => {
-  const names = outsideGate(sets).map(({ name }) => name);
-  expect([...readRecord(root).keys()].filter((name) => !names.includes(name))).toEqual([]);
 });
 
 it('has a file in each suite', () => {

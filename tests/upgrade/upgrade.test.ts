@@ -4,7 +4,7 @@ import { resources } from '@wherry/api';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { stateOf } from '../../packages/clusters/src/host/process-identity.ts';
 import { FORMAT_VERSION_MAX } from '../../packages/clusters/src/state/format-version.ts';
-import { LATEST_RELEASE } from '../../scripts/release/readiness.ts';
+import { LATEST_RELEASE } from '../../scripts/release/latest.ts';
 import { eventually } from '../harness/eventually.ts';
 import {
   checkKilledCluster,

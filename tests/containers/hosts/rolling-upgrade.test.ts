@@ -3,7 +3,7 @@
 import { join } from 'node:path';
 import { getCondition, resources } from '@wherry/api';
 import { afterAll, afterEach, beforeAll, expect, it } from 'vitest';
-import { LATEST_RELEASE } from '../../../scripts/release/readiness.ts';
+import { LATEST_RELEASE } from '../../../scripts/release/latest.ts';
 import { AcknowledgedWriter, clientOf } from '../../harness/acknowledged-writer.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { packCheckout } from '../../harness/npm-pack.ts';

@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { LATEST_RELEASE } from '../../../scripts/release/readiness.ts';
+import { LATEST_RELEASE } from '../../../scripts/release/latest.ts';
 import { eventually } from '../../harness/eventually.ts';
 import { run, succeed } from '../../harness/run.ts';
 import { testFolder } from '../../harness/test-folder.ts';

@@ -3,8 +3,6 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Result, startRecording } from '../../../scripts/runner/recording.ts';
-import { repository } from '../../harness/repository.ts';
 import { run } from '../../harness/run.ts';
 import { cgroups } from './cgroups.ts';
 import { cloudInit, cloudInitSettings, waitForCluster } from './cloud-init.ts';
@@ -19,7 +17,7 @@ import { kubeadmInContainer } from './kubeadm-container.ts';
 import { joinByHand } from './kubeadm-hosts.ts';
 import { freePort, Machine, type MachineNumber, type User } from './machine.ts';
 import { behindFirewalld, behindUfw, onRootlessDocker, startRootlessDocker } from './other-machines.ts';
-import { extrasOfParts, suiteOfPart } from './parts.ts';
+import { extrasOfParts } from './parts.ts';
 import { Report } from './report.ts';
 import { down, reboot, tour, up } from './tour.ts';
 
@@ -47,7 +45,7 @@ const scenarios: readonly Scenario[] = [
     name: 'root',
     user: 'root',
     setUp: (cluster) => up(cluster),
-    parts: { cgroups, root: tour, reboot },
+    parts: { cgroups, reboot },
     tearDown: down,
   },
   { name: 'member', user: 'member', setUp: (cluster) => up(cluster), parts: { member: tour }, tearDown: down },
@@ -114,8 +112,6 @@ const scenarios: readonly Scenario[] = [
 const options = {
   tarball: { type: 'string' },
   keep: { type: 'boolean' },
-  // The runner, which starts single parts, writes the record itself.
-  'no-record': { type: 'boolean' },
 } as const;
 const { values, positionals } = parseArgs({ options, allowPositionals: true });
 const known = scenarios.flatMap(({ parts }) => Object.keys(parts));
@@ -127,7 +123,6 @@ if (problem !== undefined) {
   process.exit(1);
 }
 
-const recording = values['no-record'] ? undefined : await startRecording(repository, process.env);
 const report = new Report();
 console.log(`Making the disk in ${vmCache}; the first time takes some minutes`);
 const tarball = values.tarball === undefined ? await pack() : resolve(values.tarball);
@@ -182,39 +177,18 @@ async function play(scenario: Scenario): Promise<void> {
     started[number - 1] ?? start(create(number), number === 3 ? disk : undefined);
   const cluster = stack.use(new GuestCluster(create(1), user, kubeconfig));
   console.log(`\nA machine for "${name}"`);
-  const startMs = performance.now();
   const isUp =
     (await report.step('it boots', () => start(cluster.machine))) &&
     (setUp === undefined || (await report.step('the cluster starts', () => setUp(cluster, other))));
-  const setUpMs = performance.now() - startMs;
-  const results: Omit<Result, 'caveats'>[] = [];
   for (const [part, work] of Object.entries(parts)) {
-    if (!wanted.includes(part)) {
-      continue;
-    }
-    const failedBeforePart = report.failed.length;
-    const partStartMs = performance.now();
-    if (isUp) {
+    if (isUp && wanted.includes(part)) {
       console.log(part);
       await work(cluster, report, other);
     }
-    // The set-up counts for the first part, so that the record's times add up to the elapsed time.
-    const seconds = ((results.length === 0 ? setUpMs : 0) + performance.now() - partStartMs) / 1000;
-    const hasPartFailed = !isUp || report.failed.length > failedBeforePart;
-    results.push({ suite: suiteOfPart(part), seed: null, seconds, hasFailed: hasPartFailed });
   }
-  const caveats = values.tarball === undefined ? [] : ['a given tarball was tested'];
-  let hasTearDownFailed = false;
-  if (tearDown !== undefined) {
-    // After a failure the cluster stays, for its logs.
-    if (hasFailed()) {
-      caveats.push('the cluster was not deleted');
-    } else {
-      hasTearDownFailed = !(await report.step('removing the cluster leaves nothing behind', () => tearDown(cluster)));
-    }
-  }
-  for (const result of results) {
-    await recording?.finish({ ...result, hasFailed: result.hasFailed || hasTearDownFailed, caveats });
+  // After a failure the cluster stays, for its logs.
+  if (tearDown !== undefined && !hasFailed()) {
+    await report.step('removing the cluster leaves nothing behind', () => tearDown(cluster));
   }
   if (!hasFailed()) {
     return;

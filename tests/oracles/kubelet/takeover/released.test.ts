@@ -2,7 +2,7 @@
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { LATEST_RELEASE } from '../../../../scripts/release/readiness.ts';
+import { LATEST_RELEASE } from '../../../../scripts/release/latest.ts';
 import { tarballOf } from '../../../containers/hosts/releases.ts';
 import { eventually } from '../../../harness/eventually.ts';
 import { succeed } from '../../../harness/run.ts';
