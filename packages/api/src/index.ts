@@ -1,4 +1,14 @@
-// The Kubernetes API's types and the rules that several components share. No I/O.
+// The Kubernetes API's types, and the rules that several components share.
+//
+// The problem. The scheduler, the kubelet, the controllers and the API server each decide whether a selector matches,
+// or what a pod requests. If two of them disagree, a pod is placed on a node that then refuses it.
+//
+// The idea. The types are generated from upstream's source, and each shared rule is written once, here.
+//
+// The invariant. Every function is pure and synchronous. It reads no clock and does no I/O, so it gives the same answer
+// in every process.
+//
+// Upstream: k8s.io/api, and parts of k8s.io/apimachinery.
 
 export { applyDefaults } from './defaults/apply-defaults.ts';
 export type * from './generated/types.ts';

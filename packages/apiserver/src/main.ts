@@ -1,3 +1,16 @@
+// The API server, which is the only client of the store.
+//
+// The problem. Many clients read and write the same objects, several servers may run side by side, and the store is too
+// slow to answer every read.
+//
+// The idea. One watch of the store fills a cache of all objects, and reads and watches are served from there. A write
+// passes authentication, authorization, admission and validation, and is then stored by compare-and-swap.
+//
+// The invariant. The server has no state that it cannot reload from the store. A cached object may be stale, but no
+// write succeeds on a stale one.
+//
+// Read on in handler/handler.ts. Upstream: cmd/kube-apiserver.
+
 import { checkHttp2Suites, checkRequestHeaderFlags } from '@wherry/client';
 import { runDaemon, tlsPolicyOf } from '@wherry/daemon';
 import { flags } from './boot/flags.ts';

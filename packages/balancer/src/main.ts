@@ -1,3 +1,15 @@
+// A TCP load balancer in front of several API servers.
+//
+// The problem. A kubeconfig names one address, and any API server may die or hang.
+//
+// The idea. The balancer checks each server's /readyz, and gives new connections to those that are ready. It resets the
+// connections of one that is down, so that their clients connect again.
+//
+// The invariant. Bytes pass unchanged. The balancer has no key, so a client's certificate reaches the API server, and a
+// response that was cut off never looks complete.
+//
+// Upstream has no such program. kubeadm's guide uses HAProxy, whose timers these are.
+
 import { followCredentials } from '@wherry/client';
 import { type FlagValues, Health, type Host, readText, runDaemon, startOpsServer } from '@wherry/daemon';
 import { explaining, type HostPort, parseBundle } from '@wherry/formats';

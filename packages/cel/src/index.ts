@@ -1,4 +1,15 @@
-// The Common Expression Language as Kubernetes uses it. See DESIGN.md.
+// The Common Expression Language as Kubernetes uses it.
+//
+// The problem. Users write expressions in CRDs and admission policies, and the API server runs them on its one thread.
+// Clients see each error of the checker.
+//
+// The idea. An expression is parsed, checked and given an estimated cost once, and then turned into closures. Each step
+// of an evaluation is charged to a budget.
+//
+// The invariant. An evaluation ends with a value or with upstream's error, within its budget. No expression can catch
+// an exceeded budget.
+//
+// Upstream: cel-go, and k8s.io/apiserver/pkg/cel.
 
 export { estimateCost } from './cost/estimate.ts';
 export { cachedPattern, patternProblem, SEARCH_STEPS_MAX } from './functions/patterns.ts';

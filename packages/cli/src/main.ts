@@ -1,3 +1,14 @@
+// The command `wherry`.
+//
+// The problem. One command creates and breaks clusters, and has all of kubectl's commands too. It runs hundreds of
+// times in a script, so it cannot load all of that at each start.
+//
+// The idea. This file reads the arguments and the environment, and builds a `Context` of the real terminal, clock and
+// files. program.ts defines only names, flags and help, and a command loads its implementation when it runs.
+//
+// The invariant. A command reaches the host only through its `Context`, and removes only what a record shows to be
+// Wherry's.
+
 import { realpathSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';

@@ -1,3 +1,16 @@
+// How every daemon and command reaches the API server.
+//
+// The problem. Requests fail, watches end, and the server may be away for minutes. A controller must still act on every
+// change, without asking the server for each object again and again.
+//
+// The idea. An informer lists once, and then follows a watch into a local cache. Its handlers put the keys of changed
+// objects into a work queue, and a worker reads the cache again for each key.
+//
+// The invariant. A cache may be behind, but it never goes back in time. The outcome of a write whose answer was lost is
+// never guessed.
+//
+// Read on in informer/reflector.ts. Upstream: k8s.io/client-go.
+
 export { type Authorities, callerOf } from './access/caller-of.ts';
 export {
   type Access,

@@ -1,3 +1,13 @@
+// The page that shows a running cluster, for `wherry console` and the playground.
+//
+// The problem. People look at the console while the cluster fails, which is when the cluster answers no questions.
+//
+// The idea. A monitor samples the daemons and follows the objects all the time, and keeps what it has seen. The page
+// reads that memory, for the present or for an earlier time.
+//
+// The invariant. Looking changes nothing, and no state is guessed. What the monitor has not observed is shown as
+// unknown.
+
 export { clientsViews, type StepClients } from './cluster/clients-view.ts';
 export type { ConsoleHost, Following, RunOutcome } from './cluster/console-host.ts';
 export { type Count, nextCount, ratesOf, requestCounters } from './cluster/rates.ts';

@@ -1,3 +1,15 @@
+// The controller-manager, which runs the controllers of workloads, nodes, Services and storage.
+//
+// The problem. Users declare what should exist. Pods die, nodes fall silent, and this process itself can be killed
+// between any two writes.
+//
+// The idea. Each controller reads its caches, works out a plan as a pure function, and performs it. The next reconcile
+// starts from what exists then, so there is no code for recovery.
+//
+// The invariant. Controllers run only while this process holds the leader's Lease. When it loses that, it exits.
+//
+// Read on in runtime/controller.ts. Upstream: cmd/kube-controller-manager.
+
 import { checkSecurePortFlags, nodePlatform, readConnection } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';

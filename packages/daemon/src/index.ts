@@ -1,3 +1,14 @@
+// What every process of Wherry needs from its host: flags, logs, metrics, TLS, timers and signals.
+//
+// The problem. A daemon that reads the clock or opens a socket by itself cannot be simulated, and no fault can be
+// injected into it.
+//
+// The idea. `runDaemon` gives the daemon a `Host`, which has the clock, the randomness and the hooks for faults. The
+// simulation gives it another one.
+//
+// The invariant. All background work belongs to a `Scope`, which aborts and awaits it. A failure in the root scope ends
+// the process.
+
 export { backOff, END_BACKOFFS_SIGNAL, withBackoffEnds } from './clock/back-off.ts';
 export { type Clock, type Loaded, pause, routineClock, sleepOn, type Timer } from './clock/clock.ts';
 export { TokenBucket, type TokenRate } from './clock/token-bucket.ts';

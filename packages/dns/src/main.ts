@@ -1,3 +1,16 @@
+// The cluster's name server.
+//
+// The problem. Pods find each other by the names of Services, whose endpoints change all the time. Names must resolve
+// while the API server is away.
+//
+// The idea. The server answers the cluster's names from its caches of Services and EndpointSlices, and forwards all
+// other names.
+//
+// The invariant. Before those caches have synced, a name that is not in them gets SERVFAIL. It never gets a wrong
+// NXDOMAIN, which clients would keep.
+//
+// Upstream: CoreDNS, with kubeadm's Corefile.
+
 import { nodePlatform } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';

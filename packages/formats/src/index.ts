@@ -1,3 +1,13 @@
+// Parsers and printers for the formats that Kubernetes inherits from Go and from the RFCs.
+//
+// The problem. The libraries of JavaScript read an address, a duration or a certificate otherwise than Go does, and
+// clients see the difference.
+//
+// The idea. Each format has one parser here, which follows Go's results and error messages.
+//
+// The invariant. Validation and the daemons use the same parser, so a value that the API server has accepted can be
+// read later. The package is pure, and imports no other.
+
 export * from './collections/fifo.ts';
 export * from './collections/heap.ts';
 export * from './collections/interner.ts';

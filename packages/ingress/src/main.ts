@@ -1,3 +1,13 @@
+// The controller for Ingresses and the Gateway API.
+//
+// The problem. HTTP from outside must reach the right Service by its host and path, while users change the rules and
+// pods come and go.
+//
+// The idea. The controller works out one table of routes from its caches, and sends each request directly to a ready
+// endpoint.
+//
+// The invariant. A request that may have arrived is repeated only if its method is safe and it has no body.
+
 import { type Ingress, resources, serviceKeyOf } from '@wherry/api';
 import { connectDaemon, EventRecorder, InformerFactory } from '@wherry/client';
 import {

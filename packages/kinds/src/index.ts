@@ -1,3 +1,15 @@
+// What is specific to each kind of the API.
+//
+// The problem. All kinds are created, updated and deleted in the same way, but each has its own rules for what is valid
+// and what may change.
+//
+// The idea. Those rules are one `Strategy` for each kind, which the API server's generic verbs call. A custom resource
+// gets its strategy from its definition.
+//
+// The invariant. A strategy reads no other object, and its errors are upstream's in type, path, message and order.
+//
+// Read on in strategy/strategy.ts. Upstream: pkg/registry, and the validation below pkg/apis.
+
 export { scaleStrategy } from './autoscaling/scale.ts';
 export { strategyFor } from './built-in.ts';
 export { converterBetween } from './conversion/convert.ts';

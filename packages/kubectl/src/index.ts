@@ -1,5 +1,14 @@
-// Loaded on every start of `wherry`: command definitions, errors and the terminal. Anything that needs the API client or
-// the API's types is exported by lazy/index.ts.
+// The commands that `wherry` shares with kubectl.
+//
+// The problem. Guides and scripts are written for kubectl, and depend on its flags, its output and its exit codes.
+//
+// The idea. Each command is a port of kubectl's, and works against any API server. This file is loaded at every start
+// of `wherry`, so it exports only definitions, errors and the terminal. lazy/index.ts has what needs the API's client
+// or types.
+//
+// The invariant. A flag is obeyed or refused, and is never ignored.
+//
+// Upstream: k8s.io/kubectl.
 
 export { completionCommand } from './commands/completion/command.ts';
 export { configCommand } from './commands/config/command.ts';

@@ -1,4 +1,16 @@
-// The kubelet's entry point: prepares the host, connects to the API and the runtime, and serves.
+// The kubelet, which runs the pods that are bound to its node.
+//
+// The problem. Containers exit, the runtime hangs, the API server goes away and the kubelet is restarted, all while the
+// pods must keep running.
+//
+// The idea. Each pod has a worker. Changes in the API, the runtime, probes and timers only wake it, and it then
+// compares the pod's spec with what the runtime has. This file prepares the host, and connects to the API and the
+// runtime.
+//
+// The invariant. What the kubelet needs to know about a pod is in the runtime or in files, so its restart restarts no
+// container.
+//
+// Read on in pods/pod-workers.ts and pods/sync-pod.ts. Upstream: cmd/kubelet.
 
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';

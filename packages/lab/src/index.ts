@@ -1,3 +1,15 @@
+// The failure lab, which breaks a cluster and tells what happened and why.
+//
+// The problem. After a failure, a dozen daemons have each logged a part of it. The order of their lines suggests causes
+// that are often wrong.
+//
+// The idea. An experiment's steps inject faults while a load runs. The daemons' logs are the record, and each line says
+// what its work has read or waited for. Causes, the story and the figures are worked out from that record afterwards.
+//
+// The invariant. Every fault ends, and a report states only what the record shows. What that lacks is "not known".
+//
+// Read on in play/play-experiment.ts.
+
 export { type Challenge, readChallenge } from './challenges/challenge.ts';
 export { type ChallengeOptions, playCheck, playSetUp } from './challenges/play.ts';
 export { ContainerObserver } from './checks/container-observer.ts';
@@ -18,6 +30,7 @@ export { checkResourceInCluster } from './experiments/check-fault-resource.ts';
 export { unknownField } from './experiments/check-fields.ts';
 export { allSteps, type Experiment, hasLimits, isQuiet, missingFlags, sizeOf } from './experiments/experiment.ts';
 export type { Locate } from './experiments/file-paths.ts';
+export { migrateExperiment } from './experiments/migrate.ts';
 export {
   describeValue,
   describeValues,
@@ -44,7 +57,7 @@ export { isClientFault } from './faults/client-faults.ts';
 export { type FaultFlags, parseFaultFlags } from './faults/flags.ts';
 export { describeHits, HITS_NOT_KNOWN, sumHits, unitOfHits } from './faults/hits.ts';
 export { isLimit, isLimitStep, type LimitStep, rejectSecondLimit } from './faults/limits.ts';
-export { migrateFault, migrateFaultName } from './faults/migrate.ts';
+export { migrateFault, migrateFaultCommands, migrateFaultName } from './faults/migrate.ts';
 export { beginLoss, endLoss, listLoss, lostPackets, type PacketLoss } from './faults/packet-loss.ts';
 export { type FaultStep, killsEngine, type PodStep, planFault } from './faults/plan.ts';
 export { planInCompose, planOnHost } from './faults/plan-external.ts';
@@ -84,12 +97,12 @@ export { playExperiment } from './play/play-experiment.ts';
 export { apiAccess } from './real/api-access.ts';
 export { type LogFile, LogFiles } from './real/log-files.ts';
 export { type DaemonLog, type LogLines, readLogs } from './record/daemon-log.ts';
-export { type Deed, deedOf, leadingEvent, withoutInputs } from './record/deeds.ts';
 export { isNotable, type TimelineEvent } from './record/event.ts';
 export { followLogs } from './record/follow-logs.ts';
 export { gapInLog, gapLines } from './record/gaps.ts';
 export { type Cpus, type HostLoad, measureLoad } from './record/host-load.ts';
 export { parseLogEvent } from './record/log-event.ts';
+export { leadingEvent, type Meaning, meaningOf, withoutInputs } from './record/meanings.ts';
 export { waitOf } from './record/waits.ts';
 export { compareRuns, controlPlaneOf, describePrograms } from './report/compare.ts';
 export type { PageAssets } from './report/html-page.ts';

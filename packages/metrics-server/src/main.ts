@@ -1,3 +1,14 @@
+// Serves the CPU and memory usage of nodes and pods, for `kubectl top` and the autoscalers.
+//
+// The problem. Usage changes too often to be stored, and only each kubelet knows its own.
+//
+// The idea. The server scrapes all kubelets, and keeps the last two readings of each in memory. The API server passes
+// the group `metrics.k8s.io` on to it.
+//
+// The invariant. A pod has no metrics until all its containers have, because a partial sum would mislead an autoscaler.
+//
+// Upstream: sigs.k8s.io/metrics-server.
+
 import { connectDaemon } from '@wherry/client';
 import { type Host, openBundle, openKeyPair, type PemPair, runDaemon, selfSignedPair } from '@wherry/daemon';
 import { MetricsServer } from './api/server.ts';

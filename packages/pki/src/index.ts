@@ -1,3 +1,16 @@
+// The certificates, keys and kubeconfigs of a cluster.
+//
+// The problem. Every daemon proves who it is by a certificate. Certificates expire, addresses change, and files get
+// lost.
+//
+// The idea. certificate-specs.ts lists what a cluster needs, with kubeadm's names. tree.ts issues what is missing or
+// outdated, and leaves the rest alone.
+//
+// The invariant. A CA is replaced only when the user asks for that, because nothing that it has signed would be trusted
+// afterwards.
+//
+// Upstream: cmd/kubeadm/app/phases/certs.
+
 export {
   authorities,
   type CertificateSpec,

@@ -1,3 +1,12 @@
+// The settings that `wherry up` and the simulation both give their daemons.
+//
+// The problem. A simulated cluster says something about a real one only if their daemons have the same timings,
+// policies and add-ons.
+//
+// The idea. Both take them from the tables of this package.
+//
+// The invariant. A setting that both use is defined only here.
+
 export { HOLLOW_USER, hollowNodeNames } from './addons/hollow-nodes.ts';
 export { auditPolicy } from './audit-policy.ts';
 export { bugs, changeBugs } from './bugs.ts';

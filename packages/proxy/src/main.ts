@@ -1,3 +1,15 @@
+// kube-proxy, which makes a Service's addresses lead to its endpoints on one node.
+//
+// The problem. No interface has a cluster IP, and the pods behind it change all the time.
+//
+// The idea. The proxy works out a plan from its caches of Services and EndpointSlices, and writes the difference to the
+// kernel's rules. In the modes that use the kernel, no packet passes through this process.
+//
+// The invariant. The rules stay when the proxy stops, so traffic goes on with the last endpoints. It touches no rule of
+// another program.
+//
+// Upstream: cmd/kube-proxy.
+
 import { nodePlatform } from '@wherry/client';
 import {
   commandRunner,

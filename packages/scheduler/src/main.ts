@@ -1,3 +1,16 @@
+// The scheduler, which chooses a node for each pending pod.
+//
+// The problem. A pod must fit beside those that were placed just before it, although the API server has not confirmed
+// their bindings yet.
+//
+// The idea. The scheduler takes one pod at a time, filters the nodes, and scores those that remain. It then assumes
+// that the pod is on the best one, and binds it in the background.
+//
+// The invariant. An assumed pod counts on its node until the API server shows where it is. Losing the Lease ends the
+// process, so no assumption outlives leadership.
+//
+// Read on in scheduling/scheduler.ts. Upstream: cmd/kube-scheduler.
+
 import { checkSecurePortFlags, fixedLeaderFlags, nodePlatform } from '@wherry/client';
 import { runDaemon } from '@wherry/daemon';
 import { flags } from './flags.ts';

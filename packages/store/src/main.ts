@@ -1,3 +1,15 @@
+// The store, a replicated key-value store with revisions, in etcd's role.
+//
+// The problem. All of a cluster's state must outlast the loss of a machine, and every reader must see its changes in
+// one order.
+//
+// The idea. The members agree on a log by Raft, and each applies that log to its own copy of the keys. Every change
+// gets a revision, from which a watch can go on.
+//
+// The invariant. A write is acknowledged only when it is on the disks of a quorum.
+//
+// Read on in raft/raft.ts and mvcc/mvcc.ts. Upstream: etcd.
+
 import { type Host, runDaemon } from '@wherry/daemon';
 import { watchPresence } from './directory/presence.ts';
 import { probePeers } from './peer/prober.ts';

@@ -1,4 +1,15 @@
 // Upstream's recommender, updater and admission controller as one process.
+//
+// The problem. People guess the requests of their pods, and usage changes over time.
+//
+// The idea. The recommender keeps histograms of each container's usage. A webhook writes its recommendation into new
+// pods, and the updater replaces or resizes those that are far from it.
+//
+// The invariant. No pod waits for the autoscaler. While this process is away, pods start with the requests that they
+// have.
+//
+// Upstream: kubernetes/autoscaler, vertical-pod-autoscaler.
+
 import { resources } from '@wherry/api';
 import { connectDaemon, EventRecorder, InformerFactory } from '@wherry/client';
 import { Health, type Host, openKeyPair, pause, readText, runDaemon, startOpsServer } from '@wherry/daemon';

@@ -160,7 +160,7 @@ export class Host {
    * The process that ends this host's faults.
    * @throws while there is none
    */
-  keeperPid(): number {
+  expiryPid(): number {
     return Number.parseInt(readlinkSync(join(this.#home, '.faults/host/faults.lock')), 10);
   }
 

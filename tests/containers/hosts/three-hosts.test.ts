@@ -249,13 +249,13 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
       expect([await arriving(here, other), await arriving(other, here)]).toEqual([PINGS, PINGS]);
     });
 
-    it('ends a partition on time even without its keeper process, which cleans up afterwards', async () => {
+    it('ends a partition on time even without its expiry process, which cleans up afterwards', async () => {
       const here = cluster.host(1);
       const { ipv6 } = cluster.host(2).place;
       const ping = () => here.run('busybox', 'ping', '-c1', '-W1', ipv6);
       await begin('partition', 'host', '192.0.2.1');
-      const keeper = await eventually('the fault keeper runs', () => here.keeperPid());
-      process.kill(keeper, 'SIGSTOP');
+      const expiry = await eventually('the expiry process runs', () => here.expiryPid());
+      process.kill(expiry, 'SIGSTOP');
       try {
         // On a busy machine it may be over before it was seen.
         await eventually('the cut bites', async () => {
@@ -264,7 +264,7 @@ describe('a cluster of three hosts, each with an engine of its own, started daem
         });
         await eventually('the kernel has ended it', ping);
       } finally {
-        process.kill(keeper, 'SIGCONT');
+        process.kill(expiry, 'SIGCONT');
       }
       await eventually('its table is gone', async () =>
         expect(await here.run('nft', 'list', 'ruleset', 'inet')).not.toContain(`${ipv6} drop`),

@@ -6,7 +6,8 @@ import type { Call } from '../syntax/expression.ts';
 import { Failure, ListValue, MapValue, NO_OVERLOAD, Optional, Uint, type Value } from '../values/value.ts';
 import { dispatch } from './dispatch.ts';
 import type { Step } from './frame.ts';
-import { fieldOf, type Planner, selectOptional } from './plan.ts';
+import type { Planner } from './plan.ts';
+import { fieldOf, selectOptional } from './select.ts';
 
 export function planCall(planner: Planner, call: Call): Step {
   const resolved = planner.checked.calls.get(call);

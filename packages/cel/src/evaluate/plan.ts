@@ -11,13 +11,13 @@ import {
   NO_OVERLOAD,
   Optional,
   typeNameOf,
-  Uint,
   type Value,
 } from '../values/value.ts';
 import { planCall } from './call.ts';
 import { planComprehension } from './comprehension.ts';
 import type { Step } from './frame.ts';
 import { ObjectValue } from './object.ts';
+import { fieldOf, selectOther } from './select.ts';
 
 /** Compiles a checked expression to closures, so that whatever does not depend on values is decided once. */
 export class Planner {
@@ -161,40 +161,6 @@ function variable(name: string): Step {
     const value = frame.variables[name];
     return value === undefined ? new Failure(`no such attribute(s): ${name}`) : value;
   };
-}
-
-const noSuchKey = (key: Value): Failure => new Failure(`no such key: ${key instanceof Uint ? key.value : String(key)}`);
-
-export function fieldOf(map: MapValue, key: Value): Value {
-  const value = map.get(key);
-  return value === undefined ? noSuchKey(key) : value;
-}
-
-function selectOther(value: Value, field: string): Value {
-  if (value instanceof Failure) {
-    return value;
-  }
-  return value instanceof Optional ? selectOptional(value, field) : noSuchKey(field);
-}
-
-/** `optional.field` and `value.?field`: a missing field is `optional.none()`, not an error. */
-export function selectOptional(value: Value, key: Value): Value {
-  if (value instanceof Failure) {
-    return value;
-  }
-  const container = value instanceof Optional ? value.value : value;
-  if (container instanceof ListValue) {
-    return NO_OVERLOAD;
-  }
-  // Null and scalars have no fields. So `oldObject.?spec` is none in a create.
-  if (!(container instanceof MapValue)) {
-    return Optional.none;
-  }
-  const found = container.get(key);
-  if (found instanceof Failure) {
-    return found;
-  }
-  return found === undefined ? Optional.none : new Optional(found);
 }
 
 function isPresent(value: Value, field: string): Value {

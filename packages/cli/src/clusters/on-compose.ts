@@ -25,8 +25,9 @@ export function onCompose(target: Target): Provider {
     copyLogs: onHost(target).copyLogs,
     requireOwnDaemons: async () => undefined,
     enter: async () => undefined,
-    storeSite: async (flags) => (await import('../compose/made/store-site.ts')).madeStoreSite(context, layout, flags),
-    rotationSite: async () => (await commands()).rotationSite(context, layout),
+    storeAccess: async (flags) =>
+      (await import('../compose/made/store-access.ts')).madeStoreAccess(context, layout, flags),
+    rotatedCluster: async () => (await commands()).rotatedCluster(context, layout),
     cluster: async () => (await import('../compose/made/made-cluster.ts')).madeCluster(context, layout),
   };
 }

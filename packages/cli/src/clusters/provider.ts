@@ -1,13 +1,13 @@
 // The life cycle of a cluster that has a folder in $WHERRY_HOME, and its images. All that a running cluster can do is in `Cluster`.
 
 import type { ClusterLayout, Context } from '@wherry/clusters/home';
-import type { StoreFlags, StoreSite } from '@wherry/kubectl';
+import type { StoreAccess, StoreFlags } from '@wherry/kubectl';
 import type { Cluster, ClusterKind } from '@wherry/lab';
 import type { Command } from 'commander';
 import type { Forwarded } from '../container/forward.ts';
 import type { MachineFlags } from '../machines/settings.ts';
 import type { ImportOptions } from '../operations/image.ts';
-import type { RotationSite } from '../pki/rotate.ts';
+import type { RotatedCluster } from '../pki/rotate.ts';
 
 /** A cluster as the user's host sees it. */
 export interface Provider {
@@ -35,9 +35,9 @@ export interface Provider {
    */
   enter(entry?: Entry): Promise<void>;
   /** What `wherry store` acts on, if its members are no processes of this host. */
-  storeSite?(flags: StoreFlags): Promise<StoreSite>;
+  storeAccess?(flags: StoreFlags): Promise<StoreAccess>;
   /** What `wherry pki rotate-ca` acts on, if the daemons are no processes of this host. */
-  rotationSite?(): Promise<RotationSite>;
+  rotatedCluster?(): Promise<RotatedCluster>;
   /** For a process on the host of the nodes: see `enter`. */
   cluster(): Promise<Cluster>;
 }

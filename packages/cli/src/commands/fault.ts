@@ -2,7 +2,7 @@ import { faultCommands as defineFault } from '@wherry/clusters/commands';
 import { type CommandDefinition, uninterrupted, withClusterFlags } from '@wherry/clusters/home';
 import { commandHost, selectCluster } from '../clusters/select.ts';
 
-/** `wherry fault`, with the keeper that a real cluster needs. */
+/** `wherry fault`, with the expiry process that a real cluster needs. */
 export const faultCommands: CommandDefinition = (parent, context) => {
   const group = defineFault(parent, commandHost(context));
   withClusterFlags(group.command('keep', { hidden: true }))

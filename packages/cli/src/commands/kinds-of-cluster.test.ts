@@ -111,7 +111,7 @@ function recorder(path: string, name: string) {
   return (...args) => {
     calls.push(`${path} ${name}(${args.flatMap(describeArgument).join(', ')})`);
     // There is no store to go on with.
-    if (name === 'storeSite' || name === 'forwardStatus') {
+    if (name === 'storeAccess' || name === 'forwardStatus') {
       throw new Exit(0);
     }
     return ['forward', 'runShell'].includes(name) ? 0 : name;

@@ -78,8 +78,8 @@ export const pkiCommands: CommandDefinition = (parent, context) => {
     .option('--force', 'continue even if nodes have joined from other hosts; they must join again')
     .action(async (flags: RotateOptions, command) => {
       await reach(command, USE_CERTS_PHASE, { changes: 'kubeconfig' });
-      const site = await providerOf(targetOf(context, flags.name)).rotationSite?.();
-      await (await import('../pki/rotate.ts')).rotateAuthorities(context, flags, site);
+      const cluster = await providerOf(targetOf(context, flags.name)).rotatedCluster?.();
+      await (await import('../pki/rotate.ts')).rotateAuthorities(context, flags, cluster);
     });
 };
 

@@ -14,8 +14,10 @@ export const storeCommands: CommandDefinition = (parent, context) =>
     async open(flags) {
       // "snapshot status" reads a file, and takes no --name.
       const hasOtherTarget = flags.endpoints !== undefined || flags.name === undefined;
-      const own = hasOtherTarget ? undefined : providerEvenIfDamaged(targetOf(context, flags.name)).storeSite?.(flags);
-      return own ?? (await import('../store/site.ts')).storeSite(context, flags);
+      const own = hasOtherTarget
+        ? undefined
+        : providerEvenIfDamaged(targetOf(context, flags.name)).storeAccess?.(flags);
+      return own ?? (await import('../store/access.ts')).storeAccess(context, flags);
     },
     locate(flags, command, here) {
       const hasOtherTarget = flags.endpoints !== undefined || flags.dataDir !== undefined;

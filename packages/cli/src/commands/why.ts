@@ -8,7 +8,7 @@ export const whyCommand: CommandDefinition = (parent, context) => {
   const command = kubectl.whyCommand(
     parent,
     context,
-    async (flags) => (await import('../clusters/why-site.ts')).openWhySite(context, flags),
+    async (flags) => (await import('../clusters/why-sources.ts')).openWhySources(context, flags),
     async (flags, _, here) => {
       const other = await otherCluster(context, command.opts<OtherClusterFlags>());
       if (other === undefined) {

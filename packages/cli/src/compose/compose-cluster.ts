@@ -16,7 +16,7 @@ import { Ports, reachService } from './reach.ts';
 import { API_PORT, SCHEDULER_PORT, STORE_PORT } from './roles.ts';
 
 /** What differs between the user's project and one of the lab. */
-export interface ComposeSite {
+export interface ComposeVariant {
   readonly project: Project;
   readonly workers: readonly string[];
   readonly hollowNodes?: number;
@@ -26,22 +26,22 @@ export interface ComposeSite {
   base(context: Context): Cluster & { readonly kubeconfig: string };
 }
 
-export function composeCluster(caller: Context, site: ComposeSite): Cluster {
-  const ports = new Ports(site.project);
-  const cluster = withFaults(caller, (context) => partsOf(context, site, ports));
+export function composeCluster(caller: Context, variant: ComposeVariant): Cluster {
+  const ports = new Ports(variant.project);
+  const cluster = withFaults(caller, (context) => partsOf(context, variant, ports));
   const { faults } = cluster;
   async function hitsOf(fault: Parameters<typeof faults.hitsOf>[0]) {
     if (faults.recorded().some(({ id }) => id === fault.id)) {
-      await fetchHits(site.project, cluster, fault);
+      await fetchHits(variant.project, cluster, fault);
     }
     return faults.hitsOf(fault);
   }
   return { ...cluster, faults: { ...faults, hitsOf } };
 }
 
-function partsOf(context: Context, site: ComposeSite, ports: Ports): Cluster {
-  const { project, workers, hollowNodes = 0, resumeWith } = site;
-  const base = site.base(context);
+function partsOf(context: Context, variant: ComposeVariant, ports: Ports): Cluster {
+  const { project, workers, hollowNodes = 0, resumeWith } = variant;
+  const base = variant.base(context);
   const { leads, statuses, ...health } = composeHealth(context, project, ports, base);
   const serverAddress = async (name: string): Promise<string> => {
     const service = await project.serviceOf(name);

@@ -25,7 +25,7 @@ const MICROS_PER_PERCENT = 1_000;
 const PERIOD_MICROS = 100_000;
 const UNLIMITED = -1;
 
-interface Site {
+interface ClusterPart {
   readonly folder: string;
   readonly kubeconfig: string;
   members(): Promise<readonly Member[]>;
@@ -34,7 +34,7 @@ interface Site {
 
 type Faults = Required<Pick<Cluster, 'planFault' | 'limit' | 'endLimit' | 'breakPod' | 'restorePod'>>;
 
-export function composeFaults(project: Project, site: Site): Faults {
+export function composeFaults(project: Project, cluster: ClusterPart): Faults {
   const engineBytes = async (): Promise<number> => (await project.docker.info()).MemTotal;
   const askWorker = (worker: Service, request: PodRequest) =>
     project.succeed(worker, `wherry fault on-pod ${quoted(JSON.stringify(request))}`);
@@ -72,10 +72,10 @@ export function composeFaults(project: Project, site: Site): Faults {
       }
       const pod = targetedPod(given);
       if (pod !== undefined) {
-        return { steps: [await planOnPod(site, given, pod, id, inspectPod)], members: [] };
+        return { steps: [await planOnPod(cluster, given, pod, id, inspectPod)], members: [] };
       }
       const request = withWorkers(given, services);
-      const members = (await withLeadersFor(request.targets, await site.members(), site.leads)).map((member) => {
+      const members = (await withLeadersFor(request.targets, await cluster.members(), cluster.leads)).map((member) => {
         const service = services.find(({ name }) => name === (member.node ?? member.name));
         return {
           ...member,
@@ -84,7 +84,7 @@ export function composeFaults(project: Project, site: Site): Faults {
         };
       });
       const steps = asUserError(() => planInCompose(request, members, id, services.some(hasHooks)));
-      asUserError(() => rejectSecondLimit(steps, stepsOf(readFaults(site))));
+      asUserError(() => rejectSecondLimit(steps, stepsOf(readFaults(cluster))));
       for (const step of steps.filter(isLimitStep)) {
         await requireLimitable(step);
       }
@@ -136,7 +136,7 @@ function unbreakablePeers({ kind }: Member): readonly string[] {
 }
 
 /** Copies what the daemons have counted of a fault to the cluster's record. A stopped container has lost its counts. */
-export async function fetchHits(project: Project, site: Pick<Cluster, 'folder'>, fault: FaultRecord): Promise<void> {
+export async function fetchHits(project: Project, cluster: Pick<Cluster, 'folder'>, fault: FaultRecord): Promise<void> {
   const services = await project.services();
   for (const [index, { step }] of fault.steps.entries()) {
     const service = services.find(
@@ -149,7 +149,7 @@ export async function fetchHits(project: Project, site: Pick<Cluster, 'folder'>,
     const { output } = await project.run(service, `cat "$state/faults/hits/${id}"`);
     const [, hits, counted] = /^(\d+) (\d+)/.exec(output) ?? [];
     if (hits !== undefined) {
-      writeTally(faultsFolder(site), id, { hits: Number(hits), counted: Number(counted) });
+      writeTally(faultsFolder(cluster), id, { hits: Number(hits), counted: Number(counted) });
     }
   }
 }

@@ -20,7 +20,7 @@ const HEALTHY_MS_MAX = 600_000;
 /** Short, because a daemon may be unable to get healthy until the user has started the next one. */
 const HINDERED_MS_MAX = 10_000;
 
-interface Site {
+interface ClusterPart {
   readonly folder: string;
   readonly kubeconfig: string;
 }
@@ -32,7 +32,7 @@ type Health = Pick<Cluster, 'members' | 'isStarting' | 'untilHealthy'> & {
   statuses(): Promise<readonly (Member & { readonly healthy: boolean })[]>;
 };
 
-export function composeHealth(context: Context, project: Project, ports: Ports, site: Site): Health {
+export function composeHealth(context: Context, project: Project, ports: Ports, cluster: ClusterPart): Health {
   /** @returns undefined if the daemon does not answer */
   async function request(service: Service | undefined, kind: string, path: string, seconds: number) {
     const { probe, metricsPort } = listeners[kind] ?? {};
@@ -42,7 +42,7 @@ export function composeHealth(context: Context, project: Project, ports: Ports, 
     if (probe.scheme === 'https') {
       // An API server's metrics are for administrators.
       const { cert = '', key = '' } =
-        kind === 'apiserver' && path === '/metrics' ? readConnection(site.kubeconfig) : {};
+        kind === 'apiserver' && path === '/metrics' ? readConnection(cluster.kubeconfig) : {};
       const address = await ports.addressOf(service, probe.port);
       return requestProbe({ ...probe, ...address }, path, seconds * 1000, { cert, key });
     }
@@ -126,7 +126,7 @@ export function composeHealth(context: Context, project: Project, ports: Ports, 
       const { clock, signal } = context;
       const deadlineMs = clock.monotonicMs() + (isWhole ? HEALTHY_MS_MAX : HINDERED_MS_MAX);
       for (let pending = names; ; await clock.sleep(POLL_MS, signal)) {
-        const faults = faultsInForce(site, clock.now());
+        const faults = faultsInForce(cluster, clock.now());
         const problems = (await diagnose(pending)).filter((daemon) => holdOn(faults, daemon) === undefined);
         const awaited = problems.filter((each) => !isStoreAlarm(each));
         // A worker starts its engine first, so its daemons may have had no process yet.

@@ -7,7 +7,7 @@ import { lossScripts } from '../faults/outside.ts';
 import { faultsInForce } from '../state/fault-records.ts';
 import type { Project, Service } from './project.ts';
 
-type Site = Pick<Cluster, 'folder'>;
+type ClusterPart = Pick<Cluster, 'folder'>;
 
 const UNPLUGGED = { fault: 'unplugged', device: 'eth0' };
 
@@ -42,12 +42,12 @@ export async function runNft(project: Project, member: string, script: string): 
 export async function plug(
   { clock }: Context,
   project: Project,
-  site: Site,
+  cluster: ClusterPart,
   node: string,
   isConnected: boolean,
 ): Promise<void> {
   const nowMs = clock.now();
-  const leftMs = faultsInForce(site, nowMs)
+  const leftMs = faultsInForce(cluster, nowMs)
     .filter(({ steps }) => steps.some(({ step }) => step.act === 'unplug' && step.node === node))
     .map(({ endsAt }) => endsAt - nowMs);
   const begin = isConnected || leftMs.length === 0 ? '' : beginLoss(UNPLUGGED, Math.max(...leftMs));
@@ -55,11 +55,16 @@ export async function plug(
 }
 
 /** For a container that has started again. */
-export async function restoreLosses(context: Context, project: Project, site: Site, service: Service): Promise<void> {
-  for (const script of service.daemons.flatMap(({ name }) => lossScripts(context, site.folder, name))) {
+export async function restoreLosses(
+  context: Context,
+  project: Project,
+  cluster: ClusterPart,
+  service: Service,
+): Promise<void> {
+  for (const script of service.daemons.flatMap(({ name }) => lossScripts(context, cluster.folder, name))) {
     await runNft(project, service.name, script);
   }
   if (service.role === 'worker') {
-    await plug(context, project, site, service.name, false);
+    await plug(context, project, cluster, service.name, false);
   }
 }

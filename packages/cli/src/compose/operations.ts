@@ -40,9 +40,9 @@ type Operations = Required<
 export function composeOperations(
   context: Context,
   project: Project,
-  site: Pick<Cluster, 'name' | 'flag' | 'folder'>,
+  cluster: Pick<Cluster, 'name' | 'flag' | 'folder'>,
 ): Operations {
-  const inForce = () => faultsInForce(site, context.clock.now());
+  const inForce = () => faultsInForce(cluster, context.clock.now());
   /** Does nothing if the container is stopped. One that its user has paused is resumed. */
   async function inside(name: string, script: (service: Service) => string): Promise<void> {
     const service = await project.serviceOf(name);
@@ -68,7 +68,7 @@ export function composeOperations(
     );
     const halts = held.map(({ name }) => `halt ${name} KILL`);
     await inside(stopped.name, (service) => [UNTIL_STATE, ...halts, shareFaults(service)].join('\n'));
-    await restoreLosses(context, project, site, stopped);
+    await restoreLosses(context, project, cluster, stopped);
   }
   /** A daemon learns only of the faults in which it has a part. */
   function shareFaults({ daemons }: Service): string {
@@ -103,7 +103,7 @@ export function composeOperations(
         await startContainer(service);
       } else {
         throw new Failure(
-          `Node ${daemon.node} is not running: start it with ${hintFor(site, `node start ${daemon.node}`)}`,
+          `Node ${daemon.node} is not running: start it with ${hintFor(cluster, `node start ${daemon.node}`)}`,
         );
       }
       return true;
@@ -126,7 +126,7 @@ export function composeOperations(
       const free = service?.daemons.filter((daemon) => holdOn(inForce(), daemon) === undefined) ?? [];
       await inside(node, () => free.map(({ name }) => `launch ${name}`).join('\n'));
     },
-    plug: (node, isConnected) => plug(context, project, site, node, isConnected),
+    plug: (node, isConnected) => plug(context, project, cluster, node, isConnected),
     async nft(member, script) {
       await runNft(project, member, script);
     },

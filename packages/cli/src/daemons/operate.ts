@@ -4,7 +4,7 @@ import type { Context } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import { daemonProgram } from './start.ts';
 
-/** See `StoreSite.operate`. */
+/** See `StoreAccess.operate`. */
 export async function operate<T extends object>(context: Context, request: object): Promise<T> {
   const program = await daemonProgram(context, 'store');
   const child = spawn(context.node, [program, 'operate', JSON.stringify(request)], {

@@ -1,3 +1,14 @@
+// Decides which daemons of a cluster to start, replace or stop.
+//
+// The problem. After a reboot, a crash or a change of flags, any of the daemons may be missing or outdated. Restarting
+// all of them would be an outage.
+//
+// The idea. Each desired daemon is compared with the record of the running one, by a digest of its command line and the
+// files that it reads.
+//
+// The invariant. A running daemon that is up to date is left alone, unless the caller gives a reason. The plan is a
+// value, and changes nothing.
+
 import type { DaemonKind, DaemonSpec } from '../state/daemon-spec.ts';
 import type { ObservedDaemon } from './records.ts';
 

@@ -1,3 +1,13 @@
+// Begins and ends the faults of a real cluster.
+//
+// The problem. A fault outlives the command that injects it. That command can be killed at any step, and several
+// commands can end the same fault at once.
+//
+// The idea. The fault's steps are written to a record before they run. A detached expiry process undoes them when the
+// fault expires or its owner dies. Whoever ends a fault reads its record under a lock.
+//
+// The invariant. A record is removed only after its fault has been undone.
+
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Context, identify, Locked, uninterrupted, withLock } from '@wherry/clusters/home';
@@ -15,7 +25,7 @@ import {
   undo,
 } from '@wherry/lab';
 import { hintFor } from '@wherry/presets';
-import { startKeeper } from '../daemons/keeper.ts';
+import { startFaultExpiry } from '../daemons/fault-expiry.ts';
 import {
   damagedFaults,
   faultListing,
@@ -32,7 +42,7 @@ import {
 } from '../state/fault-records.ts';
 
 const POLL_MS = 200;
-/** How long the keeper waits before it retries a fault that it could not end. */
+/** How long the expiry process waits before it retries a fault that it could not end. */
 const RETRY_MS = 1000;
 /** How long ending a fault waits for another command's lock. */
 const LOCKED_MS_MAX = 120_000;
@@ -42,36 +52,36 @@ const LOCKED_MS_MAX = 120_000;
  * @param build makes the rest of the cluster. Faults get one of their own that Ctrl-C does not interrupt, since they are
  * undone after it too, and no step must stop halfway
  */
-export function withFaults(caller: Context, build: (context: Context) => Site): Cluster {
+export function withFaults(caller: Context, build: (context: Context) => ClusterPart): Cluster {
   const context = uninterrupted(caller);
-  const site = build(context);
+  const cluster = build(context);
   return {
     ...build(caller),
     faults: {
-      begin: (request, owner) => beginFault(context, site, request, owner),
-      end: (id) => endFault(context, site, id),
-      ...faultListing(site, context.clock),
-      recorded: () => recordedFaults(site),
+      begin: (request, owner) => beginFault(context, cluster, request, owner),
+      end: (id) => endFault(context, cluster, id),
+      ...faultListing(cluster, context.clock),
+      recorded: () => recordedFaults(cluster),
       hitsOf: async (fault) =>
-        recordedFaults(site).some(({ id }) => id === fault.id) ? hitsOf(site, fault) : undefined,
+        recordedFaults(cluster).some(({ id }) => id === fault.id) ? hitsOf(cluster, fault) : undefined,
     },
   };
 }
 
-type Site = Omit<Cluster, 'faults'>;
+type ClusterPart = Omit<Cluster, 'faults'>;
 
 /**
- * Starts a fault, and a keeper process (`wherry fault keep`) that ends it when it expires or its owner dies. If a step
+ * Starts a fault, and an expiry process (`wherry fault keep`) that ends it when it expires or its owner dies. If a step
  * fails, the earlier steps are undone.
  */
 async function beginFault(
   context: Context,
-  site: Site,
+  cluster: ClusterPart,
   request: FaultRequest,
   owner: FaultOwner,
 ): Promise<FaultRecord> {
   const id = randomSuffix(context.random);
-  const { steps, members } = await site.planFault(request, id);
+  const { steps, members } = await cluster.planFault(request, id);
   const now = context.clock.now();
   const ownerProcess = owner.bound ? identify(context.pid) : undefined;
   const record: StoredFault = {
@@ -85,32 +95,32 @@ async function beginFault(
     ...(members && { members }),
   };
   try {
-    return await withSiteLock(context, site, `fault-${id}`, async () => {
-      await writeFault(site, record);
-      startKeeper(context, site.flag ?? `--name=${site.name}`);
-      await performAll(site, record);
+    return await withFaultLock(context, cluster, `fault-${id}`, async () => {
+      await writeFault(cluster, record);
+      startFaultExpiry(context, cluster.flag ?? `--name=${cluster.name}`);
+      await performAll(cluster, record);
       return record;
     });
   } catch (error) {
-    await endFault(context, site, id);
+    await endFault(context, cluster, id);
     throw error;
   }
 }
 
-async function performAll(site: Site, record: StoredFault): Promise<void> {
+async function performAll(cluster: ClusterPart, record: StoredFault): Promise<void> {
   const done: FaultStep[] = [];
   for (const batch of batches(stepsOf([record]))) {
-    const results = await Promise.allSettled(batch.map((step) => perform(site, step, record.request.forMs)));
+    const results = await Promise.allSettled(batch.map((step) => perform(cluster, step, record.request.forMs)));
     done.push(...batch.filter((_, index) => results[index]?.status === 'fulfilled'));
     const failure = results.find((result) => result.status === 'rejected');
     if (failure === undefined) {
       continue;
     }
     // The record keeps only the steps that must be undone.
-    await writeFault(site, { ...record, steps: done.map((step) => ({ step })) });
+    await writeFault(cluster, { ...record, steps: done.map((step) => ({ step })) });
     // A step may be half done. Try to undo it only once, since the same error usually prevents that too.
-    const others = stepsOf(readFaults(site).filter(({ id }) => id !== record.id));
-    await Promise.allSettled(batch.filter((step) => !done.includes(step)).map((step) => undo(site, step, others)));
+    const others = stepsOf(readFaults(cluster).filter(({ id }) => id !== record.id));
+    await Promise.allSettled(batch.filter((step) => !done.includes(step)).map((step) => undo(cluster, step, others)));
     throw failure.reason;
   }
 }
@@ -125,17 +135,17 @@ function batches(steps: readonly FaultStep[]): readonly (readonly FaultStep[])[]
 }
 
 /** @returns undefined if that is not known */
-async function hitsOf(site: Site, fault: FaultRecord): Promise<number | undefined> {
-  const isActive = readFaults(site).some(({ id, isEnding }) => id === fault.id && !isEnding);
-  const lost = isActive ? await countLosses(site, fault) : undefined;
-  return sumHits(fault, (stepId) => lost?.get(stepId) ?? readTally(faultsFolder(site), stepId)?.hits);
+async function hitsOf(cluster: ClusterPart, fault: FaultRecord): Promise<number | undefined> {
+  const isActive = readFaults(cluster).some(({ id, isEnding }) => id === fault.id && !isEnding);
+  const lost = isActive ? await countLosses(cluster, fault) : undefined;
+  return sumHits(fault, (stepId) => lost?.get(stepId) ?? readTally(faultsFolder(cluster), stepId)?.hits);
 }
 
 /** The packets that nftables has dropped, by the ID of the step. */
-async function countLosses(site: Site, { id, steps }: FaultRecord): Promise<ReadonlyMap<string, number>> {
+async function countLosses(cluster: ClusterPart, { id, steps }: FaultRecord): Promise<ReadonlyMap<string, number>> {
   const counts = new Map<string, number>();
   for (const [index, { step }] of steps.entries()) {
-    const count = step.act === 'lose' ? await site.countLoss?.(step.member, step.loss) : undefined;
+    const count = step.act === 'lose' ? await cluster.countLoss?.(step.member, step.loss) : undefined;
     if (count !== undefined) {
       counts.set(faultStepId(id, index), count);
     }
@@ -147,25 +157,25 @@ async function countLosses(site: Site, { id, steps }: FaultRecord): Promise<Read
  * Ends a fault, unless it has already ended. Waits for commands that hold the fault's or the cluster's lock.
  * @throws Failure if it cannot be undone now; the record is kept for a retry
  */
-async function endFault(context: Context, site: Site, id: string): Promise<void> {
-  if (damagedFaults(site).includes(id)) {
-    return endDamagedFault(site, id);
+async function endFault(context: Context, cluster: ClusterPart, id: string): Promise<void> {
+  if (damagedFaults(cluster).includes(id)) {
+    return endDamagedFault(cluster, id);
   }
-  await whenUnlocked(context, () => tryEndFault(context, site, id));
+  await whenUnlocked(context, () => tryEndFault(context, cluster, id));
 }
 
 /**
  * A daemon ends whatever it cannot read in the record any more. What else the fault did is not known.
  * @throws Failure that says so
  */
-async function endDamagedFault(site: Site, id: string): Promise<never> {
-  for (const { name } of await site.daemons()) {
-    await site.refreshFaults?.(name);
+async function endDamagedFault(cluster: ClusterPart, id: string): Promise<never> {
+  for (const { name } of await cluster.daemons()) {
+    await cluster.refreshFaults?.(name);
   }
-  const files = filesOfFault(site, id).filter(existsSync);
+  const files = filesOfFault(cluster, id).filter(existsSync);
   const cure =
-    site.flag === undefined
-      ? `${hintFor(site, 'down')} ends every fault`
+    cluster.flag === undefined
+      ? `${hintFor(cluster, 'down')} ends every fault`
       : `Undo it by hand, and delete ${files.join(', ')}`;
   throw new Failure(`Cannot undo fault ${id}: its record and the copy of it are damaged. ${cure}`);
 }
@@ -185,25 +195,27 @@ async function whenUnlocked(context: Context, work: () => Promise<void>): Promis
 }
 
 /** @throws Locked if the only obstacle is another command's lock */
-function tryEndFault(context: Context, site: Site, id: string): Promise<void> {
-  return withSiteLock(context, site, `fault-${id}`, async () => {
+function tryEndFault(context: Context, cluster: ClusterPart, id: string): Promise<void> {
+  return withFaultLock(context, cluster, `fault-${id}`, async () => {
     // Read under the lock: another process may have ended the fault or stopped the cluster.
-    const record = readFaults(site).find((fault) => fault.id === id);
+    const record = readFaults(cluster).find((fault) => fault.id === id);
     if (record === undefined) {
       return;
     }
-    await markEnding(site, record);
+    await markEnding(cluster, record);
     // On a full disk, the fault must end all the same.
     const warn = (error: unknown) =>
       context.terminal.err(`Warning: cannot record all of fault ${id}: ${describeError(error)}`);
-    await saveLosses(site, record).catch(warn);
-    const others = stepsOf(faultsInForce(site, context.clock.now()));
+    await saveLosses(cluster, record).catch(warn);
+    const others = stepsOf(faultsInForce(cluster, context.clock.now()));
     const failures: unknown[] = [];
     for (const batch of batches(stepsOf([record]).toReversed())) {
-      await Promise.all(batch.map((step) => undo(site, step, others).catch((error: unknown) => failures.push(error))));
+      await Promise.all(
+        batch.map((step) => undo(cluster, step, others).catch((error: unknown) => failures.push(error))),
+      );
     }
     if (failures.length === 0) {
-      return markEnded(site, record, context.clock.now()).catch(warn);
+      return markEnded(cluster, record, context.clock.now()).catch(warn);
     }
     const message = `Cannot end fault ${id}: ${failures.map(describeError).join('; ')}`;
     throw failures.every((failure) => failure instanceof Locked) ? new Locked(message) : new Failure(message);
@@ -211,18 +223,18 @@ function tryEndFault(context: Context, site: Site, id: string): Promise<void> {
 }
 
 /** The counters go with the table. */
-async function saveLosses(site: Site, record: FaultRecord): Promise<void> {
-  for (const [stepId, hits] of await countLosses(site, record)) {
-    writeTally(faultsFolder(site), stepId, { hits, counted: 0 });
+async function saveLosses(cluster: ClusterPart, record: FaultRecord): Promise<void> {
+  for (const [stepId, hits] of await countLosses(cluster, record)) {
+    writeTally(faultsFolder(cluster), stepId, { hits, counted: 0 });
   }
 }
 
-/** The keeper: ends expired and orphaned faults until none is left. Only one keeper runs for a cluster. */
-export async function keepFaults(context: Context, site: Site): Promise<void> {
+/** The expiry process ends expired and orphaned faults until none is left. Only one runs for a cluster. */
+export async function keepFaults(context: Context, cluster: ClusterPart): Promise<void> {
   try {
-    // Check again after releasing the lock: the keeper of a new fault may have found it held, and exited.
-    while (readFaults(site).length > 0) {
-      await withSiteLock(context, site, 'faults', () => endExpiredFaults(context, site));
+    // Check again after releasing the lock: the expiry process of a new fault may have found it held, and exited.
+    while (readFaults(cluster).length > 0) {
+      await withFaultLock(context, cluster, 'faults', () => endExpiredFaults(context, cluster));
     }
   } catch (error) {
     if (!(error instanceof Locked)) {
@@ -231,14 +243,14 @@ export async function keepFaults(context: Context, site: Site): Promise<void> {
   }
 }
 
-async function endExpiredFaults(context: Context, site: Site): Promise<void> {
-  for (let records = readFaults(site); records.length > 0; records = readFaults(site)) {
+async function endExpiredFaults(context: Context, cluster: ClusterPart): Promise<void> {
+  for (let records = readFaults(cluster); records.length > 0; records = readFaults(cluster)) {
     let sleepMs = POLL_MS;
     for (const record of records.toReversed()) {
       if (!isDue(record, context.clock.now())) {
         continue;
       }
-      await tryEndFault(context, site, record.id).catch((error: unknown) => {
+      await tryEndFault(context, cluster, record.id).catch((error: unknown) => {
         context.terminal.err(describeError(error));
         sleepMs = error instanceof Locked ? sleepMs : RETRY_MS;
       });
@@ -248,6 +260,11 @@ async function endExpiredFaults(context: Context, site: Site): Promise<void> {
 }
 
 /** @throws Locked if another process holds this lock */
-function withSiteLock<T>(context: Context, { name, folder }: Site, lock: string, work: () => Promise<T>): Promise<T> {
+function withFaultLock<T>(
+  context: Context,
+  { name, folder }: ClusterPart,
+  lock: string,
+  work: () => Promise<T>,
+): Promise<T> {
   return withLock({ name, folder, lock: join(folder, `${lock}.lock`) }, context.pid, work);
 }

@@ -14,7 +14,7 @@ import type { Host } from './installation.ts';
 import type { FlagChanges } from './manifests.ts';
 import type { Roster } from './roster.ts';
 import { membersOfStore } from './store.ts';
-import { machinesStoreSite } from './store-site.ts';
+import { machinesStoreAccess } from './store-access.ts';
 
 export const stepCommands: readonly string[] = ['store', 'pki', 'up'];
 
@@ -32,7 +32,7 @@ export async function runStepCommand(
   const program = new Command('wherry').exitOverride().configureOutput({ writeOut: print, writeErr: print });
   storeCommands(program, {
     clusterOption: () => new Option('--name <cluster>'),
-    open: () => machinesStoreSite(context, roster),
+    open: () => machinesStoreAccess(context, roster),
   });
   definePki(program, context, roster);
   const up = program.command('up').action((changes: ExtraFlagChanges) => flags.apply(context, changes));

@@ -157,11 +157,7 @@ export type FaultKind =
   | 'lose-response'
   | 'refuse-requests'
   | 'delay-requests'
-  | 'cut-off'
-  | FormerFaultKind;
-
-/** Other names of `partition`, `packet-loss`, `disconnect-node` and `change-address`. */
-type FormerFaultKind = 'cut' | 'drop' | 'unplug' | 'move';
+  | 'cut-off';
 
 /** Milliseconds, or a duration such as `'200ms'` or `'1m30s'`. */
 export type Duration = number | string;

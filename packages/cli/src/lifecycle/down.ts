@@ -1,3 +1,12 @@
+// `wherry down` on this computer.
+//
+// The problem. A cluster has processes, containers, networks and kernel rules outside its folder. It may be half
+// started, under a fault, or a copy of a cluster that still runs.
+//
+// The idea. `down` ends the faults, and then stops what the cluster's records and labels name.
+//
+// The invariant. It removes only what names this cluster's folder, and removes data only with `--delete`.
+
 import { type ClusterLayout, type Context, isSameFolder, unlessDamaged } from '@wherry/clusters/home';
 import { counted } from '@wherry/formats';
 import type { Progress } from '@wherry/kubectl';
@@ -87,7 +96,7 @@ async function releaseHost(
   await stopOrRemoveContainers(context, former, config, true, progress);
 }
 
-/** A stopped cluster has nothing to undo, and the keeper must not restart its daemons. */
+/** A stopped cluster has nothing to undo, and the expiry process must not restart its daemons. */
 async function closeFaultRecords(context: Context, layout: ClusterLayout): Promise<void> {
   for (const record of readFaults(layout)) {
     await markEnded(layout, record, context.clock.now()).catch((error: unknown) =>

@@ -263,10 +263,11 @@ export async function waitUntil(
   check: (signal: AbortSignal) => Promise<Attempt>,
 ): Promise<void> {
   // The others may do without a daemon that is gone because of a fault.
-  const isExcused = (spec: DaemonSpec): boolean => isHindered(faultsInForce(layout, context.clock.now()), spec);
+  const isHeldByFault = (spec: DaemonSpec): boolean => isHindered(faultsInForce(layout, context.clock.now()), spec);
   const findExited = () =>
-    observeDaemons(layout).find(({ record: { spec }, state }) => needed(spec) && state === 'gone' && !isExcused(spec))
-      ?.record.spec.name;
+    observeDaemons(layout).find(
+      ({ record: { spec }, state }) => needed(spec) && state === 'gone' && !isHeldByFault(spec),
+    )?.record.spec.name;
   const exited = new AbortController();
   const watched = watchedDaemons(layout, (spec) => needed(spec) || isServer(spec));
   // A request that depends on a daemon which has exited may never be answered.

@@ -27,7 +27,7 @@ const goals: Readonly<Record<RotationPhase, string>> = {
 };
 
 /** The daemons that get the certificates of each phase. */
-export interface RotationSite {
+export interface RotatedCluster {
   readonly config: Pick<ClusterConfig, 'etcd' | 'nodes' | 'hollowNodes'>;
   /** Writes the files of the phase, and restarts the daemons whose files have changed. */
   restart(progress: Progress): Promise<void>;
@@ -39,18 +39,22 @@ export interface RotationSite {
  * `wherry pki rotate-ca`. It repeats the current phase, because an earlier run may have been interrupted.
  * @param given by default the processes of `wherry up`
  */
-export async function rotateAuthorities(context: Context, options: RotateOptions, given?: RotationSite): Promise<void> {
+export async function rotateAuthorities(
+  context: Context,
+  options: RotateOptions,
+  given?: RotatedCluster,
+): Promise<void> {
   const { terminal, clock } = context;
   const layout = clusterLayout(context.home, options.name);
   await withLockInTurn(context, layout, async () => {
-    const site = given ?? processSite(context, layout);
-    const { config } = site;
+    const cluster = given ?? ofProcesses(context, layout);
+    const { config } = cluster;
     // An external etcd may trust `etcd/ca`, and wherry cannot restart it, so that CA is kept.
     const rotated = authorities.filter(({ name }) => config.etcd === undefined || name !== 'etcd/ca');
     let phase: RotationPhase | undefined = await beginRotation(layout.pki, rotated, clock.now());
     for (; phase !== undefined; phase = await advanceRotation(layout.pki)) {
       terminal.err(`Phase "${phase}", until ${goals[phase]}`);
-      await applyPhase(context, layout, site, phase).catch((cause: unknown) => {
+      await applyPhase(context, layout, cluster, phase).catch((cause: unknown) => {
         throw new Failure(`Cannot finish phase "${phase}" (run the same command to resume)`, { cause });
       });
       if (options.until !== undefined && rotationPhases.indexOf(phase) >= rotationPhases.indexOf(options.until)) {
@@ -65,7 +69,7 @@ export async function rotateAuthorities(context: Context, options: RotateOptions
   });
 }
 
-function processSite(context: Context, layout: ClusterLayout): RotationSite {
+function ofProcesses(context: Context, layout: ClusterLayout): RotatedCluster {
   return {
     config: requireConfig(layout),
     async restart(progress) {
@@ -81,15 +85,15 @@ function processSite(context: Context, layout: ClusterLayout): RotationSite {
 async function applyPhase(
   context: Context,
   layout: ClusterLayout,
-  site: RotationSite,
+  cluster: RotatedCluster,
   phase: RotationPhase,
 ): Promise<void> {
   const progress = new Progress(context.terminal, context.clock);
-  await site.restart(progress);
+  await cluster.restart(progress);
   // Pods must trust the new CA before the API server presents a certificate from it. Dropping the old one can lag.
   await progress.step(
     'publishing kube-root-ca.crt',
-    () => waitForPublishedAuthority(context, layout, phase === 'trust', site.authorityOf),
+    () => waitForPublishedAuthority(context, layout, phase === 'trust', cluster.authorityOf),
     () => 'kube-root-ca.crt is published',
   );
 }
@@ -98,7 +102,7 @@ async function applyPhase(
 async function rejectJoinedNodes(
   { signal }: Context,
   layout: ClusterLayout,
-  config: RotationSite['config'],
+  config: RotatedCluster['config'],
 ): Promise<void> {
   const { items } = await withAdminClient(layout, (client) => client.list(resources.nodes, { signal }));
   const own = new Set([...nodeNames(config), ...hollowNodeNames(config)]);

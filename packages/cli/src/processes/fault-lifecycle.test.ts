@@ -24,19 +24,19 @@ const owner = { name: 'a test', bound: false };
 let home: string;
 let layout: ClusterLayout;
 let context: Context;
-let site: Cluster;
+let cluster: Cluster;
 let begun: number;
 const kill = vi.fn<Cluster['kill']>();
 const start = vi.fn<Cluster['start']>();
 
-/** How many keepers were started. The fake keeper only appends a line to a file. */
-const keepers = async () => (await readFile(join(home, 'keepers'), 'utf8')).split('\n').length - 1;
+/** How many expiry processes were started. The fake expiry process only appends a line to a file. */
+const expiryStarts = async () => (await readFile(join(home, 'expiryStarts'), 'utf8')).split('\n').length - 1;
 
 beforeEach(async () => {
   home = await mkdtemp(join(tmpdir(), 'wherry-faults-'));
   layout = clusterLayout(home, 'broken');
   await mkdir(join(home, 'packages/cli/src'), { recursive: true });
-  await writeFile(join(home, 'packages/cli/src/launch.ts'), 'echo kept >> "$WHERRY_HOME/keepers"\n');
+  await writeFile(join(home, 'packages/cli/src/launch.ts'), 'echo kept >> "$WHERRY_HOME/expiryStarts"\n');
   const terminal = { interactive: false, out: () => undefined, err: () => undefined, status: () => undefined };
   const given: Partial<Context> = {
     root: home,
@@ -54,7 +54,7 @@ beforeEach(async () => {
   for (const act of [kill, start]) {
     act.mockReset();
   }
-  site = withFaults(context, () => ({
+  cluster = withFaults(context, () => ({
     ...layout,
     kill,
     start,
@@ -63,48 +63,48 @@ beforeEach(async () => {
   }));
 });
 afterEach(async () => {
-  await vi.waitFor(async () => expect(await keepers()).toBe(begun), 60_000);
+  await vi.waitFor(async () => expect(await expiryStarts()).toBe(begun), 60_000);
   await rm(home, { recursive: true });
 });
 
 /** A fault that expires immediately. */
 function begin(...targets: readonly string[]) {
   begun++;
-  return site.faults.begin({ kind: 'kill', targets, forMs: 0 }, owner);
+  return cluster.faults.begin({ kind: 'kill', targets, forMs: 0 }, owner);
 }
 const started = () => start.mock.calls.flat();
 
 test('a fault is not ended before all its steps are performed', async () => {
   let ended: Promise<void> | undefined;
   kill.mockImplementationOnce(async () => {
-    ended = endAllFaults(site.faults, () => undefined);
+    ended = endAllFaults(cluster.faults, () => undefined);
     await systemClock.sleep(50);
     expect(started()).toEqual([]);
   });
   await begin('a', 'b');
   await ended;
   expect(started()).toEqual(['b', 'a']);
-  expect(readFaults(site)).toEqual([]);
+  expect(readFaults(cluster)).toEqual([]);
 });
 
 test('a fault with a failing step is undone, including that step', async () => {
   kill.mockResolvedValueOnce().mockRejectedValueOnce(new Error('half done'));
   await expect(begin('a', 'b', 'c')).rejects.toThrow('half done');
   expect(started()).toEqual(['b', 'a']);
-  expect(readFaults(site)).toEqual([]);
+  expect(readFaults(cluster)).toEqual([]);
 });
 
-test('when keepers and commands race, one ends the fault and none fails', async () => {
+test('when expiry processes and commands race, one ends the fault and none fails', async () => {
   const { id } = await begin('a');
   start.mockImplementation(() => systemClock.sleep(50));
-  await Promise.all([1, 2, 3].flatMap(() => [keepFaults(context, site), site.faults.end(id)]));
+  await Promise.all([1, 2, 3].flatMap(() => [keepFaults(context, cluster), cluster.faults.end(id)]));
   expect(started()).toEqual(['a']);
 });
 
 test('ending waits for a command that changes the cluster', async () => {
   const { id } = await begin('a');
   start.mockRejectedValueOnce(new Locked('wait'));
-  await site.faults.end(id);
+  await cluster.faults.end(id);
   expect(started()).toEqual(['a', 'a']);
 });
 
@@ -114,7 +114,7 @@ test('ending starts nothing when the command that it waited for took the cluster
     await removeFaultRecords(layout);
     throw new Locked('wait');
   });
-  await site.faults.end(id);
+  await cluster.faults.end(id);
   expect(started()).toEqual(['a']);
 });
 
@@ -127,8 +127,10 @@ test('ending all faults continues past a failure, and retries one that depended 
       throw new Error('it does not start');
     }
   });
-  await expect(endAllFaults(site.faults, () => undefined)).rejects.toThrow(`Cannot end fault ${id}: it does not start`);
-  expect(readFaults(site).map((fault) => fault.id)).toEqual([id]);
+  await expect(endAllFaults(cluster.faults, () => undefined)).rejects.toThrow(
+    `Cannot end fault ${id}: it does not start`,
+  );
+  expect(readFaults(cluster).map((fault) => fault.id)).toEqual([id]);
 });
 
 test('a stopped cluster has no faults, so its daemons are not restarted', async () => {
@@ -140,7 +142,7 @@ test('a stopped cluster has no faults, so its daemons are not restarted', async 
 /** A context after Ctrl-C, with an `nft` that only records its script. */
 async function interruptedWithNft() {
   await writeFile(join(home, 'nft'), `#!/bin/sh\necho "$1" >> ${home}/scripts\n`, { mode: 0o755 });
-  await writeFile(join(home, 'keepers'), '');
+  await writeFile(join(home, 'expiryStarts'), '');
   const loss = { fault: 'abc' };
   const request = { kind: 'partition', targets: ['a', 'b'], forMs: 1000 };
   const steps = [{ step: { act: 'lose', member: 'a', loss } }];
@@ -165,7 +167,7 @@ test('a partition is injected into both ends at the same time, and removed from 
   let both = Promise.withResolvers();
   const seen = [];
   const refreshFaults = (member) => {
-    seen.push([member, readFaults(site).map(({ isEnding }) => !isEnding)]);
+    seen.push([member, readFaults(cluster).map(({ isEnding }) => !isEnding)]);
     const { promise, resolve } = both;
     if (seen.length % 2 === 0) {
       both = Promise.withResolvers();
@@ -176,10 +178,10 @@ test('a partition is injected into both ends at the same time, and removed from 
   const plan = async ({ targets }) => ({
     steps: targets.map((member) => ({ act: 'inject', member, fault: { kind: 'link' } })),
   });
-  site = withFaults(context, () => ({ ...site, refreshFaults, planFault: plan }));
+  cluster = withFaults(context, () => ({ ...cluster, refreshFaults, planFault: plan }));
   const fault = await begin('a', 'b');
-  writeTally(faultsFolder(site), faultStepId(fault.id, 1), { hits: 7, counted: 0 });
-  await site.faults.end(fault.id);
+  writeTally(faultsFolder(cluster), faultStepId(fault.id, 1), { hits: 7, counted: 0 });
+  await cluster.faults.end(fault.id);
   // Each daemon is told only after the record has changed.
   expect(seen).toEqual([
     ['a', [true]],
@@ -187,42 +189,42 @@ test('a partition is injected into both ends at the same time, and removed from 
     ['b', [false]],
     ['a', [false]],
   ]);
-  expect(recordedFaults(site)).toMatchObject([{ id: fault.id }]);
-  expect(await site.faults.hitsOf(fault)).toBe(7);
+  expect(recordedFaults(cluster)).toMatchObject([{ id: fault.id }]);
+  expect(await cluster.faults.hitsOf(fault)).toBe(7);
 });
 
 test('of two faults that keep the same daemon down, the later end starts it', async () => {
   const request = { kind: 'kill', targets: ['a'], forMs: 600_000 };
   begun += 2;
-  const first = await site.faults.begin(request, owner);
-  const second = await site.faults.begin(request, owner);
-  await site.faults.end(first.id);
+  const first = await cluster.faults.begin(request, owner);
+  const second = await cluster.faults.begin(request, owner);
+  await cluster.faults.end(first.id);
   expect(started()).toEqual([]);
-  await site.faults.end(second.id);
+  await cluster.faults.end(second.id);
   expect(started()).toEqual(['a']);
 });
 
 const losses = {
-  'its record is damaged': (id) => writeFile(join(faultsFolder(site), `${id}.json`), '{"id'),
-  'its record is deleted': (id) => rm(join(faultsFolder(site), `${id}.json`)),
-  'the folder of the records is deleted': () => rm(faultsFolder(site), { recursive: true }),
+  'its record is damaged': (id) => writeFile(join(faultsFolder(cluster), `${id}.json`), '{"id'),
+  'its record is deleted': (id) => rm(join(faultsFolder(cluster), `${id}.json`)),
+  'the folder of the records is deleted': () => rm(faultsFolder(cluster), { recursive: true }),
 };
 
-test.each(Object.keys(losses))('a fault is listed until its keeper has undone it, if %s', async (loss) => {
+test.each(Object.keys(losses))('a fault is listed until its expiry process has undone it, if %s', async (loss) => {
   begun++;
-  const { id } = await site.faults.begin({ kind: 'kill', targets: ['a'], forMs: 600_000 }, owner);
+  const { id } = await cluster.faults.begin({ kind: 'kill', targets: ['a'], forMs: 600_000 }, owner);
   await losses[loss](id);
-  expect(readFaults(site)).toMatchObject([{ id }]);
-  await keepFaults(context, site);
+  expect(readFaults(cluster)).toMatchObject([{ id }]);
+  await keepFaults(context, cluster);
   expect(started()).toEqual(['a']);
-  expect([...readFaults(site), ...damagedFaults(site)]).toEqual([]);
+  expect([...readFaults(cluster), ...damagedFaults(cluster)]).toEqual([]);
 });
 
 test('a fault that nothing tells how to undo stays listed', async () => {
   const { id } = await begin('a');
-  for (const file of filesOfFault(site, id)) {
+  for (const file of filesOfFault(cluster, id)) {
     await writeFile(file, '');
   }
-  await expect(site.faults.end(id)).rejects.toThrow('its record and the copy of it are damaged');
-  expect(damagedFaults(site)).toEqual([id]);
+  await expect(cluster.faults.end(id)).rejects.toThrow('its record and the copy of it are damaged');
+  expect(damagedFaults(cluster)).toEqual([id]);
 });

@@ -1,4 +1,4 @@
-// A site's folder `faults` has `<id>.json` for each fault in force, which daemons read too, and `<id>.ending` while one
+// A cluster's folder `faults` has `<id>.json` for each fault in force, which daemons read too, and `<id>.ending` while one
 // is being undone. `ended` has the latest that are over, and `hits` the tallies of them all.
 // `fault-copies` has each record a second time, so that a fault whose record is damaged or deleted can still be undone.
 import { mkdir, rm } from 'node:fs/promises';
@@ -18,30 +18,30 @@ export interface StoredFault extends FaultRecord {
 }
 
 /** A `Cluster`, or its layout. */
-interface Site {
+interface ClusterPart {
   readonly folder: string;
 }
 
 const ENDING = '.ending';
 
-export const faultsFolder = (site: Site): string => join(site.folder, 'faults');
-const endedFolder = (site: Site): string => join(faultsFolder(site), 'ended');
-const copiesFolder = (site: Site): string => join(site.folder, 'fault-copies');
-const copyOf = (site: Site, id: string): string => join(copiesFolder(site), `${id}.json`);
-const recordFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}.json`);
-const endingFile = (site: Site, id: string): string => join(faultsFolder(site), `${id}${ENDING}`);
-const endedFile = (site: Site, id: string): string => join(endedFolder(site), `${id}.json`);
+export const faultsFolder = (cluster: ClusterPart): string => join(cluster.folder, 'faults');
+const endedFolder = (cluster: ClusterPart): string => join(faultsFolder(cluster), 'ended');
+const copiesFolder = (cluster: ClusterPart): string => join(cluster.folder, 'fault-copies');
+const copyOf = (cluster: ClusterPart, id: string): string => join(copiesFolder(cluster), `${id}.json`);
+const recordFile = (cluster: ClusterPart, id: string): string => join(faultsFolder(cluster), `${id}.json`);
+const endingFile = (cluster: ClusterPart, id: string): string => join(faultsFolder(cluster), `${id}${ENDING}`);
+const endedFile = (cluster: ClusterPart, id: string): string => join(endedFolder(cluster), `${id}.json`);
 
-export async function writeFault(site: Site, record: StoredFault): Promise<void> {
-  await writeAtomically(recordFile(site, record.id), JSON.stringify(record), 0o600);
-  await writeAtomically(copyOf(site, record.id), JSON.stringify(record), 0o600);
-  await mkdir(talliesFolder(faultsFolder(site)), { recursive: true, mode: 0o700 });
+export async function writeFault(cluster: ClusterPart, record: StoredFault): Promise<void> {
+  await writeAtomically(recordFile(cluster, record.id), JSON.stringify(record), 0o600);
+  await writeAtomically(copyOf(cluster, record.id), JSON.stringify(record), 0o600);
+  await mkdir(talliesFolder(faultsFolder(cluster)), { recursive: true, mode: 0o700 });
 }
 
 /** Takes a fault out of force before its steps are undone. That needs no free space. */
-export async function markEnding(site: Site, { id, isEnding }: StoredFault): Promise<void> {
+export async function markEnding(cluster: ClusterPart, { id, isEnding }: StoredFault): Promise<void> {
   if (!isEnding) {
-    await renameDurably(recordFile(site, id), endingFile(site, id));
+    await renameDurably(recordFile(cluster, id), endingFile(cluster, id));
   }
 }
 
@@ -49,37 +49,37 @@ export async function markEnding(site: Site, { id, isEnding }: StoredFault): Pro
  * Moves a fault to those that have ended, for the runs that tell of it.
  * @throws Error if that cannot be written; the fault is out of the list then too
  */
-export async function markEnded(site: Site, record: StoredFault, nowMs: number): Promise<void> {
+export async function markEnded(cluster: ClusterPart, record: StoredFault, nowMs: number): Promise<void> {
   const { isEnding: _, ...ended } = { ...record, endsAt: Math.min(record.endsAt, nowMs) };
   try {
-    await writeAtomically(endedFile(site, record.id), JSON.stringify(ended), 0o600);
+    await writeAtomically(endedFile(cluster, record.id), JSON.stringify(ended), 0o600);
   } finally {
-    await removeFaultRecord(site, record.id);
+    await removeFaultRecord(cluster, record.id);
   }
-  if (jsonNamesIn(endedFolder(site)).length <= ENDED_FAULTS_MAX) {
+  if (jsonNamesIn(endedFolder(cluster)).length <= ENDED_FAULTS_MAX) {
     return;
   }
-  for (const { id, steps } of readEnded(site).slice(0, -ENDED_FAULTS_MAX)) {
-    await rm(endedFile(site, id), { force: true });
+  for (const { id, steps } of readEnded(cluster).slice(0, -ENDED_FAULTS_MAX)) {
+    await rm(endedFile(cluster, id), { force: true });
     for (const index of steps.keys()) {
-      await rm(join(talliesFolder(faultsFolder(site)), faultStepId(id, index)), { force: true });
+      await rm(join(talliesFolder(faultsFolder(cluster)), faultStepId(id, index)), { force: true });
     }
   }
 }
 
-export const filesOfFault = (site: Site, id: string): readonly string[] =>
-  [copyOf, recordFile, endingFile].map((fileOf) => fileOf(site, id));
+export const filesOfFault = (cluster: ClusterPart, id: string): readonly string[] =>
+  [copyOf, recordFile, endingFile].map((fileOf) => fileOf(cluster, id));
 
-export async function removeFaultRecord(site: Site, id: string): Promise<void> {
-  for (const file of filesOfFault(site, id)) {
+export async function removeFaultRecord(cluster: ClusterPart, id: string): Promise<void> {
+  for (const file of filesOfFault(cluster, id)) {
     await rm(file, { force: true, recursive: true });
   }
 }
 
-/** For a cluster that is gone or replaced: there is nothing to undo, and the keeper must not restart its daemons. */
-export async function removeFaultRecords(site: Site): Promise<void> {
-  await rm(copiesFolder(site), { recursive: true, force: true });
-  await rm(faultsFolder(site), { recursive: true, force: true });
+/** For a cluster that is gone or replaced: there is nothing to undo, and the expiry process must not restart its daemons. */
+export async function removeFaultRecords(cluster: ClusterPart): Promise<void> {
+  await rm(copiesFolder(cluster), { recursive: true, force: true });
+  await rm(faultsFolder(cluster), { recursive: true, force: true });
 }
 
 const recordShape: Shape = { id: 'string', request: { targets: ['string'] }, endsAt: 'float', steps: [{ step: {} }] };
@@ -89,19 +89,19 @@ function readRecord(path: string): StoredFault | 'missing' | 'damaged' {
   return typeof stored === 'string' ? stored : migrateFault(stored);
 }
 
-function readRecords(site: Site) {
-  const names = [faultsFolder(site), copiesFolder(site)].flatMap(visibleNamesIn);
+function readRecords(cluster: ClusterPart) {
+  const names = [faultsFolder(cluster), copiesFolder(cluster)].flatMap(visibleNamesIn);
   const ids = names.flatMap((name) => /^(.+)\.(?:json|ending)$/.exec(name)?.[1] ?? []);
-  return [...new Set(ids)].map((id) => ({ id, record: readFault(site, id) }));
+  return [...new Set(ids)].map((id) => ({ id, record: readFault(cluster, id) }));
 }
 
-function readFault(site: Site, id: string): StoredFault | 'missing' | 'damaged' {
-  const inForce = readRecord(recordFile(site, id));
+function readFault(cluster: ClusterPart, id: string): StoredFault | 'missing' | 'damaged' {
+  const inForce = readRecord(recordFile(cluster, id));
   if (typeof inForce !== 'string') {
     return inForce;
   }
   // A daemon that starts now would not apply the fault, so it cannot stay in force.
-  const others = [endingFile(site, id), copyOf(site, id)].map(readRecord);
+  const others = [endingFile(cluster, id), copyOf(cluster, id)].map(readRecord);
   const whole = others.find((record) => typeof record !== 'string');
   if (whole !== undefined) {
     return { ...whole, isEnding: true };
@@ -113,8 +113,8 @@ const oldestFirst = (records: readonly (StoredFault | string)[]): readonly Store
   records.filter((record) => typeof record !== 'string').sort((a, b) => a.startedAt - b.startedAt);
 
 /** Those that have not been undone, oldest first. */
-export function readFaults(site: Site): readonly StoredFault[] {
-  return oldestFirst(readRecords(site).map(({ record }) => record));
+export function readFaults(cluster: ClusterPart): readonly StoredFault[] {
+  return oldestFirst(readRecords(cluster).map(({ record }) => record));
 }
 
 /** Whether its time is over, its end has begun, or the process to which it is bound has exited. */
@@ -122,30 +122,30 @@ export const isDue = ({ endsAt, isEnding, ownerProcess }: StoredFault, nowMs: nu
   nowMs >= endsAt || isEnding === true || (ownerProcess !== undefined && stateOf(ownerProcess) === 'gone');
 
 /** Those that commands must respect. */
-export function faultsInForce(site: Site, nowMs: number): readonly StoredFault[] {
-  return readFaults(site).filter((fault) => !isDue(fault, nowMs));
+export function faultsInForce(cluster: ClusterPart, nowMs: number): readonly StoredFault[] {
+  return readFaults(cluster).filter((fault) => !isDue(fault, nowMs));
 }
 
-function readEnded(site: Site): readonly StoredFault[] {
-  const ids = jsonNamesIn(endedFolder(site));
-  return oldestFirst(ids.map((id) => readRecord(endedFile(site, id))));
+function readEnded(cluster: ClusterPart): readonly StoredFault[] {
+  const ids = jsonNamesIn(endedFolder(cluster));
+  return oldestFirst(ids.map((id) => readRecord(endedFile(cluster, id))));
 }
 
 /** Also those that have ended, oldest first. */
-export function recordedFaults(site: Site): readonly StoredFault[] {
+export function recordedFaults(cluster: ClusterPart): readonly StoredFault[] {
   // In this order, a fault that ends meanwhile is read twice, and its later record counts.
-  const byId = new Map([...readFaults(site), ...readEnded(site)].map((fault) => [fault.id, fault]));
+  const byId = new Map([...readFaults(cluster), ...readEnded(cluster)].map((fault) => [fault.id, fault]));
   return oldestFirst([...byId.values()]);
 }
 
 /** The IDs of the faults that cannot be undone, because their records and the copies of them are damaged. */
-export const damagedFaults = (site: Site): readonly string[] =>
-  readRecords(site).flatMap(({ id, record }) => (record === 'damaged' ? [id] : []));
+export const damagedFaults = (cluster: ClusterPart): readonly string[] =>
+  readRecords(cluster).flatMap(({ id, record }) => (record === 'damaged' ? [id] : []));
 
 /** The part of a cluster's `Faults` that only reads the record. */
-export function faultListing(site: Site, clock: Clock): Pick<Faults, 'listed' | 'damaged'> {
+export function faultListing(cluster: ClusterPart, clock: Clock): Pick<Faults, 'listed' | 'damaged'> {
   return {
-    listed: () => readFaults(site).map((fault) => ({ ...fault, isDue: isDue(fault, clock.now()) })),
-    damaged: () => damagedFaults(site),
+    listed: () => readFaults(cluster).map((fault) => ({ ...fault, isDue: isDue(fault, clock.now()) })),
+    damaged: () => damagedFaults(cluster),
   };
 }

@@ -6,8 +6,8 @@ import { describeError, Failure } from '@wherry/kubectl/failure';
 import { hintFor, holdOn } from '@wherry/presets';
 import { findDaemon } from '../daemons/records.ts';
 import { faultsInForce } from '../state/fault-records.ts';
+import { storeAccess } from './access.ts';
 import { readSlots } from './membership.ts';
-import { storeSite } from './site.ts';
 
 /**
  * As `Cluster.adoptStoreMember`. The store is asked only after a failed start, since a member usually starts when the
@@ -30,8 +30,8 @@ export async function adoptStoreMember(
   if ((isAlive && slot.isMember) || hold !== undefined) {
     return false;
   }
-  const site = storeSite(context, { name: layout.name });
-  const found = await withLockInTurn(context, layout, () => adoptAddedMember(site, slot)).catch((cause: unknown) => {
+  const access = storeAccess(context, { name: layout.name });
+  const found = await withLockInTurn(context, layout, () => adoptAddedMember(access, slot)).catch((cause: unknown) => {
     throw new Failure(`${describeError(failure)}. Cannot ask the store whether ${name} is a member`, { cause });
   });
   if (found === 'no-member') {

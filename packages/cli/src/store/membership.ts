@@ -38,7 +38,7 @@ export async function recordMembers(layout: ClusterLayout, isMember: (slot: Slot
   await writeConfig(layout, { ...config, storeMembers: slots.filter(isMember).map(({ name }) => name) });
 }
 
-/** As `StoreSite.clearSlot`. */
+/** As `StoreAccess.clearSlot`. */
 export async function clearSlot(
   context: Context,
   layout: ClusterLayout,

@@ -9,7 +9,7 @@ import {
   type MemberHealth,
   type RecoverFlags,
   reportRecovery,
-  type StoreSite,
+  type StoreAccess,
   type Survivor,
 } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
@@ -31,16 +31,16 @@ import { readSlots, storeSlots } from './membership.ts';
 /**
  * `wherry store recover`: shows what survived a loss of quorum and what may be lost, then forces a one-member cluster.
  */
-export async function recoverStore(context: Context, site: StoreSite, flags: RecoverFlags): Promise<void> {
+export async function recoverStore(context: Context, access: StoreAccess, flags: RecoverFlags): Promise<void> {
   if (flags.dataDir !== undefined) {
-    await recoverDirectory(context, site, flags, resolve(flags.dataDir));
+    await recoverDirectory(context, access, flags, resolve(flags.dataDir));
   } else {
-    await recoverCluster(context, site, flags);
+    await recoverCluster(context, access, flags);
   }
 }
 
 /** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
-async function recoverCluster(context: Context, site: StoreSite, flags: RecoverFlags): Promise<void> {
+async function recoverCluster(context: Context, access: StoreAccess, flags: RecoverFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
   await withLockInTurn(context, layout, () => finishDataSwitch(layout));
   const config = requireConfig(layout);
@@ -54,11 +54,11 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
   const specs = storeSlots(layout);
   const dataDirs = await Promise.all(
     specs.map((spec) =>
-      inspectDataDir(site, flagValue(spec, 'name'), flagValue(spec, 'data-dir'), flags.acceptDataLoss),
+      inspectDataDir(access, flagValue(spec, 'name'), flagValue(spec, 'data-dir'), flags.acceptDataLoss),
     ),
   );
   const statuses = await fetchStatuses(context, storeConnection(context, flags));
-  const newest = await confirmRecovery(site, flags, dataDirs, statuses, true);
+  const newest = await confirmRecovery(access, flags, dataDirs, statuses, true);
   await withLockInTurn(context, layout, async () => {
     for (const daemon of observeDaemons(layout)) {
       if (daemon.record.spec.kind === 'store') {
@@ -85,7 +85,7 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
   for (const problem of await waitForStarted(context, layout, [newest.name], true)) {
     context.terminal.err(`  ! ${problem}`);
   }
-  reportRecovery(site, readSlots(layout), newest.name);
+  reportRecovery(access, readSlots(layout), newest.name);
 }
 
 /**
@@ -94,7 +94,7 @@ async function recoverCluster(context: Context, site: StoreSite, flags: RecoverF
  */
 async function recoverDirectory(
   context: Context,
-  site: StoreSite,
+  access: StoreAccess,
   flags: RecoverFlags,
   dataDir: string,
 ): Promise<void> {
@@ -106,11 +106,11 @@ async function recoverDirectory(
     await renameDurably(draftOf(dataDir), dataDir);
     return context.terminal.out('Finished an interrupted recovery. Start its member with the flags it had');
   }
-  const own = await inspectDataDir(site, '', dataDir, flags.acceptDataLoss);
+  const own = await inspectDataDir(access, '', dataDir, flags.acceptDataLoss);
   const urls = own.held.kind === 'data' ? own.held.members.flatMap(({ clientUrls }) => clientUrls) : [];
   const endpoints = flags.endpoints?.split(',') ?? urls;
   const statuses = endpoints.length === 0 ? [] : await fetchStatuses(context, { endpoints, ca: cacert, cert, key });
-  const newest = await confirmRecovery(site, flags, [own], statuses, false);
+  const newest = await confirmRecovery(access, flags, [own], statuses, false);
   await forceNewCluster(context, newest, flags.bumpRevision ?? SAFE_BUMP_REVISIONS, async (draft, suffix) => {
     await renameDurably(dataDir, dataDir + suffix);
     await renameDurably(draft, dataDir);

@@ -6,7 +6,7 @@ import type { Cluster, StoreHash } from '@wherry/lab';
 
 const READ_MS_MAX = 60_000;
 
-/** Sends a request to the running store; see `StoreSite.operateOnStore`. */
+/** Sends a request to the running store; see `StoreAccess.operateOnStore`. */
 export type OperateOnStore = <T extends object>(request: object, signal: AbortSignal) => Promise<T>;
 
 /**

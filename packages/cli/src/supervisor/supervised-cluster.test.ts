@@ -39,12 +39,12 @@ test.each([
 
 test('processes of a cluster inside a container are left to "down"', async () => {
   const { cluster, calls } = withCommands('no');
-  const keeper = spawn('sh', ['-c', 'echo; read line', 'fault', 'keep', `--name=${name}`]);
-  onTestFinished(() => void keeper.kill());
-  await once(keeper.stdout, 'data');
+  const expiry = spawn('sh', ['-c', 'echo; read line', 'fault', 'keep', `--name=${name}`]);
+  onTestFinished(() => void expiry.kill());
+  await once(expiry.stdout, 'data');
   await expect(cluster.serve(start)).rejects.toThrow('no');
   await cluster.remove();
-  expect(identify(keeper.pid)).toBeDefined();
+  expect(identify(expiry.pid)).toBeDefined();
   expect(calls()).toEqual(['up', 'down']);
 });
 

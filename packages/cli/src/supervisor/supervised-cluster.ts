@@ -143,11 +143,11 @@ export class SupervisedCluster {
     if (!existsSync(this.#layout.config)) {
       return;
     }
-    // The fault keeper restarts daemons, and would briefly outlive the cluster.
-    const keepers = listProcesses()
+    // The expiry process restarts daemons, and would briefly outlive the cluster.
+    const expiryProcesses = listProcesses()
       .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
       .flatMap(({ pid }) => identify(pid) ?? []);
-    await Promise.all(keepers.map((keeper) => killProcess(this.#context, keeper)));
+    await Promise.all(expiryProcesses.map((each) => killProcess(this.#context, each)));
     // Their data is about to be deleted, and under a fault each would wait out its grace period.
     if (!hasRealNodes) {
       await Promise.all(observeDaemons(this.#layout).map((each) => killDaemon(this.#context, each)));

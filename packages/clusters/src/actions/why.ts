@@ -1,12 +1,16 @@
 import type { ApiObject, Resource } from '@wherry/api';
-import type { Context, WhySite } from '@wherry/kubectl/portable';
+import type { Context, WhySources } from '@wherry/kubectl/portable';
 import { type Cluster, historyText, type ObjectHistory, objectHistory, readLogs } from '@wherry/lab';
 
 /**
  * What `wherry why` reads of a cluster besides its API.
  * @param connect reaches a scheduler with the credentials of the command's own kubeconfig
  */
-export async function whySite({ terminal }: Context, cluster: Cluster, connect: WhySite['connect']): Promise<WhySite> {
+export async function whySources(
+  { terminal }: Context,
+  cluster: Cluster,
+  connect: WhySources['connect'],
+): Promise<WhySources> {
   const { official = {} } = await cluster.setup();
   const programs = Object.keys(official).filter((program) => program !== 'etcd');
   if (programs.length > 0) {

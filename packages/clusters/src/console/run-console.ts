@@ -18,7 +18,7 @@ export interface ConsoleFlags {
 }
 
 /**
- * `wherry console`: serves the page until interrupted. The keeper then ends the faults that were made on it.
+ * `wherry console`: serves the page until interrupted. The expiry process then ends the faults that were made on it.
  * @param openCluster gives the cluster that the flags mean
  */
 export async function runConsole(

@@ -93,6 +93,6 @@ export function printResult({ terminal }: Context, result: RunResult, listsSteps
     return;
   }
   const load = `load ${host.load} on ${host.cores} ${host.cores === 1 ? 'core' : 'cores'}`;
-  const excuse = `\nInconclusive: the host was overloaded (${load}), so the missed times may be the host's and not the cluster's.`;
-  terminal.out(verdict === 'inconclusive' ? excuse : `Host: ${load}${host.overloaded ? ', overloaded' : ''}`);
+  const overloadNote = `\nInconclusive: the host was overloaded (${load}), so the missed times may be the host's and not the cluster's.`;
+  terminal.out(verdict === 'inconclusive' ? overloadNote : `Host: ${load}${host.overloaded ? ', overloaded' : ''}`);
 }

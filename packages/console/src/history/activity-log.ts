@@ -1,4 +1,4 @@
-import { type Deed, deedOf, isNotable, type TimelineEvent, withoutInputs } from '@wherry/lab';
+import { isNotable, type Meaning, meaningOf, type TimelineEvent, withoutInputs } from '@wherry/lab';
 import type { Activity, ActivityRow } from '../view/view.ts';
 import { countUntil, insert } from './sorted.ts';
 
@@ -14,7 +14,7 @@ const DETAIL_CHARACTERS_MAX = 200;
  * The API server logs each read of a compacted revision, which it answers with 410. That is no problem of the cluster,
  * and the console itself reads so, to find the oldest revision.
  */
-const UNSHOWN: readonly (Deed['kind'] | undefined)[] = ['waited', 'fault-injection-enabled', 'compacted-read'];
+const UNSHOWN: readonly (Meaning['kind'] | undefined)[] = ['waited', 'fault-injection-enabled', 'compacted-read'];
 
 interface Row extends Activity {
   readonly repeats: Activity[];
@@ -40,7 +40,7 @@ export class ActivityLog {
   /** @returns its row, unless it has none or the page folds it with the warning before */
   add(event: TimelineEvent): Activity | undefined {
     const { atMs, lane, kind, text } = event;
-    if (kind === 'watch' || UNSHOWN.includes(deedOf(event)?.kind)) {
+    if (kind === 'watch' || UNSHOWN.includes(meaningOf(event)?.kind)) {
       return undefined;
     }
     const activity = activityOf(event);

@@ -1,4 +1,4 @@
-import { deedOf, type TimelineEvent, waitOf } from '@wherry/lab';
+import { meaningOf, type TimelineEvent, waitOf } from '@wherry/lab';
 import type { CountdownView, DaemonView } from '../view/view.ts';
 
 /** Beyond this, the oldest are dropped. */
@@ -23,9 +23,9 @@ export class CountdownLog {
 
   add(event: TimelineEvent): void {
     const { lane, atMs, kind } = event;
-    const deed = deedOf(event)?.kind;
+    const meaning = meaningOf(event)?.kind;
     // The timers of a process end with it.
-    if (kind === 'life' || deed === 'lease-lost') {
+    if (kind === 'life' || meaning === 'lease-lost') {
       this.#hide(atMs, (each) => each.lane === lane);
     }
     const wait = waitOf(event);
@@ -45,7 +45,7 @@ export class CountdownLog {
       lane,
       shownMs: atMs,
       hiddenMs: toMs,
-      outlivesProcess: deed === 'exited',
+      outlivesProcess: meaning === 'exited',
       endsLeadership: wait.id === RENEW_DEADLINE,
     });
     if (this.#countdowns.length > COUNTDOWNS_MAX) {

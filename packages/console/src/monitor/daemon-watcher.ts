@@ -1,7 +1,7 @@
 import { withTimeout } from '@wherry/client';
 import { type Clock, pause } from '@wherry/daemon';
 import { messageOf, withoutUndefined } from '@wherry/formats';
-import { deedOf, gapInLog, type HostLoad, measureLoad } from '@wherry/lab';
+import { gapInLog, type HostLoad, meaningOf, measureLoad } from '@wherry/lab';
 import type { WatchedCluster } from '../cluster/watched-cluster.ts';
 import { ActivityLog } from '../history/activity-log.ts';
 import { CountdownLog } from '../history/countdown-log.ts';
@@ -104,7 +104,7 @@ export class DaemonWatcher {
       this.failures.delete('the logs');
     };
     for await (const event of this.#cluster.events({ signal, onRead, onGap })) {
-      if (event.kind === 'problem' && deedOf(event)?.kind === 'audit-events-lost') {
+      if (event.kind === 'problem' && meaningOf(event)?.kind === 'audit-events-lost') {
         this.gaps.add(gapInLog(event.lane, 'it could not write to its audit log').text, event.atMs, event.atMs);
       }
       for (const revision of event.wrote ?? []) {

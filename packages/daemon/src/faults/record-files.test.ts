@@ -45,7 +45,7 @@ test('each process of a daemon has its faults from the start, counts on, and kee
   expect(next.loses('a:1', 'out')).toBe(true);
   expect(readTally(folder, 'f.1')).toEqual({ hits: 2, counted: 0 });
   await clock.advance(400);
-  // The record is still there, as it is when its keeper has died.
+  // The record is still there, as it is when its expiry process has died.
   next.refresh();
   expect([next.isEmpty, start().isEmpty]).toEqual([true, true]);
 });

@@ -1,6 +1,6 @@
 import { Failure } from '../errors/failure.ts';
 import { table } from '../terminal/table.ts';
-import type { Slot, StoreSite } from './site.ts';
+import type { Slot, StoreAccess } from './access.ts';
 
 interface Member {
   readonly id: string;
@@ -30,12 +30,12 @@ interface MemberStatus {
   readonly error?: string;
 }
 
-export async function showStatus(site: StoreSite, output?: 'json'): Promise<void> {
-  const result = await site.operateOnStore<{ members: readonly MemberStatus[] }>({ kind: 'status' });
+export async function showStatus(access: StoreAccess, output?: 'json'): Promise<void> {
+  const result = await access.operateOnStore<{ members: readonly MemberStatus[] }>({ kind: 'status' });
   if (output === 'json') {
-    site.terminal.out(JSON.stringify(result, undefined, 2));
+    access.terminal.out(JSON.stringify(result, undefined, 2));
   } else {
-    site.terminal.out(storeStatusText(result.members));
+    access.terminal.out(storeStatusText(result.members));
   }
   if (result.members.every(({ error }) => error !== undefined)) {
     throw new Failure('No member of the store answers');
@@ -71,15 +71,15 @@ function formatSize(bytes: number): string {
   return bytes < 2 ** 20 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 2 ** 20).toFixed(1)} MiB`;
 }
 
-export async function moveLeader(site: StoreSite, member: string): Promise<void> {
-  const { leader } = await site.operateOnStore<{ leader: string }>({ kind: 'moveLeader', member });
-  site.terminal.out(`${leader} leads the store`);
+export async function moveLeader(access: StoreAccess, member: string): Promise<void> {
+  const { leader } = await access.operateOnStore<{ leader: string }>({ kind: 'moveLeader', member });
+  access.terminal.out(`${leader} leads the store`);
 }
 
-export async function compactStore(site: StoreSite, wanted?: number): Promise<void> {
+export async function compactStore(access: StoreAccess, wanted?: number): Promise<void> {
   const request = { kind: 'compact', revision: wanted };
-  const { revision } = await site.operateOnStore<{ revision: number }>(request);
-  site.terminal.out(`Compacted the history before revision ${revision}`);
+  const { revision } = await access.operateOnStore<{ revision: number }>(request);
+  access.terminal.out(`Compacted the history before revision ${revision}`);
 }
 
 type Defragmented = { readonly endpoint: string } & (
@@ -88,8 +88,8 @@ type Defragmented = { readonly endpoint: string } & (
 );
 
 /** @throws Failure if a member could not be defragmented, after trying all */
-export async function defragmentStore(site: StoreSite): Promise<void> {
-  const { members } = await site.operateOnStore<{ members: readonly Defragmented[] }>({ kind: 'defragment' });
+export async function defragmentStore(access: StoreAccess): Promise<void> {
+  const { members } = await access.operateOnStore<{ members: readonly Defragmented[] }>({ kind: 'defragment' });
   const problems: string[] = [];
   for (const member of members) {
     if ('error' in member) {
@@ -97,7 +97,7 @@ export async function defragmentStore(site: StoreSite): Promise<void> {
       continue;
     }
     const { endpoint, beforeBytes, afterBytes } = member;
-    site.terminal.out(`Defragmented ${endpoint} from ${formatSize(beforeBytes)} to ${formatSize(afterBytes)}`);
+    access.terminal.out(`Defragmented ${endpoint} from ${formatSize(beforeBytes)} to ${formatSize(afterBytes)}`);
   }
   if (problems.length > 0) {
     throw new Failure(problems.join('\n'));
@@ -108,42 +108,42 @@ interface Alarms {
   readonly alarms: readonly { readonly member: string; readonly alarm: string }[];
 }
 
-export async function listAlarms(site: StoreSite): Promise<void> {
-  const { alarms } = await site.operateOnStore<Alarms>({ kind: 'alarmList' });
+export async function listAlarms(access: StoreAccess): Promise<void> {
+  const { alarms } = await access.operateOnStore<Alarms>({ kind: 'alarmList' });
   const rows = alarms.map(({ member, alarm }) => [member, alarm]);
-  site.terminal.out(rows.length === 0 ? 'No alarm is on' : table(['MEMBER', 'ALARM'], rows));
+  access.terminal.out(rows.length === 0 ? 'No alarm is on' : table(['MEMBER', 'ALARM'], rows));
 }
 
-export async function disarmAlarms(site: StoreSite): Promise<void> {
-  const { alarms } = await site.operateOnStore<Alarms>({ kind: 'alarmDisarm' });
+export async function disarmAlarms(access: StoreAccess): Promise<void> {
+  const { alarms } = await access.operateOnStore<Alarms>({ kind: 'alarmDisarm' });
   for (const { member, alarm } of alarms) {
-    site.terminal.out(`Lifted ${alarm} of ${member}`);
+    access.terminal.out(`Lifted ${alarm} of ${member}`);
   }
   if (alarms.length === 0) {
-    site.terminal.out('No alarm was on');
+    access.terminal.out('No alarm was on');
   }
 }
 
-export async function listMembers(site: StoreSite, output?: 'json'): Promise<void> {
-  const result = await site.operateOnStore<Members>({ kind: 'memberList' });
+export async function listMembers(access: StoreAccess, output?: 'json'): Promise<void> {
+  const result = await access.operateOnStore<Members>({ kind: 'memberList' });
   if (output === 'json') {
-    site.terminal.out(JSON.stringify(result, undefined, 2));
+    access.terminal.out(JSON.stringify(result, undefined, 2));
   } else {
-    showMembers(site, result);
+    showMembers(access, result);
   }
 }
 
-export async function addMember(site: StoreSite, peerUrl: string, isLearner: boolean): Promise<void> {
+export async function addMember(access: StoreAccess, peerUrl: string, isLearner: boolean): Promise<void> {
   const add = () =>
-    site.operateOnStore<Members & { readonly added: string }>({
+    access.operateOnStore<Members & { readonly added: string }>({
       kind: 'memberAdd',
       peerUrls: [peerUrl],
       isLearner,
     });
-  const slot = site.slots().find((each) => each.peerUrl === peerUrl);
+  const slot = access.slots().find((each) => each.peerUrl === peerUrl);
   if (slot !== undefined) {
-    return site.withLock(async () => {
-      const before = await site.operateOnStore<Members>({ kind: 'memberList' });
+    return access.withLock(async () => {
+      const before = await access.operateOnStore<Members>({ kind: 'memberList' });
       // etcdctl or an interrupted run may have told the store already.
       const unstarted = findUnstarted(before, slot);
       if (unstarted !== undefined && unstarted.isLearner !== isLearner) {
@@ -151,15 +151,15 @@ export async function addMember(site: StoreSite, peerUrl: string, isLearner: boo
         throw new Failure(`Member ${unstarted.id} at ${peerUrl} has been added already, as ${role}`);
       }
       const result = unstarted === undefined ? await add() : { ...before, added: unstarted.id };
-      showMembers(site, result);
-      await prepareSlot(site, slot, result.added);
-      site.terminal.err(`Start it with: ${site.commandFor(`daemon start ${slot.name}`)}`);
+      showMembers(access, result);
+      await prepareSlot(access, slot, result.added);
+      access.terminal.err(`Start it with: ${access.commandFor(`daemon start ${slot.name}`)}`);
     });
   }
   const result = await add();
-  showMembers(site, result);
+  showMembers(access, result);
   const known = result.members.map(({ id, name, peerUrls }) => `${id === result.added ? 'NAME' : name}=${peerUrls[0]}`);
-  site.terminal.err(
+  access.terminal.err(
     `Start it with: wherry daemon exec store --name=NAME --initial-advertise-peer-urls=${peerUrl} --initial-cluster-state=existing --initial-cluster=${known.join(',')} …`,
   );
 }
@@ -168,12 +168,12 @@ export async function addMember(site: StoreSite, peerUrl: string, isLearner: boo
  * Lets a slot's daemon start as the member that another tool has added at its URL. The caller holds the lock.
  * @returns whether the store has such a member, a started one, or none
  */
-export async function adoptAddedMember(site: StoreSite, slot: Slot): Promise<'adopted' | 'started' | 'no-member'> {
+export async function adoptAddedMember(access: StoreAccess, slot: Slot): Promise<'adopted' | 'started' | 'no-member'> {
   // The store may have no quorum until this member runs.
-  const list = await site.operateOnStore<Members>({ kind: 'memberList', isSerializable: true });
+  const list = await access.operateOnStore<Members>({ kind: 'memberList', isSerializable: true });
   const unstarted = findUnstarted(list, slot);
   if (unstarted !== undefined) {
-    await prepareSlot(site, slot, unstarted.id);
+    await prepareSlot(access, slot, unstarted.id);
     return 'adopted';
   }
   const isOwn = ({ name, peerUrls }: Member): boolean => name === slot.name || peerUrls.includes(slot.peerUrl);
@@ -184,44 +184,44 @@ function findUnstarted({ members }: Members, { peerUrl }: Slot): Member | undefi
   return members.find(({ name, peerUrls }) => name === '' && peerUrls.includes(peerUrl));
 }
 
-async function prepareSlot(site: StoreSite, slot: Slot, memberId: string): Promise<void> {
-  const aside = await site.clearSlot(slot.name, memberId);
+async function prepareSlot(access: StoreAccess, slot: Slot, memberId: string): Promise<void> {
+  const aside = await access.clearSlot(slot.name, memberId);
   if (aside !== undefined) {
-    site.terminal.err(`The removed member's data is now in ${aside}`);
+    access.terminal.err(`The removed member's data is now in ${aside}`);
   }
-  await site.recordMembers((each) => each.isMember || each.name === slot.name);
+  await access.recordMembers((each) => each.isMember || each.name === slot.name);
 }
 
-export async function removeMember(site: StoreSite, member: string): Promise<void> {
-  const remove = () => site.operateOnStore<Members>({ kind: 'memberRemove', member });
-  const slots = site.slots();
+export async function removeMember(access: StoreAccess, member: string): Promise<void> {
+  const remove = () => access.operateOnStore<Members>({ kind: 'memberRemove', member });
+  const slots = access.slots();
   if (slots.length === 0) {
-    return showMembers(site, await remove());
+    return showMembers(access, await remove());
   }
   // By URL, since an unstarted member has no name.
   const isIn = ({ members }: Members, { peerUrl }: Slot) => members.some(({ peerUrls }) => peerUrls.includes(peerUrl));
-  await site.withLock(async () => {
-    const before = await site.operateOnStore<Members>({ kind: 'memberList' });
+  await access.withLock(async () => {
+    const before = await access.operateOnStore<Members>({ kind: 'memberList' });
     // An interrupted run has told the store, but not cluster.json.
     const isHalfRemoved =
       !before.members.some(({ name }) => name === member) &&
       slots.some((slot) => slot.name === member && slot.isMember && !isIn(before, slot));
     const after = isHalfRemoved ? before : await remove();
-    showMembers(site, after);
-    await site.recordMembers((slot) => slot.isMember && isIn(after, slot));
+    showMembers(access, after);
+    await access.recordMembers((slot) => slot.isMember && isIn(after, slot));
   });
 }
 
-export async function updateMember(site: StoreSite, member: string, peerUrl: string): Promise<void> {
+export async function updateMember(access: StoreAccess, member: string, peerUrl: string): Promise<void> {
   const request = { kind: 'memberUpdate', member, peerUrls: [peerUrl] };
-  showMembers(site, await site.operateOnStore<Members>(request));
+  showMembers(access, await access.operateOnStore<Members>(request));
 }
 
-export async function promoteMember(site: StoreSite, member: string): Promise<void> {
-  showMembers(site, await site.operateOnStore<Members>({ kind: 'memberPromote', member }));
+export async function promoteMember(access: StoreAccess, member: string): Promise<void> {
+  showMembers(access, await access.operateOnStore<Members>({ kind: 'memberPromote', member }));
 }
 
-function showMembers(site: StoreSite, { members }: Members): void {
+function showMembers(access: StoreAccess, { members }: Members): void {
   const rows = members.map(({ id, name, peerUrls, clientUrls, isLearner }) => [
     id,
     name,
@@ -231,7 +231,7 @@ function showMembers(site: StoreSite, { members }: Members): void {
     peerUrls.join(','),
     clientUrls.join(','),
   ]);
-  site.terminal.out(table(['ID', 'NAME', 'STATUS', 'ROLE', 'PEER URLS', 'CLIENT URLS'], rows));
+  access.terminal.out(table(['ID', 'NAME', 'STATUS', 'ROLE', 'PEER URLS', 'CLIENT URLS'], rows));
 }
 
 interface SavedSnapshot {
@@ -240,16 +240,16 @@ interface SavedSnapshot {
   readonly mayBeStale: boolean;
 }
 
-export async function saveSnapshot(site: StoreSite, file: string, keysFile: string | undefined): Promise<void> {
-  const keys = await site.saveKeys(keysFile);
-  const request = { kind: 'snapshotSave', file: site.pathOf(file) };
-  const saved = await site.operateOnStore<SavedSnapshot>(request);
-  site.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
+export async function saveSnapshot(access: StoreAccess, file: string, keysFile: string | undefined): Promise<void> {
+  const keys = await access.saveKeys(keysFile);
+  const request = { kind: 'snapshotSave', file: access.pathOf(file) };
+  const saved = await access.operateOnStore<SavedSnapshot>(request);
+  access.terminal.out(`Saved revision ${saved.revision} in ${file} (${formatSize(saved.sizeBytes)})`);
   if (saved.mayBeStale) {
-    site.terminal.err('Warning: no majority of the store confirmed this revision: the backup may lack recent writes');
+    access.terminal.err('Warning: no majority of the store confirmed this revision: the backup may lack recent writes');
   }
   if (keys !== undefined) {
-    site.terminal.out(keys);
+    access.terminal.out(keys);
   }
 }
 
@@ -261,19 +261,19 @@ interface SnapshotStatus {
 }
 
 export async function showSnapshot(
-  site: StoreSite,
+  access: StoreAccess,
   file: string,
   skipHashCheck: boolean,
   output?: 'json',
 ): Promise<void> {
-  const request = { kind: 'snapshotStatus', file: site.pathOf(file), skipHashCheck };
-  const status = await site.operate<SnapshotStatus>(request);
+  const request = { kind: 'snapshotStatus', file: access.pathOf(file), skipHashCheck };
+  const status = await access.operate<SnapshotStatus>(request);
   if (output === 'json') {
-    return site.terminal.out(JSON.stringify(status));
+    return access.terminal.out(JSON.stringify(status));
   }
   const { hash, revision, totalKey, totalSize } = status;
   const row = [hash.toString(16), String(revision), String(totalKey), formatSize(totalSize)];
-  site.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
+  access.terminal.out(table(['HASH', 'REVISION', 'TOTAL KEYS', 'TOTAL SIZE'], [row]));
 }
 
 type HashResult = { readonly endpoint: string } & (
@@ -281,14 +281,14 @@ type HashResult = { readonly endpoint: string } & (
   | { readonly error: string }
 );
 
-export async function showHashes(site: StoreSite): Promise<void> {
-  const { members: results } = await site.operateOnStore<{ members: readonly HashResult[] }>({ kind: 'hashKv' });
+export async function showHashes(access: StoreAccess): Promise<void> {
+  const { members: results } = await access.operateOnStore<{ members: readonly HashResult[] }>({ kind: 'hashKv' });
   const rows = results.map((each) =>
     'error' in each
       ? [each.endpoint, '', '', '', each.error]
       : [each.endpoint, each.hash, each.compactRevision, each.revision, ''].map(String),
   );
-  site.terminal.out(table(['ENDPOINT', 'HASH', 'COMPACTED', 'REVISION', 'ERROR'], rows));
+  access.terminal.out(table(['ENDPOINT', 'HASH', 'COMPACTED', 'REVISION', 'ERROR'], rows));
   if (results.every((each) => 'error' in each)) {
     throw new Failure('No member of the store returned a hash');
   }

@@ -1,11 +1,11 @@
 import { type Command, InvalidArgumentError, type Option } from 'commander';
+import type { RecoverFlags, RestoreFlags, StoreAccess, StoreFlags, StoreOperations } from './access.ts';
 import * as actions from './actions.ts';
-import type { RecoverFlags, RestoreFlags, StoreFlags, StoreOperations, StoreSite } from './site.ts';
 
 export interface StoreCommandParts {
   /** Makes `--name`. */
   readonly clusterOption: () => Option;
-  readonly open: (flags: StoreFlags) => Promise<StoreSite>;
+  readonly open: (flags: StoreFlags) => Promise<StoreAccess>;
   /** The operations of the cluster that the flags select. Without it, `here` performs them in this process. */
   readonly locate?: (flags: TargetFlags, command: Command, here: StoreOperations) => StoreOperations;
 }
@@ -27,8 +27,8 @@ export const storeCommands: Definition = (parent, parts) => {
   withOutput(withStoreConnection(group.command('status'), parts))
     .description("show each member's role, revision, Raft log position, size and alarms")
     .action((flags: StoreFlags & OutputFlag, command) =>
-      storeOf(parts, flags, command).request('endpoint status --cluster -w table', (site) =>
-        actions.showStatus(site, flags.output),
+      storeOf(parts, flags, command).request('endpoint status --cluster -w table', (access) =>
+        actions.showStatus(access, flags.output),
       ),
     );
   withStoreConnection(group.command('hashkv'), parts)
@@ -39,13 +39,13 @@ export const storeCommands: Definition = (parent, parts) => {
   withStoreConnection(group.command('move-leader <member>'), parts)
     .description('transfer leadership to a member, given by name or ID')
     .action((member: string, flags: StoreFlags, command) =>
-      storeOf(parts, flags, command).request('move-leader', (site) => actions.moveLeader(site, member)),
+      storeOf(parts, flags, command).request('move-leader', (access) => actions.moveLeader(access, member)),
     );
   withStoreConnection(group.command('compact [revision]'), parts)
     .description('discard the history before a revision (default: the current one)')
     .action((revision: string | undefined, flags: StoreFlags, command) =>
-      storeOf(parts, flags, command).request('compaction REVISION', (site) =>
-        actions.compactStore(site, revision === undefined ? undefined : parseRevisions(revision)),
+      storeOf(parts, flags, command).request('compaction REVISION', (access) =>
+        actions.compactStore(access, revision === undefined ? undefined : parseRevisions(revision)),
       ),
     );
   withStoreConnection(group.command('defrag'), parts)
@@ -74,30 +74,30 @@ const defineMember: Definition = (group, parts) => {
   withOutput(withStoreConnection(member.command('list'), parts))
     .description('list members')
     .action((flags: StoreFlags & OutputFlag, command) =>
-      storeOf(parts, flags, command).request('member list', (site) => actions.listMembers(site, flags.output)),
+      storeOf(parts, flags, command).request('member list', (access) => actions.listMembers(access, flags.output)),
     );
   withStoreConnection(member.command('add <peer-url>'), parts)
     .description('add a member, to be started afterwards at this peer URL')
     .option('--learner', 'add it as a learner, which does not vote until promoted')
     .action((peerUrl: string, flags: StoreFlags & { readonly learner?: true }, command) =>
-      storeOf(parts, flags, command).request('member add', (site) =>
-        actions.addMember(site, peerUrl, flags.learner === true),
+      storeOf(parts, flags, command).request('member add', (access) =>
+        actions.addMember(access, peerUrl, flags.learner === true),
       ),
     );
   withStoreConnection(member.command('remove <member>'), parts)
     .description('remove a member, given by name or ID')
     .action((name: string, flags: StoreFlags, command) =>
-      storeOf(parts, flags, command).request('member remove', (site) => actions.removeMember(site, name)),
+      storeOf(parts, flags, command).request('member remove', (access) => actions.removeMember(access, name)),
     );
   withStoreConnection(member.command('update <member> <peer-url>'), parts)
     .description("change a member's peer URL")
     .action((name: string, peerUrl: string, flags: StoreFlags, command) =>
-      storeOf(parts, flags, command).request('member update', (site) => actions.updateMember(site, name, peerUrl)),
+      storeOf(parts, flags, command).request('member update', (access) => actions.updateMember(access, name, peerUrl)),
     );
   withStoreConnection(member.command('promote <member>'), parts)
     .description('promote a learner to a voting member')
     .action((name: string, flags: StoreFlags, command) =>
-      storeOf(parts, flags, command).request('member promote', (site) => actions.promoteMember(site, name)),
+      storeOf(parts, flags, command).request('member promote', (access) => actions.promoteMember(access, name)),
     );
 };
 

@@ -3,7 +3,7 @@ import { counted } from '@wherry/formats';
 import { Failure } from '../errors/failure.ts';
 import { table } from '../terminal/table.ts';
 import type { Terminal } from '../terminal/terminal.ts';
-import type { RecoverFlags, Slot, StoreSite } from './site.ts';
+import type { RecoverFlags, Slot, StoreAccess } from './access.ts';
 import {
   type DataDirState,
   describeDataLoss,
@@ -21,18 +21,18 @@ import {
  * @throws Failure if recovery is not needed, or is declined
  */
 export async function confirmRecovery(
-  site: StoreSite,
+  access: StoreAccess,
   flags: RecoverFlags,
   dataDirs: readonly MemberData[],
   statuses: readonly MemberHealth[],
   complete: boolean,
 ): Promise<Survivor> {
-  const { terminal } = site;
+  const { terminal } = access;
   terminal.out(table(['MEMBER', 'DATA', 'TERM', 'INDEX', 'REVISION', 'KEYS'], dataDirs.map(tableRow)));
   for (const each of statuses) {
     terminal.out(`${each.endpoint}: ${each.error ?? `answers, and has ${hasLeader(each) ? 'a' : 'no'} leader`}`);
   }
-  const why = whyNotRecover(dataDirs, statuses, complete, site.commandFor);
+  const why = whyNotRecover(dataDirs, statuses, complete, access.commandFor);
   const survivors = findSurvivors(dataDirs);
   const newest = newestSurvivor(survivors);
   if (why !== undefined || newest === undefined) {
@@ -57,13 +57,13 @@ export async function confirmRecovery(
 }
 
 export async function inspectDataDir(
-  site: StoreSite,
+  access: StoreAccess,
   name: string,
   dataDir: string,
   acceptsDataLoss = false,
 ): Promise<MemberData> {
   try {
-    const found = await site.operate<{ empty?: true; member: string }>({ kind: 'inspect', dataDir, acceptsDataLoss });
+    const found = await access.operate<{ empty?: true; member: string }>({ kind: 'inspect', dataDir, acceptsDataLoss });
     if (found.empty === true) {
       return { name: name || dataDir, dataDir, held: { kind: 'nothing' } };
     }
@@ -92,7 +92,7 @@ function tableRow({ name, held }: MemberData): readonly string[] {
 }
 
 /** Says how to add the other members to the one that was recovered. */
-export function reportRecovery({ terminal, commandFor }: StoreSite, slots: readonly Slot[], survivor: string): void {
+export function reportRecovery({ terminal, commandFor }: StoreAccess, slots: readonly Slot[], survivor: string): void {
   const others = slots.filter(({ name }) => name !== survivor);
   const advice = others.length === 0 ? '' : ' To add the others back:';
   terminal.out(`${survivor} runs alone, and API servers continue with it. One member tolerates no failure.${advice}`);

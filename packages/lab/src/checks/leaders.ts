@@ -1,10 +1,10 @@
-import { type DeedOf, deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type MeaningOf, meaningOf } from '../record/meanings.ts';
 
 /** The term that a store member began to lead with this event. */
-export function termLed(event: TimelineEvent): DeedOf<'raft-role'> | undefined {
-  const deed = event.kind === 'leader' ? deedOf(event) : undefined;
-  return deed?.kind === 'raft-role' && deed.role === 'leader' ? deed : undefined;
+export function termLed(event: TimelineEvent): MeaningOf<'raft-role'> | undefined {
+  const meaning = event.kind === 'leader' ? meaningOf(event) : undefined;
+  return meaning?.kind === 'raft-role' && meaning.role === 'leader' ? meaning : undefined;
 }
 
 /** Checks Raft's election safety: at most one leader per term. A recovered store has a new cluster ID and new terms. */

@@ -1,9 +1,11 @@
 // The one interface to a cluster, as kind's `Provider` is (pkg/cluster/internal/providers/provider.go).
 //
-// Problem: a cluster may be simulated, be processes of this computer, containers of docker-compose, or machines that kubeadm
+// The problem. A cluster may be simulated, be processes of this computer, containers of docker-compose, or machines that kubeadm
 // has installed. Experiments, the console and the commands should mean the same on all of them.
-// Idea: each kind implements `Cluster`, and everything else is written once against it.
-// Invariant: no user of a `Cluster` asks which kind it has. What a kind lacks is an absent method, and its row in
+//
+// The idea. Each kind implements `Cluster`, and everything else is written once against it.
+//
+// The invariant. No user of a `Cluster` asks which kind it has. What a kind lacks is an absent method, and its row in
 // `needs/kinds.ts` says so before anything starts.
 import type { ApiObject, Container } from '@wherry/api';
 import type { ApiClient, Source, Transport } from '@wherry/client';

@@ -118,7 +118,7 @@ interface ConditionFields {
   settled: { readonly settled: string };
   /** Each workload of a `load` step has the ready pods that it wants. `recovered` asks for no more than it ever had. */
   workloads: { readonly workloads: 'ready' | 'recovered' };
-  /** In a simulation: no daemon has anything left to do, by the models of `models/duties`. */
+  /** In a simulation: no daemon has anything left to do, by the models of `models/due-actions`. */
   converged: { readonly converged: true };
   /** The number of ready endpoints of a Service (`namespace/name`). */
   endpoints: { readonly endpoints: string; readonly count: number };
@@ -208,8 +208,8 @@ export type Step = AnyStep &
     /** Drains the nodes one by one. Each stays cordoned for `forMs` after its drain. */
     | {
         readonly kind: 'drain';
-        /** Without kubectl's limit on requests. No file can give it. */
-        readonly isUnlimited?: true;
+        /** The command's `--kube-api-qps`. Only `own-service` sets it. */
+        readonly qps?: number;
         readonly selector?: string;
         readonly forMs: ProfileTime;
         readonly withinMs: ProfileTime;

@@ -1,28 +1,10 @@
-// Turns the experiment files of earlier releases, which users and saved studies hold, into today's.
+// Turns the experiment files in the links of earlier releases into today's.
+import { readDocuments } from '@wherry/client';
 import { isObject, ownValue } from '@wherry/formats';
-import { migrateFaultName } from '../faults/migrate.ts';
+import { hideBraces, restoreBraces } from './bare-placeholders.ts';
 import type { Schema } from './file-schema.ts';
-
-/** Today's name of each former key, by the title of its mapping's schema. */
-export const formerKeys: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  experiment: { learn: 'description', forgets: 'allowDataLoss' },
-  step: {
-    as: 'name',
-    mend: 'stop',
-    holds: 'assert',
-    crowd: 'clients',
-    slowly: 'slowRead',
-    says: 'matches',
-    remember: 'saveAs',
-  },
-  condition: { other: 'changed', happened: 'logged', says: 'matches', crowd: 'clients', answered: 'status' },
-  expectation: { what: 'name' },
-};
-
-const formerValues: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  measure: { pause: 'writeGap' },
-  'traffic state': { answered: 'succeeding' },
-};
+import { renamedKey, renamedValue } from './former-names.ts';
+import { experimentFile } from './schema.ts';
 
 /** The first release ignored these on a step that has no use for them. They still are in its files, which all have `learn`. */
 const keysOfAnyOldStep: readonly string[] = [
@@ -45,23 +27,35 @@ const keysOfAnyOldStep: readonly string[] = [
   'slowly',
 ];
 
-/** Gives a parsed file today's keys. Whatever does not fit the schema stays as it is, for the check to report. */
-export function migrateKeys(schema: Schema, document: unknown): unknown {
-  const isOfFirstRelease = isObject(document) && 'learn' in document;
-  return migratePart(schema, document, isOfFirstRelease ? keysOfAnyOldStep : []);
+/**
+ * An experiment's file with today's keys and values. Whatever does not fit the schema is left for the reader to report.
+ * @returns the same text if it has no former name or is no experiment, and JSON otherwise
+ */
+export function migrateExperiment(text: string): string {
+  const document = onlyDocument(text);
+  if (!isObject(document) || !('steps' in document && 'title' in document)) {
+    return text;
+  }
+  const migrated = migratePart(experimentFile, document, 'learn' in document ? keysOfAnyOldStep : []);
+  return JSON.stringify(migrated) === JSON.stringify(document) ? text : JSON.stringify(migrated, null, 2);
 }
 
-/** For one of the values of an `enum`. It is apart from `migrateKeys`, because a parameter may give the value. */
-export function migrateValue({ title = '' }: Schema, value: unknown): unknown {
-  if (typeof value !== 'string') {
-    return value;
+/** @returns undefined for a text that is not one document of YAML, as a link may hold any file */
+function onlyDocument(text: string): unknown {
+  try {
+    const documents = readDocuments(hideBraces(text));
+    return documents.length === 1 ? restoreBraces(documents[0]) : undefined;
+  } catch {
+    return undefined;
   }
-  return title === 'fault' ? migrateFaultName(value) : (ownValue(formerValues[title], value) ?? value);
 }
 
 function migratePart(given: Schema, value: unknown, ignoredStepKeys: readonly string[]): unknown {
   const schema = given.oneOf === undefined ? given : alternativeFor(given.oneOf, value);
   const { items, properties } = schema;
+  if (schema.enum !== undefined && typeof value === 'string') {
+    return renamedValue(schema, value) ?? value;
+  }
   if (items !== undefined && Array.isArray(value)) {
     return value.map((item) => migratePart(items, item, ignoredStepKeys));
   }
@@ -69,7 +63,7 @@ function migratePart(given: Schema, value: unknown, ignoredStepKeys: readonly st
     return value;
   }
   const entries = Object.entries(value).flatMap(([key, item]) => {
-    const name = presentKey(schema, key);
+    const name = renamedKey(schema, key) ?? key;
     const itemSchema = ownValue(properties, name);
     if (itemSchema === undefined) {
       return schema.title === 'step' && ignoredStepKeys.includes(key) ? [] : [[key, item]];
@@ -88,11 +82,7 @@ function alternativeFor(alternatives: readonly Schema[], value: unknown): Schema
   const mappings = alternatives.filter(({ properties }) => properties !== undefined);
   const isMeant = (schema: Schema): boolean => {
     const [kind] = Object.keys(schema.properties ?? {});
-    return Object.keys(value).some((key) => presentKey(schema, key) === kind);
+    return Object.keys(value).some((key) => (renamedKey(schema, key) ?? key) === kind);
   };
   return mappings.find(isMeant) ?? mappings[0] ?? {};
-}
-
-function presentKey({ title = '' }: Schema, key: string): string {
-  return ownValue(formerKeys[title], key) ?? key;
 }

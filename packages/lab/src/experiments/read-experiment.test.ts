@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { readDocuments } from '@wherry/client';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import { expect, test } from 'vitest';
-import { formerKeys } from './migrate.ts';
+import { formerKeys } from './former-names.ts';
+import { migrateExperiment } from './migrate.ts';
 import { readExperiment, writtenNames } from './read-experiment.ts';
 import { experimentSchema } from './schema.ts';
 
@@ -142,7 +143,7 @@ test('the schema for editors accepts the built-in files, and no misspelt key', (
   expect(validate(readDocuments(whole.replace('times:', 'tiems:'))[0])).toBe(false);
 });
 
-test('files of the first release mean what they mean with the present names', () => {
+test('migrated files of the first release mean what they mean with the present names', () => {
   const { step, condition, expectation, experiment } = formerKeys;
   const keys = Object.entries({ ...step, ...condition, ...expectation, ...experiment });
   for (const [old] of keys) {
@@ -155,19 +156,30 @@ test('files of the first release mean what they mean with the present names', ()
       .replaceAll('measure: pause', 'measure: writeGap')
       .replaceAll('fault: cut', 'fault: partition');
     expect(present).not.toBe(text);
-    expect(readExperiment('old', text)).toEqual(readExperiment('old', present));
+    expect(readExperiment('old', migrateExperiment(text))).toEqual(readExperiment('old', present));
+    expect(migrateExperiment(present)).toBe(present);
   }
 });
 
-test('former names are read in branches, in patterns with parameters, and in the value of a parameter', () => {
-  const file = `title: a
+test.each([
+  ['learn: b\nsteps: [wait: 1s]', 'line 2: this experiment has no key "learn": it is now called "description"'],
+  ['steps: [{ wait: 1s, as: b }]', 'line 2: this step has no key "as": it is now called "name"'],
+  ['steps: [mend: b]', 'line 2: there is no step "mend": it is now called "stop"'],
+  ['steps: [{ fault: cut, target: [a, b] }]', 'line 2: "fault" cannot be "cut": it is now called "partition"'],
+  ['steps: [until: { run: get pods, says: b }]', 'this condition has no key "says": it is now called "matches"'],
+])('the author of %j is told the new name', (rest, problem) => {
+  expect(() => readExperiment('a', `title: a\n${rest}`)).toThrow(problem);
+});
+
+test('former names are migrated in branches, and parameters stay', () => {
+  const file = migrateExperiment(`title: a
 parameters: { kind: cut, text: a.b }
 steps:
   - parallel:
-      - { fault: '{{kind}}', target: [apiserver, store], as: first }
+      - { fault: cut, target: [apiserver, store], as: first }
       - [{ run: get pods, says: '{{text}}', remember: pod }, { run: 'get pod {{pod}}', as: last }]
   - { wait: 1s, as: end }
-expect: [{ what: 'gap of {{kind}}', from: first, to: end }]`;
+expect: [{ what: 'gap of {{kind}}', from: first, to: end }]`);
   expect(readExperiment('a', file).steps[0].branches).toMatchObject([
     [{ name: 'first', request: { kind: 'partition' } }],
     [{ matches: 'a\\.b', saveAs: 'pod' }, { name: 'last' }],
@@ -175,8 +187,9 @@ expect: [{ what: 'gap of {{kind}}', from: first, to: end }]`;
   expect(writtenNames(file).expectations).toEqual(['gap of {{kind}}']);
 });
 
-test('a key that a step has no use for is ignored in a file of the first release, and refused in others', () => {
-  const file = (key: string) => `title: a\n${key}: b\nsteps:\n  - { run: get pods, within: 5s }\nexpect: []\n`;
+test('a key that a step has no use for is dropped from a file of the first release, and refused in others', () => {
+  const file = (key: string) =>
+    migrateExperiment(`title: a\n${key}: b\nsteps:\n  - { run: get pods, within: 5s }\nexpect: []\n`);
   expect(readExperiment('a', file('learn')).steps).toMatchObject([{ kind: 'run', command: 'get pods' }]);
   expect(() => readExperiment('a', file('description'))).toThrow('line 4: this step has no key "within"');
 });

@@ -6,7 +6,6 @@ import { DEFAULT_NODES, needsNodes } from './default-nodes.ts';
 import { defaultClusterSize, type Experiment } from './experiment.ts';
 import { givenPaths, type Locate, locateSteps } from './file-paths.ts';
 import { fillParameters } from './fill-parameters.ts';
-import { migrateKeys } from './migrate.ts';
 import { asMeasurement, chosenSteps, stepForOtherValues } from './other-values.ts';
 import { chooseValues, type GivenValues, type ParameterValues, type Profile } from './parameters.ts';
 import { parseExpectation, type RawExpectation } from './parse-expectation.ts';
@@ -141,6 +140,6 @@ export function readRawExperiment(
 /** The title of a valid file and the names of its expectations, with `{{name}}` still in them. */
 export function writtenNames(text: string): { readonly title: string; readonly expectations: readonly string[] } {
   const [document] = readDocuments(hideBraces(text)).map(restoreBraces);
-  const { title, expect = [] } = migrateKeys(experimentFile, document) as RawExperiment;
+  const { title, expect = [] } = document as RawExperiment;
   return { title, expectations: expect.map(({ name }) => String(name)) };
 }

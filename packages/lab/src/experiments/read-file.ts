@@ -2,7 +2,7 @@ import { noBreakSpaceHint, readDocuments, readYaml, yamlProblem } from '@wherry/
 import { isObject, suggest } from '@wherry/formats';
 import { Ajv2020 } from 'ajv/dist/2020.js';
 import type { Schema } from './file-schema.ts';
-import { migrateKeys, migrateValue } from './migrate.ts';
+import { renamedKey, renamedValue } from './former-names.ts';
 import { scalarOf } from './parameters.ts';
 import { lineOf } from './yaml-line.ts';
 
@@ -65,7 +65,7 @@ export class UntypedValue {
 }
 
 /**
- * Parses a YAML file, migrates it, and checks it against a schema.
+ * Parses a YAML file, and checks it against a schema.
  * @param prepare changes the parsed document before it is checked
  * @returns the content, and a maker of errors with line numbers for further checks
  * @throws BadExperiment with all mistakes that the schema finds
@@ -98,7 +98,7 @@ export function readFile<T>(
   if (key !== undefined) {
     throw new BadExperiment(`${name}: line ${line}: ${key} is given twice; is a "- " missing?`);
   }
-  const document = prepare(migrateKeys(schema, documents[0]), errorAt);
+  const document = prepare(documents[0], errorAt);
   return { content: check(schema, document, [], errorAt) as T, errorAt };
 }
 
@@ -134,14 +134,14 @@ function check(schema: Schema, value: unknown, path: Path, errorAt: ErrorAt): un
     return mapAll(value, (item, index) => check(items, item, [...path, index], errorAt));
   }
   if (values !== undefined) {
-    const present = migrateValue(schema, value);
-    if (values.includes(present)) {
-      return present;
+    if (values.includes(value)) {
+      return value;
     }
     if (typeof value !== 'string' || typeof values[0] !== 'string') {
       throw mustBe(`one of ${values.join(', ')}`);
     }
-    throw errorAt(path, `${subject} cannot be ${describe(value)}${suggest(value, values.map(String))}`);
+    const advice = adviceOn(value, renamedValue(schema, value), values.map(String));
+    throw errorAt(path, `${subject} cannot be ${describe(value)}${advice}`);
   }
   if (ajv.validate(schema, value)) {
     return value;
@@ -162,7 +162,8 @@ function checkMapping(schema: Schema, value: Record<string, unknown>, path: Path
   const entries = mapAll(Object.entries(value), ([key, item]) => {
     const itemSchema = Object.hasOwn(properties, key) ? properties[key] : undefined;
     if (itemSchema === undefined && schema['additionalProperties'] === false) {
-      throw errorAt([...path, key], `this ${title} has no key "${key}"${suggest(key, Object.keys(properties))}`);
+      const advice = adviceOn(key, renamedKey(schema, key), Object.keys(properties));
+      throw errorAt([...path, key], `this ${title} has no key "${key}"${advice}`);
     }
     return [key, itemSchema === undefined ? item : check(itemSchema, item, [...path, key], errorAt)] as const;
   });
@@ -198,7 +199,13 @@ function choose(alternatives: readonly Schema[], value: unknown, path: Path, err
   if (unknown === undefined) {
     throw errorAt(path, `this ${title} needs one of ${kinds.join(', ')}`);
   }
-  throw errorAt([...path, unknown], `there is no ${title} "${unknown}"${suggest(unknown, kinds)}`);
+  const advice = adviceOn(unknown, renamedKey(fitting[0] ?? {}, unknown), kinds);
+  throw errorAt([...path, unknown], `there is no ${title} "${unknown}"${advice}`);
+}
+
+/** The end of the message about an unknown word. */
+function adviceOn(word: string, newName: string | undefined, known: readonly string[]): string {
+  return newName === undefined ? suggest(word, known) : `: it is now called "${newName}"`;
 }
 
 const QUOTED_CHARACTERS_MAX = 60;

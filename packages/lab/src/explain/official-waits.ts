@@ -1,7 +1,7 @@
 // Upstream's programs log neither waits nor revisions. These are the waits that their Leases, taints and logs prove.
 import { type ApiObject, type Lease, type Node, objectKey, type Pod } from '@wherry/api';
-import { type DeedOf, deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type MeaningOf, meaningOf } from '../record/meanings.ts';
 import type { RecordedWait } from '../record/waits.ts';
 import type { PlayedRun } from '../run/played-run.ts';
 import type { ObjectChange } from '../steps/object-query.ts';
@@ -16,23 +16,23 @@ export function officialWaits(run: PlayedRun): readonly RecordedWait[] {
 }
 
 function waitBefore(event: TimelineEvent, run: PlayedRun): RecordedWait | undefined {
-  const deed = deedOf(event);
-  switch (deed?.kind) {
+  const meaning = meaningOf(event);
+  switch (meaning?.kind) {
     case 'heartbeat-missed':
-      return deed.silentMs === 0 ? undefined : gracePeriod(event, deed);
+      return meaning.silentMs === 0 ? undefined : gracePeriod(event, meaning);
     case 'pod-deleted':
-      return deed.controller === 'taint-eviction-controller' ? toleration(event, deed.pod, run) : undefined;
+      return meaning.controller === 'taint-eviction-controller' ? toleration(event, meaning.pod, run) : undefined;
     case 'lease-taken':
     case 'lease-lost':
-      return lease(event, deed.kind === 'lease-lost', run);
+      return lease(event, meaning.kind === 'lease-lost', run);
     case 'raft-role':
-      return deed.role === 'preCandidate' || deed.role === 'candidate' ? election(event, run) : undefined;
+      return meaning.role === 'preCandidate' || meaning.role === 'candidate' ? election(event, run) : undefined;
     default:
       return undefined;
   }
 }
 
-function gracePeriod(event: TimelineEvent, { node: key, silentMs: ms }: DeedOf<'heartbeat-missed'>): RecordedWait {
+function gracePeriod(event: TimelineEvent, { node: key, silentMs: ms }: MeaningOf<'heartbeat-missed'>): RecordedWait {
   const name = { reason: "the node's Lease was not renewed", setting: '--node-monitor-grace-period' };
   return {
     kind: 'silence',
@@ -98,7 +98,7 @@ function lease(
   const name = { reason: "the leader's Lease was not renewed", setting: '--leader-elect-lease-duration' };
   // A candidate that has started since counts from its first read.
   const began = result.events.findLast(
-    (other) => other.lane === lane && other.atMs < atMs && deedOf(other)?.kind === 'lease-awaited',
+    (other) => other.lane === lane && other.atMs < atMs && meaningOf(other)?.kind === 'lease-awaited',
   );
   const fromMs = Math.max(renewed.atMs, began?.atMs ?? renewed.atMs);
   const toMs = Math.min(atMs, fromMs + leaseDurationSeconds * 1000);

@@ -1,4 +1,4 @@
-import { type Deed, deedOf } from '../record/deeds.ts';
+import { type Meaning, meaningOf } from '../record/meanings.ts';
 import {
   cacheSkews,
   controllerFaults,
@@ -21,8 +21,8 @@ import { disruptions, workloads } from './workloads.ts';
 export type Exercised = Record<'clusters' | 'changes' | 'faults' | 'events' | 'checks', Record<string, number>>;
 
 /** What must happen inside the daemons for some of their code to run. */
-const events: Readonly<Record<string, (deed: Deed) => boolean>> = {
-  'elections in the store': (deed) => deed.kind === 'raft-role' && deed.role === 'leader',
+const events: Readonly<Record<string, (meaning: Meaning) => boolean>> = {
+  'elections in the store': (meaning) => meaning.kind === 'raft-role' && meaning.role === 'leader',
   'snapshots that a member installed': ({ kind }) => kind === 'snapshot-installed',
   'watches that resumed': ({ kind }) => kind === 'watch-resumed',
   'lists after a 410': ({ kind }) => kind === 'watch-expired',
@@ -73,9 +73,11 @@ export class Coverage {
         count(group, note, 1);
       }
     }
-    const deeds = result.events.filter(({ atMs }) => atMs > result.startedMs).flatMap((event) => deedOf(event) ?? []);
+    const meanings = result.events
+      .filter(({ atMs }) => atMs > result.startedMs)
+      .flatMap((event) => meaningOf(event) ?? []);
     for (const [name, isOfKind] of Object.entries(events)) {
-      count(this.exercised.events, name, deeds.filter(isOfKind).length);
+      count(this.exercised.events, name, meanings.filter(isOfKind).length);
     }
     for (const { id, verdict, judged } of result.invariants) {
       if (judged === undefined) {

@@ -47,9 +47,9 @@ export async function playTrial({ head, lines }: Plan, seed: number, play: Play)
   const content = { ...(hasRestore ? head : omit(head, 'allowDataLoss')), steps: stepsOf(lines) };
   const text = dump(content, { flowLevel: 4, noRefs: true, lineWidth: -1 });
   const result = await play(readExperiment(`explore-${seed}`, text, true), seed);
-  const excused = lines.some(({ step }) => step.name === RESTORED) ? brokenByRestore : [];
+  const allowedToBreak = lines.some(({ step }) => step.name === RESTORED) ? brokenByRestore : [];
   const broken = result.invariants.flatMap(({ id = '', problems: [problem], isViolationExpected }) =>
-    problem === undefined || isViolationExpected || excused.includes(id) ? [] : { invariant: id, problem },
+    problem === undefined || isViolationExpected || allowedToBreak.includes(id) ? [] : { invariant: id, problem },
   );
   // Added faults and drains may take away what a fault of the user's file would have hit.
   const isDisturbed = lines.some(({ isGiven }) => !isGiven);

@@ -1,6 +1,6 @@
-import { didYouMean, parseDuration } from '@wherry/formats';
+import { didYouMean, ownValue, parseDuration } from '@wherry/formats';
 import { REQUESTS_MAX } from './client-faults.ts';
-import { migrateFaultName } from './migrate.ts';
+import { formerFaultNames } from './migrate.ts';
 import { allFaultNames, checkRequest, type FaultRequest, isFaultName } from './request.ts';
 
 /** The flags of `fault add`, not yet parsed. */
@@ -25,8 +25,11 @@ export interface FaultFlags {
 export const FAULT_MS_MAX = 3_600_000;
 
 /** @throws Error for an unknown kind or invalid flags */
-export function parseFaultFlags(name: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
-  const kind = migrateFaultName(name);
+export function parseFaultFlags(kind: string, targets: readonly string[], flags: FaultFlags): FaultRequest {
+  const newName = ownValue(formerFaultNames, kind);
+  if (newName !== undefined) {
+    throw new Error(`There is no fault "${kind}": it is now called "${newName}"`);
+  }
   if (!isFaultName(kind)) {
     const advice = didYouMean(kind, allFaultNames) ?? `: there are ${allFaultNames.join(', ')}`;
     throw new Error(`There is no fault "${kind}"${advice}`);

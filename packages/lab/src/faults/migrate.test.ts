@@ -17,7 +17,6 @@ test.each([
   });
 });
 
-test('a command may give a fault by its former name', () => {
-  const request = parseFaultFlags('cut', ['a', 'b'], { for: '1s' });
-  expect(request).toEqual({ kind: 'partition', targets: ['a', 'b'], forMs: 1000 });
+test('a command that gives a former name is told the new one', () => {
+  expect(() => parseFaultFlags('cut', ['a', 'b'], { for: '1s' })).toThrow('"cut": it is now called "partition"');
 });

@@ -3,7 +3,7 @@ import { omit, ownValue } from '@wherry/formats';
 import type { FaultRecord } from './record.ts';
 import type { FaultName, FaultRequest } from './request.ts';
 
-const formerNames: Readonly<Record<string, FaultName>> = {
+export const formerFaultNames: Readonly<Record<string, FaultName>> = {
   cut: 'partition',
   drop: 'packet-loss',
   unplug: 'disconnect-node',
@@ -11,7 +11,12 @@ const formerNames: Readonly<Record<string, FaultName>> = {
 };
 
 /** Any other text stays as it is. */
-export const migrateFaultName = (name: string): string => ownValue(formerNames, name) ?? name;
+export const migrateFaultName = (name: string): string => ownValue(formerFaultNames, name) ?? name;
+
+/** Renames the fault in each `fault add` of a text. */
+export function migrateFaultCommands(text: string): string {
+  return text.replace(/(?<=\bfault +add +)[a-z-]+/g, migrateFaultName);
+}
 
 export function migrateFault<T extends FaultRecord>(record: T): T {
   const stored: FaultRequest & { readonly alias?: string } = record.request;

@@ -1,3 +1,13 @@
+// Turns a request for a fault into steps.
+//
+// The problem. A user names a fault and a target, such as the store's leader. The process that injects it may die, and
+// another one must then undo it.
+//
+// The idea. The plan resolves the target to members once, and is a list of small steps, each of which can be reversed.
+// The steps are data, and are written to disk before they run.
+//
+// The invariant. Planning changes nothing. A step has all that is needed to undo it.
+
 import type { Fault } from '@wherry/daemon';
 import type { Member } from '../members/member.ts';
 import { clientFaultsOf } from './client-faults.ts';

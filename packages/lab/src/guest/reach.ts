@@ -1,4 +1,12 @@
 // Works out, before a run, what an experiment does to a cluster beyond objects of its own.
+//
+// The problem. An experiment can be played on a cluster that holds a user's work, and some steps cannot be undone.
+//
+// The idea. The steps are read without being played. Each of their effects is listed with whether the end of the run
+// undoes it, so that the user can be asked first.
+//
+// The invariant. An effect that is in doubt is counted.
+
 import type { ApiObject } from '@wherry/api';
 import { readDocuments } from '@wherry/client';
 import { isObject, omit } from '@wherry/formats';

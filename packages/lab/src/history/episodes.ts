@@ -1,6 +1,7 @@
 // Groups what happened to an object, and to the objects that it owns, by first cause.
-import { actionsOf, deedOf } from '../record/deeds.ts';
+
 import { actorOf, isOfUser, type TimelineEvent } from '../record/event.ts';
+import { actionsOf, meaningOf } from '../record/meanings.ts';
 
 /** A change, by a client or by a daemon on its own, and what followed from it. */
 export interface Episode {
@@ -148,7 +149,7 @@ function directCauses(events: readonly TimelineEvent[]): ReadonlyMap<TimelineEve
 /** A timer is a cause of its own, though the plan has read earlier writes. */
 function causeOf(events: readonly TimelineEvent[], event: TimelineEvent): TimelineEvent | undefined {
   const cause = events[event.cause ?? -1];
-  if (cause === undefined || deedOf(event)?.kind === 'heartbeat-missed') {
+  if (cause === undefined || meaningOf(event)?.kind === 'heartbeat-missed') {
     return undefined;
   }
   return actorOf(cause) === actorOf(event) && event.atMs - cause.atMs > REACTION_MS_MAX ? undefined : cause;

@@ -1,7 +1,7 @@
 import { counted, formatDuration } from '@wherry/formats';
-import { actionsOf, createsObject, reasonOf, stateOf } from '../record/deeds.ts';
 import { actorOf, isOfUser, type TimelineEvent } from '../record/event.ts';
 import { gapLines } from '../record/gaps.ts';
+import { actionsOf, createsObject, reasonOf, stateOf } from '../record/meanings.ts';
 import { type Episode, isStatusChange } from './episodes.ts';
 import type { ObjectHistory } from './object-history.ts';
 

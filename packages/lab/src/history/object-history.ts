@@ -1,10 +1,10 @@
 import type { ApiObject, Resource } from '@wherry/api';
 import { causalChain, withCauses } from '../explain/writers.ts';
 import { isAuditLine } from '../record/audit-event.ts';
-import { createsObject } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
 import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
 import { eventsOfLogs, type LogText, parseLogEvent } from '../record/log-event.ts';
+import { createsObject } from '../record/meanings.ts';
 import { type Episode, episodesOf } from './episodes.ts';
 
 /** A change to an object followed by its causes, nearest first. */

@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import { Deadlines } from './deadlines.ts';
-import { PROMPTLY_MS } from './duties/duty.ts';
+import { PROMPTLY_MS } from './due-actions/due-action.ts';
 
 const author = 'endpointslice-controller';
 
-/** The second in which a duty that is open from the start is first overdue. */
-function overdueAt(duty, atEachSecond = () => undefined) {
+/** The second in which a due action that is open from the start is first overdue. */
+function overdueAt(dueAction, atEachSecond = () => undefined) {
   const deadlines = new Deadlines();
-  const duties = [{ text: 'has the wrong endpoints', author, withinMs: PROMPTLY_MS, ...duty }];
+  const dueActions = [{ text: 'has the wrong endpoints', author, withinMs: PROMPTLY_MS, ...dueAction }];
   for (let second = 0; ; second++) {
     atEachSecond(deadlines, second * 1000);
-    if (deadlines.overdue(duties, second * 1000).length > 0) {
+    if (deadlines.overdue(dueActions, second * 1000).length > 0) {
       return second;
     }
   }

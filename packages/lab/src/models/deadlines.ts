@@ -1,4 +1,4 @@
-import { type Duty, PROMPTLY_MS } from './duties/duty.ts';
+import { type DueAction, PROMPTLY_MS } from './due-actions/due-action.ts';
 
 /** A work queue retries a key after 5 ms, and doubles that with each failure up to 1,000 s. */
 const BACKOFF_MS = 5;
@@ -25,9 +25,9 @@ const eventDriven = new Set([
  */
 const IDLE_MS_MAX = 2_000;
 
-/** Tells how long each duty has been open, without the time in which its daemon could not do it. */
+/** Tells how long each due action has been open, without the time in which its daemon could not do it. */
 export class Deadlines {
-  /** By the duty's text. */
+  /** By the due action's text. */
   #openSinceMs = new Map<string, number>();
   /** By author. */
   readonly #backoffs = new Map<string, { readonly failures: number; readonly untilMs: number }>();
@@ -61,12 +61,12 @@ export class Deadlines {
   }
 
   /**
-   * @param duties all whose time runs now. The time of any other begins anew when it is next given.
+   * @param dueActions all whose time runs now. The time of any other begins anew when it is next given.
    * @returns those that are overdue
    */
-  overdue(duties: readonly Duty[], nowMs: number): readonly Duty[] {
-    this.#openSinceMs = new Map(duties.map(({ text }) => [text, this.#openSinceMs.get(text) ?? nowMs]));
-    return duties.filter(({ text, author, withinMs }) => {
+  overdue(dueActions: readonly DueAction[], nowMs: number): readonly DueAction[] {
+    this.#openSinceMs = new Map(dueActions.map(({ text }) => [text, this.#openSinceMs.get(text) ?? nowMs]));
+    return dueActions.filter(({ text, author, withinMs }) => {
       const sinceMs = Math.max(this.#openSinceMs.get(text) ?? nowMs, this.#backoffs.get(author)?.untilMs ?? 0);
       if (nowMs - sinceMs > withinMs) {
         return true;

@@ -1,5 +1,13 @@
-// Checks a simulated run against small models of what Kubernetes promises. They read the store's history, and share no
-// code with the daemons that they check.
+// Checks a simulated run against small models of what Kubernetes promises.
+//
+// The problem. A controller that does something wrong, or does nothing, may still leave a cluster that looks healthy at
+// the end.
+//
+// The idea. The models read the store's whole history. They say which writes were allowed, and which actions a daemon
+// still owes and by when.
+//
+// The invariant. The models share no code with the daemons that they check, so one mistake cannot be in both.
+
 import { resources } from '@wherry/api';
 import type { ApiRequest, ApiResponse } from '@wherry/client';
 import type { Clock, Timer } from '@wherry/daemon';
@@ -8,10 +16,10 @@ import type { StoredHistory } from '../checks/watch-gaps.ts';
 import type { ClusterInternals, DaemonProcess, StoreWrite } from '../cluster/internals.ts';
 import { type Disturbance, judgeContainers } from './container-rules.ts';
 import { Deadlines } from './deadlines.ts';
-import type { Duty, Moment } from './duties/duty.ts';
-import { collectionDuties, followerDuties } from './duties/lifetimes.ts';
-import { nodeDuties, podDuties } from './duties/nodes.ts';
-import { workloadDuties } from './duties/workloads.ts';
+import type { DueAction, Moment } from './due-actions/due-action.ts';
+import { collectionDueActions, followerDueActions } from './due-actions/lifetimes.ts';
+import { nodeDueActions, podDueActions } from './due-actions/nodes.ts';
+import { workloadDueActions } from './due-actions/workloads.ts';
 import { authorOf, ProcessFollower } from './history/process-follower.ts';
 import { kindOf, StoreHistory } from './history/store-history.ts';
 import { evictionProblems } from './reasons/evictions.ts';
@@ -42,8 +50,8 @@ export class ModelChecker {
   readonly #epochs: Epoch[] = [];
   readonly #deadlines = new Deadlines();
   readonly #raft = { messages: 0, problems: new Set<string>() };
-  /** The texts of all duties that were ever open, and of those that were ever overdue. */
-  readonly #duties = { open: new Set<string>(), overdue: new Set<string>() };
+  /** The texts of all due actions that were ever open, and of those that were ever overdue. */
+  readonly #dueActions = { open: new Set<string>(), overdue: new Set<string>() };
   #stopObserving: (() => void) | undefined;
   #timer: Timer | undefined;
   #isFull = false;
@@ -110,8 +118,11 @@ export class ModelChecker {
       return { outstanding: [], overdue: [FULL] };
     }
     const faults = this.#faultsOfControlPlane().map(({ kind }) => `the fault ${kind} is in effect`);
-    const duties = this.#openDuties().map(({ text }) => text);
-    return { outstanding: [...faults, ...duties], overdue: duties.filter((text) => this.#duties.overdue.has(text)) };
+    const dueActions = this.#openDueActions().map(({ text }) => text);
+    return {
+      outstanding: [...faults, ...dueActions],
+      overdue: dueActions.filter((text) => this.#dueActions.overdue.has(text)),
+    };
   }
 
   findings(disturbances: readonly Disturbance[]): { readonly [Id in InvariantId]?: Finding } {
@@ -128,7 +139,7 @@ export class ModelChecker {
       'raft-safety': {
         problems: isCorrupted ? [] : [...this.#raft.problems],
         judged: { 'Raft messages': this.#raft.messages },
-        unchecked: raftExcuse(isCorrupted, this.#raft.messages),
+        unchecked: whyRaftIsUnchecked(isCorrupted, this.#raft.messages),
       },
       'caches-match-history': {
         problems: caches.flatMap(({ name, cache }) => (cache.problem === undefined ? [] : `${name} ${cache.problem}`)),
@@ -137,7 +148,10 @@ export class ModelChecker {
       'writes-have-reasons': { ...reasons, problems: [...reasons.problems, ...evictions] },
       'containers-follow-spec': judgeContainers(this.#epoch.history, containerRuns, disturbances),
       ...(this.#hasDeadlines && {
-        'in-time': { problems: [...this.#duties.overdue], judged: { 'duties of daemons': this.#duties.open.size } },
+        'in-time': {
+          problems: [...this.#dueActions.overdue],
+          judged: { 'actions of daemons': this.#dueActions.open.size },
+        },
       }),
     };
     if (!this.#isFull) {
@@ -200,12 +214,12 @@ export class ModelChecker {
     if (this.#isDisturbed()) {
       this.#deadlines.faultBegan();
     }
-    const duties = this.#faultsOfControlPlane().length > 0 ? [] : this.#openDuties();
-    for (const { text } of duties) {
-      this.#duties.open.add(text);
+    const dueActions = this.#faultsOfControlPlane().length > 0 ? [] : this.#openDueActions();
+    for (const { text } of dueActions) {
+      this.#dueActions.open.add(text);
     }
-    for (const { text } of this.#deadlines.overdue(duties, this.#clock.now())) {
-      this.#duties.overdue.add(text);
+    for (const { text } of this.#deadlines.overdue(dueActions, this.#clock.now())) {
+      this.#dueActions.overdue.add(text);
     }
     this.#timer = this.#clock.setTimer(CHECK_EVERY_MS, () => this.#checkDeadlines());
   }
@@ -224,7 +238,7 @@ export class ModelChecker {
   }
 
   /** Daemons must first run, then lead and have current caches. Only then can they be asked for their work. */
-  #openDuties(): readonly Duty[] {
+  #openDueActions(): readonly DueAction[] {
     const { history, followers } = this.#epoch;
     const nowMs = this.#clock.now();
     const broken = new Set(this.#internals.faults().map(({ targets }) => nodeOfTarget(targets[0])));
@@ -263,15 +277,15 @@ export class ModelChecker {
       running: this.#internals.containerRuns.filter(({ endedMs }) => endedMs === undefined),
       isHealthy: (node = '') => !broken.has(node) && state.get(resources.nodes, node) !== undefined,
     };
-    return [workloadDuties, collectionDuties, followerDuties, nodeDuties, podDuties].flatMap((find) => [
-      ...find(moment),
-    ]);
+    return [workloadDueActions, collectionDueActions, followerDueActions, nodeDueActions, podDueActions].flatMap(
+      (find) => [...find(moment)],
+    );
   }
 }
 
 const FULL = `the store's history has more than ${WRITES_MAX} writes`;
 
-function raftExcuse(isCorrupted: boolean, messages: number): string | undefined {
+function whyRaftIsUnchecked(isCorrupted: boolean, messages: number): string | undefined {
   if (isCorrupted) {
     return 'a fault has corrupted a disk';
   }

@@ -1,8 +1,8 @@
 // Each row is a situation with one parameter: a value that keeps a promise of the API, and one that breaks it.
 import { resources } from '@wherry/api';
 import { expect, test } from 'vitest';
-import { followerDuties } from './duties/lifetimes.ts';
-import { workloadDuties } from './duties/workloads.ts';
+import { followerDueActions } from './due-actions/lifetimes.ts';
+import { workloadDueActions } from './due-actions/workloads.ts';
 import { StoreHistory } from './history/store-history.ts';
 import { View } from './history/view.ts';
 import { judgeDecisions } from './reasons/judge.ts';
@@ -410,11 +410,13 @@ test.each([
       slice(port),
     ],
   ],
-])('a duty is open for an object that %s', (text, keeping, breaking, objectsWith) => {
-  const dutiesWith = (value) => {
+])('a due action is open for an object that %s', (text, keeping, breaking, objectsWith) => {
+  const dueActionsWith = (value) => {
     const moment = { ...historyOf(objectsWith(value)).stateAt(), nowMs };
-    return [...workloadDuties(moment), ...followerDuties(moment)].filter((duty) => duty.text.includes(text));
+    return [...workloadDueActions(moment), ...followerDueActions(moment)].filter((dueAction) =>
+      dueAction.text.includes(text),
+    );
   };
-  expect(dutiesWith(keeping)).toEqual([]);
-  expect(dutiesWith(breaking)).toHaveLength(1);
+  expect(dueActionsWith(keeping)).toEqual([]);
+  expect(dueActionsWith(breaking)).toHaveLength(1);
 });

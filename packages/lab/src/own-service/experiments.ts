@@ -64,6 +64,9 @@ export function asOwnService(file: Experiment, given: GivenValues): OwnService {
   };
 }
 
+/** So high that the evictions of one workload do not wait for the requests about another's pods. */
+const DRAIN_QPS = 100_000;
+
 export function experimentFor(part: Part, own: OwnService, variant: Variant, prepared?: PreparedLoad): Experiment {
   const { name, cluster, parameters, settings } = own;
   const script = scripts[part](settings, variant);
@@ -75,7 +78,7 @@ export function experimentFor(part: Part, own: OwnService, variant: Variant, pre
     if (step.kind === 'load') {
       return { ...step, path, ...(namespace && { namespace }), ...(prepared && { prepared }) };
     }
-    return step.kind === 'drain' ? { ...step, isUnlimited: true } : step;
+    return step.kind === 'drain' ? { ...step, qps: DRAIN_QPS } : step;
   };
   return {
     name,

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { deedOf } from './deeds.ts';
 import { parseRecordedEvent } from './log-event.ts';
+import { meaningOf } from './meanings.ts';
 
 const time = '2026-01-01T00:00:00Z';
 const recorded = (daemon, line) => parseRecordedEvent(daemon, JSON.stringify(line));
@@ -33,8 +33,8 @@ test.each([
   ['Failed to watch', 'xyz: x509: certificate has expired', { kind: 'certificate-expired' }],
   ['Unhandled Error', 'failed calling webhook "a.b": failed to call webhook: xyz', { refusal: { name: 'a.b' } }],
   ['request failed', 'failed calling webhook "a.b": xyz', { refusal: { name: 'a.b' } }],
-])('"%s" with the error %s is still understood', (msg, message, deed) => {
-  expect(deedOf(recorded('apiserver-1', { time, level: 40, msg, err: { message } }))).toMatchObject(deed);
+])('"%s" with the error %s is still understood', (msg, message, meaning) => {
+  expect(meaningOf(recorded('apiserver-1', { time, level: 40, msg, err: { message } }))).toMatchObject(meaning);
 });
 
 test('a daemon that handles no Secret keeps its errors', () => {

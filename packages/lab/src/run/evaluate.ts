@@ -65,7 +65,7 @@ export function isAsExpected({ problems, isViolationExpected }: InvariantResult)
   return isViolationExpected === true ? problems.length > 0 : problems.length === 0;
 }
 
-/** Load excuses a time that is out of its bounds, and nothing else. */
+/** An overloaded host can explain a time that is out of its bounds, and nothing else. */
 export function runVerdict(
   { held, steps, expectations, invariants }: Pick<RunResult, 'held' | 'steps' | 'expectations' | 'invariants'>,
   host: HostLoad | undefined,

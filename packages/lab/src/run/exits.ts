@@ -1,7 +1,7 @@
 import type { Absence } from '../facts/absences.ts';
 import type { Exit } from '../facts/facts.ts';
-import { type Deed, deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Meaning, meaningOf } from '../record/meanings.ts';
 import type { Outage, StepResult } from './result.ts';
 
 /** A process ends within this time of saying so, or of logging a fatal error. */
@@ -55,19 +55,19 @@ export function ownExits(absences: readonly Absence[], { outages, steps, events 
     });
 }
 
-function says(event: TimelineEvent | undefined, ...kinds: readonly Deed['kind'][]): boolean {
-  const deed = event && deedOf(event);
-  return deed !== undefined && kinds.includes(deed.kind);
+function says(event: TimelineEvent | undefined, ...kinds: readonly Meaning['kind'][]): boolean {
+  const meaning = event && meaningOf(event);
+  return meaning !== undefined && kinds.includes(meaning.kind);
 }
 
 function isAskedToStop(event: TimelineEvent): boolean {
-  const deed = deedOf(event);
-  return deed?.kind === 'stopping' && deed.isAsked;
+  const meaning = meaningOf(event);
+  return meaning?.kind === 'stopping' && meaning.isAsked;
 }
 
 function isOutOfMemory(exit: TimelineEvent | undefined): boolean {
-  const deed = exit && deedOf(exit);
-  return deed?.kind === 'exited' && deed.isOutOfMemory;
+  const meaning = exit && meaningOf(exit);
+  return meaning?.kind === 'exited' && meaning.isOutOfMemory;
 }
 
 /**

@@ -6,7 +6,7 @@ import { knownWordsOf } from '../record/known-words.ts';
 import type { RunResult, StepResult } from './result.ts';
 import type { OutsideScript } from './run-experiment.ts';
 
-export interface OpenRunSite {
+export interface OpenRunParts {
   /** Plays an experiment with this script in the place of its steps. */
   play(experiment: Experiment, script: OutsideScript): Promise<RunResult>;
   nowMs(): number;
@@ -25,15 +25,15 @@ const experiment: Experiment = {
 export class OpenRun {
   /** Resolves when the load runs and the record has begun. */
   readonly started: Promise<unknown>;
-  readonly #site: OpenRunSite;
+  readonly #parts: OpenRunParts;
   readonly #result: Promise<RunResult>;
   readonly #ended = Promise.withResolvers<void>();
   #onStep: (step: StepResult) => void = () => undefined;
 
-  constructor(site: OpenRunSite) {
-    this.#site = site;
+  constructor(parts: OpenRunParts) {
+    this.#parts = parts;
     const begun = Promise.withResolvers<void>();
-    this.#result = site.play(experiment, {
+    this.#result = parts.play(experiment, {
       run: (onStep) => {
         this.#onStep = onStep;
         begun.resolve();
@@ -46,13 +46,13 @@ export class OpenRun {
   /** Records a command. One that fails is the test's matter, and not the run's. */
   async record<T>(words: readonly string[], command: () => Promise<T>): Promise<T> {
     const what = `wherry ${redactCommand(joinArguments(words))}`;
-    const startedMs = this.#site.nowMs();
+    const startedMs = this.#parts.nowMs();
     try {
       const value = await command();
-      this.#onStep({ what, startedMs, endedMs: this.#site.nowMs() });
+      this.#onStep({ what, startedMs, endedMs: this.#parts.nowMs() });
       return value;
     } catch (error) {
-      this.#onStep({ what, startedMs, endedMs: this.#site.nowMs(), ignoredProblem: knownWordsOf(messageOf(error)) });
+      this.#onStep({ what, startedMs, endedMs: this.#parts.nowMs(), ignoredProblem: knownWordsOf(messageOf(error)) });
       throw error;
     }
   }

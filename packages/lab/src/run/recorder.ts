@@ -1,11 +1,20 @@
+// Reads the daemons' logs into the events of a run.
+//
+// The problem. Asking the daemons what they do would add load, and would fail exactly when they do.
+//
+// The idea. They log anyway. The recorder notes where each log ends at the start, and reads on from there.
+//
+// The invariant. What could not be read is recorded as a gap. So a missing line is never taken as proof that nothing
+// happened.
+
 import { messageOf } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import { isAuditLine } from '../record/audit-event.ts';
 import type { DaemonLog } from '../record/daemon-log.ts';
-import { deedOf } from '../record/deeds.ts';
 import { inOrderOfTime, type TimelineEvent } from '../record/event.ts';
 import { type Gap, gapInLog, NO_AUDIT_LOG, NO_LOGS } from '../record/gaps.ts';
 import { parseRecordedEvent } from '../record/log-event.ts';
+import { meaningOf } from '../record/meanings.ts';
 import { withoutOwnRequests } from '../record/own-requests.ts';
 import { NAMESPACE } from './invariant-checker.ts';
 
@@ -106,7 +115,7 @@ export class Recorder {
     if (isCut) {
       this.#note(gapInLog(log.member, 'its log has dropped older lines'));
     }
-    if (added.some((event) => event.kind === 'problem' && deedOf(event)?.kind === 'audit-events-lost')) {
+    if (added.some((event) => event.kind === 'problem' && meaningOf(event)?.kind === 'audit-events-lost')) {
       this.#note(gapInLog(log.member, 'it could not write to its audit log'));
     }
     if (before.events.length + added.length > this.#eventsMax) {

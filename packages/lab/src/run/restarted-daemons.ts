@@ -5,7 +5,7 @@ import type { Condition, Step } from '../experiments/experiment.ts';
 import { isLimit } from '../faults/limits.ts';
 import type { Pace } from '../load/pace.ts';
 import { objectQuery } from '../steps/conditions.ts';
-import { passWrites } from './excuses.ts';
+import { passWrites } from './explained-by-faults.ts';
 import { endsProcess } from './outages.ts';
 import type { Outage } from './result.ts';
 

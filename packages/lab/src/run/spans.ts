@@ -1,8 +1,8 @@
 import { getCondition, isPodReady, type Node, type Pod } from '@wherry/api';
 import { termLed } from '../checks/leaders.ts';
 import type { ObservedEvent } from '../checks/watch-history.ts';
-import { deedOf, isStop } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { isStop, meaningOf } from '../record/meanings.ts';
 import { endsProcess } from './outages.ts';
 import type { Outage, Span } from './result.ts';
 
@@ -113,5 +113,5 @@ function leadershipOf(event: TimelineEvent): string | undefined {
   if (term !== undefined) {
     return `leads, term ${term}`;
   }
-  return deedOf(event)?.kind === 'lease-taken' ? 'leads' : undefined;
+  return meaningOf(event)?.kind === 'lease-taken' ? 'leads' : undefined;
 }

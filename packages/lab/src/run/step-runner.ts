@@ -1,3 +1,14 @@
+// Plays the steps of an experiment, one after another.
+//
+// The problem. Measurements go from one step to another. But a step notices its event only at a poll, and some steps
+// start work that outlasts them.
+//
+// The idea. Each named step gets a moment, which is the time of its event in the record and not that of the poll.
+// Faults, clients and traffic go on in the background until a `stop` step.
+//
+// The invariant. A run ends at the first failed step that is not optional, and `stopAll` ends whatever the steps have
+// started.
+
 import { withTimeout } from '@wherry/client';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import { CHOSEN_NODES, type Condition, type NodeChoice, type Step, timeFor } from '../experiments/experiment.ts';

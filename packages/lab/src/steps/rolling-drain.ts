@@ -6,13 +6,13 @@ import { type Step, timeFor } from '../experiments/experiment.ts';
  * @param isFirst the first drain has the step's note
  */
 export function drainSteps(
-  { name, phase, note, optional, forMs, withinMs, isUnlimited }: Step & { kind: 'drain' },
+  { name, phase, note, optional, forMs, withinMs, qps }: Step & { kind: 'drain' },
   node: string,
   isFirst: boolean,
   profile: 'upstream' | 'fast',
 ): { readonly drain: Step; readonly wait: Step; readonly uncordon: Step } {
   const timeout = formatDuration(timeFor(withinMs, profile));
-  const flags = `--ignore-daemonsets --delete-emptydir-data --force${isUnlimited ? ' --unlimited-requests' : ''}`;
+  const flags = `--ignore-daemonsets --delete-emptydir-data --force${qps === undefined ? '' : ` --kube-api-qps=${qps}`}`;
   const command = `drain ${node} ${flags} --timeout=${timeout}`;
   const told = phase && { phase, note: `${(isFirst && note) || ''} ${node} is drained.`.trim() };
   const awayMs = timeFor(forMs, profile);

@@ -1,5 +1,5 @@
-import { type Action, actionsOf, chosenNodeOf, deedOf, reasonOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { type Action, actionsOf, chosenNodeOf, meaningOf, reasonOf } from '../record/meanings.ts';
 import { type Entry, type Rule, rules, type Scene } from './rules.ts';
 import {
   causesIn,
@@ -28,7 +28,7 @@ export function daemonStatements(
   const events = run.events.filter(
     ({ atMs, lane }) => lane !== 'lab' && atMs > run.startedMs && isWithin(period, atMs),
   );
-  const entries = events.map((event) => ({ event, said: deedOf(event) }));
+  const entries = events.map((event) => ({ event, said: meaningOf(event) }));
   const statement = (phase: Statement['phase'], event: TimelineEvent, text: string, label?: string): Statement => {
     const { atMs, lane } = event;
     return { phase, atMs, lane, text, event: run.events.indexOf(event), ...(label !== undefined && { label }) };
@@ -149,10 +149,10 @@ const verbs: Readonly<Record<string, string>> = {
 
 function describePlan(plan: TimelineEvent): string {
   const { verb = '', key } = mainAction(plan) ?? {};
-  const deed = `The ${plan.controller} ${verbs[verb] ?? `does “${verb}” on`} ${key}`;
+  const action = `The ${plan.controller} ${verbs[verb] ?? `does “${verb}” on`} ${key}`;
   // A node's score and a new pod's lack of a sandbox tell a reader nothing.
   if (verb === 'bind') {
-    return `${deed} to ${chosenNodeOf(plan)}.`;
+    return `${action} to ${chosenNodeOf(plan)}.`;
   }
-  return deedOf(plan)?.kind === 'first-sandbox' ? `${deed}.` : `${deed}: ${reasonOf(plan)}.`;
+  return meaningOf(plan)?.kind === 'first-sandbox' ? `${action}.` : `${action}: ${reasonOf(plan)}.`;
 }

@@ -1,5 +1,5 @@
-import { deedOf } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
+import { meaningOf } from '../record/meanings.ts';
 
 /** A member's vote in an election of the store. A candidate votes for itself. */
 export interface Vote {
@@ -15,9 +15,9 @@ export function votesOf(events: readonly TimelineEvent[]): readonly Vote[] {
   const votes: { readonly atMs: number; readonly voter: string; readonly id: string }[] = [];
   for (const event of events.filter(({ lane }) => lane.startsWith('store'))) {
     const { lane, atMs } = event;
-    const deed = deedOf(event);
-    const own = deed?.kind === 'candidacy' || deed?.kind === 'raft-role' ? deed.id : undefined;
-    const id = deed?.kind === 'vote' ? deed.candidateId : own;
+    const meaning = meaningOf(event);
+    const own = meaning?.kind === 'candidacy' || meaning?.kind === 'raft-role' ? meaning.id : undefined;
+    const id = meaning?.kind === 'vote' ? meaning.candidateId : own;
     if (own !== undefined) {
       laneOfId.set(own, lane);
     }

@@ -1,4 +1,4 @@
-import { passWrites } from '../run/excuses.ts';
+import { passWrites } from '../run/explained-by-faults.ts';
 import type { Outage } from '../run/result.ts';
 import { counted, isWithin, kindOf, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 

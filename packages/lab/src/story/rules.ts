@@ -1,11 +1,12 @@
 // Which events of the daemons a story tells, and in which words.
-import { actionsOf, type Deed, type DeedOf, reasonOf } from '../record/deeds.ts';
+
 import type { AuditedRequest, TimelineEvent } from '../record/event.ts';
+import { actionsOf, type Meaning, type MeaningOf, reasonOf } from '../record/meanings.ts';
 import { listed } from './bands.ts';
 import { counted, isWithin, kindOf, type Period, roughly, type Statement, type StoryRecord } from './statement.ts';
 
 /** An event with what it says. */
-export interface Entry<Said = Deed | undefined> {
+export interface Entry<Said = Meaning | undefined> {
   readonly event: TimelineEvent;
   readonly said: Said;
 }
@@ -38,8 +39,10 @@ function rule<Said>(read: (entry: Entry) => Said | undefined, rest: Omit<RuleOf<
   return { read, ...rest };
 }
 
-function deed<Kind extends Deed['kind']>(...kinds: readonly Kind[]): (entry: Entry) => DeedOf<Kind> | undefined {
-  return ({ said }) => (kinds.some((kind) => kind === said?.kind) ? (said as DeedOf<Kind>) : undefined);
+function meaning<Kind extends Meaning['kind']>(
+  ...kinds: readonly Kind[]
+): (entry: Entry) => MeaningOf<Kind> | undefined {
+  return ({ said }) => (kinds.some((kind) => kind === said?.kind) ? (said as MeaningOf<Kind>) : undefined);
 }
 
 const request = ({ event }: Entry): AuditedRequest | undefined => event.request;
@@ -63,8 +66,8 @@ const countPods = (all: readonly Entry<{ readonly pod: string }>[]): string =>
   counted(new Set(all.map(itsPod)).size, 'pod');
 
 function sayNotReady(
-  { event, said }: Entry<DeedOf<'heartbeat-missed'>>,
-  all: readonly Entry<DeedOf<'heartbeat-missed'>>[],
+  { event, said }: Entry<MeaningOf<'heartbeat-missed'>>,
+  all: readonly Entry<MeaningOf<'heartbeat-missed'>>[],
   { fromMs }: Period,
 ): string {
   const [node, ...others] = new Set(all.map(itsNode));
@@ -83,7 +86,11 @@ function hitsItsKind({ event: { lane } }: Entry<unknown>, { run, period }: Scene
 }
 
 /** Whether the period has an earlier event of one of these kinds. */
-function follows({ event: { atMs } }: Entry<unknown>, { entries, period }: Scene, ...kinds: Deed['kind'][]): boolean {
+function follows(
+  { event: { atMs } }: Entry<unknown>,
+  { entries, period }: Scene,
+  ...kinds: Meaning['kind'][]
+): boolean {
   return entries.some(
     ({ event, said }) =>
       said !== undefined && kinds.includes(said.kind) && event.atMs > period.fromMs && event.atMs <= atMs,
@@ -92,12 +99,12 @@ function follows({ event: { atMs } }: Entry<unknown>, { entries, period }: Scene
 
 /** For upstream's programs. They name no revisions, so each event counts by what it follows in time. */
 const officialRules: readonly Rule[] = [
-  rule(deed('taint-queued'), {
+  rule(meaning('taint-queued'), {
     phase: 'reaction',
     label: 'taint',
     say: ({ said }) => `Queues ${said.node} for its NoExecute taint.`,
   }),
-  rule(deed('pod-marked-not-ready'), {
+  rule(meaning('pod-marked-not-ready'), {
     phase: 'reaction',
     subject: itsPod,
     say: (_, all) => `Marks ${countPods(all)} not ready.`,
@@ -111,19 +118,19 @@ const officialRules: readonly Rule[] = [
       follows(entry, scene, 'pod-marked-not-ready'),
     say: ({ said }) => `Accepts the endpointslice-controller's update of ${said.path}.`,
   }),
-  rule(deed('pod-deleted'), {
+  rule(meaning('pod-deleted'), {
     phase: 'reaction',
     label: 'eviction',
     when: ({ said }) => said.controller === 'taint-eviction-controller',
     subject: itsPod,
     say: (_, all) => `Evicts ${countPods(all)} because of a taint.`,
   }),
-  rule(deed('replicas-missing'), {
+  rule(meaning('replicas-missing'), {
     phase: 'reaction',
     when: (entry, scene) => follows(entry, scene, 'pod-deleted', 'lease-taken'),
     say: ({ said }) => `Creates ${counted(said.creating, 'pod')} for ReplicaSet ${said.replicaSet}.`,
   }),
-  rule(deed('pod-bound'), {
+  rule(meaning('pod-bound'), {
     phase: 'reaction',
     when: (entry, scene) => follows(entry, scene, 'replicas-missing', 'lease-taken'),
     say: ({ said }) => `Binds pod ${said.pod} to ${said.node}.`,
@@ -141,63 +148,63 @@ const officialRules: readonly Rule[] = [
 ];
 
 const detections: readonly Rule[] = [
-  rule(deed('raft-role'), {
+  rule(meaning('raft-role'), {
     phase: 'detection',
     label: 'election',
     when: ({ said }) => said.role === 'preCandidate' || said.role === 'candidate',
     say: ({ said }) =>
       `Knows no leader, and asks the other members for ${said.role === 'candidate' ? 'votes' : 'pre-votes'}.`,
   }),
-  rule(deed('raft-role'), {
+  rule(meaning('raft-role'), {
     phase: 'detection',
     label: 'steps down',
     when: ({ event, said }, { run }) =>
       said.role === 'follower' && run.spans.some(({ lane, toMs }) => lane === event.lane && toMs === event.atMs),
     say: ({ said }) => `Steps down as the Raft leader, and is a follower in term ${said.term}.`,
   }),
-  rule(deed('lease-taken'), {
+  rule(meaning('lease-taken'), {
     phase: 'detection',
     label: 'takes the Lease',
     when: hitsItsKind,
     say: ({ said }) => `Finds the Lease ${said.lease} expired or free, and takes it.`,
   }),
-  rule(deed('lease-lost'), {
+  rule(meaning('lease-lost'), {
     phase: 'detection',
     label: 'exits',
     subject: ({ event }) => `${event.lane} ${event.atMs}`,
     isNeverMerged: true,
     say: () => 'Has not renewed its Lease in time, and exits.',
   }),
-  rule(deed('starts-anew'), {
+  rule(meaning('starts-anew'), {
     phase: 'detection',
     label: 'restarts',
     subject: ({ event }) => event.lane,
     isNeverMerged: true,
     say: ({ said }) => `Gives up and restarts: ${said.reason}.`,
   }),
-  rule(deed('heartbeat-missed'), { phase: 'detection', label: 'NotReady', subject: itsNode, say: sayNotReady }),
-  rule(deed('peer-lost'), {
+  rule(meaning('heartbeat-missed'), { phase: 'detection', label: 'NotReady', subject: itsNode, say: sayNotReady }),
+  rule(meaning('peer-lost'), {
     phase: 'detection',
     say: ({ event, said }) => `Logs “${event.text}” about ${said.peer || 'a peer'}.`,
   }),
-  rule(deed('request-failed'), {
+  rule(meaning('request-failed'), {
     phase: 'detection',
     label: 'webhook',
     when: ({ said }) => said.refusal.by === 'failed-webhook',
     say: ({ said }) => `Cannot call the webhook "${said.refusal.name}", and refuses the request.`,
   }),
-  rule(deed('request-failed'), {
+  rule(meaning('request-failed'), {
     phase: 'detection',
     label: 'NOSPACE',
     when: ({ said }) => said.refusal.by === 'full-store',
     say: () => 'Gets “database space exceeded” from the store, and refuses the write.',
   }),
-  rule(deed('certificate-expired'), {
+  rule(meaning('certificate-expired'), {
     phase: 'detection',
     label: 'certificate',
     say: () => 'Cannot connect to the API server, whose certificate has expired.',
   }),
-  rule(deed('probe-failed'), {
+  rule(meaning('probe-failed'), {
     phase: 'detection',
     label: 'probe',
     say: ({ said }) =>
@@ -206,7 +213,7 @@ const detections: readonly Rule[] = [
 ];
 
 const reactions: readonly Rule[] = [
-  rule(deed('preemption'), {
+  rule(meaning('preemption'), {
     phase: 'reaction',
     label: 'preemption',
     subject: itsPod,
@@ -215,13 +222,13 @@ const reactions: readonly Rule[] = [
       return `Preempts to make room for ${said.pod} with priority ${said.priority}${more}: ${counted(countActions(all, 'delete'), 'pod')} deleted in all.`;
     },
   }),
-  rule(deed('raft-role'), {
+  rule(meaning('raft-role'), {
     phase: 'reaction',
     label: 'elected',
     when: ({ said }) => said.role === 'leader',
     say: ({ said }) => `Wins the election, and is the Raft leader of term ${said.term}.`,
   }),
-  rule(deed('heartbeat-missed', 'node-not-ready'), {
+  rule(meaning('heartbeat-missed', 'node-not-ready'), {
     phase: 'reaction',
     label: 'taint',
     when: (entry) => countActions([entry], 'taint') > 0,
@@ -238,7 +245,7 @@ const reactions: readonly Rule[] = [
     subject: ({ said: pod }) => pod,
     say: ({ event }, all) => `Evicts ${counted(countActions(all, 'delete'), 'pod')}: ${reasonOf(event)}.`,
   }),
-  rule(deed('lease-taken'), {
+  rule(meaning('lease-taken'), {
     phase: 'recovery',
     when: (entry, scene) => !hitsItsKind(entry, scene),
     say: ({ said }) => `Takes the Lease ${said.lease}.`,

@@ -1,5 +1,15 @@
-import { actionsOf, deedOf } from '../record/deeds.ts';
+// Tells what happened in a run: the fault, its detection, the reaction, the impact on users and the recovery.
+//
+// The problem. A run has thousands of events, and most would have happened without the fault.
+//
+// The idea. Faults that overlap form an episode. For each, the story picks the events and effects that matter to a
+// reader, and orders them by time.
+//
+// The invariant. The story comes from the record, and never from what the experiment was meant to show. A decision
+// counts as a reaction only if a chain of causes links it to the fault.
+
 import { isOfUser, type TimelineEvent } from '../record/event.ts';
+import { actionsOf, meaningOf } from '../record/meanings.ts';
 import type { Outage, StepResult } from '../run/result.ts';
 import { describeEnd, describeOutage, listed } from './bands.ts';
 import { daemonStatements } from './daemon-statements.ts';
@@ -153,9 +163,9 @@ function outageStatements(run: StoryRecord, outage: Outage, period: Period): rea
   );
   const sinceEnd = { ...period, fromMs: stop?.startedMs ?? toMs };
   for (const [event, each] of run.events.entries()) {
-    const deed = members.includes(each.lane) && isWithin(sinceEnd, each.atMs) ? deedOf(each) : undefined;
-    if (deed?.kind === 'raft-role' && deed.role === 'follower' && deed.knowsLeader) {
-      const text = `Follows the leader of term ${deed.term}.`;
+    const meaning = members.includes(each.lane) && isWithin(sinceEnd, each.atMs) ? meaningOf(each) : undefined;
+    if (meaning?.kind === 'raft-role' && meaning.role === 'follower' && meaning.knowsLeader) {
+      const text = `Follows the leader of term ${meaning.term}.`;
       return [...statements, { phase: 'recovery', atMs: each.atMs, lane: each.lane, text, event }];
     }
   }
@@ -190,9 +200,9 @@ function readyStatements(run: StoryRecord, period: Period, reactions: readonly S
 
 /** The keys of the pods that an event has created or bound. */
 function podsStartedBy(event: TimelineEvent): readonly string[] {
-  const deed = deedOf(event);
-  if (deed?.kind === 'pod-bound') {
-    return [deed.pod];
+  const meaning = meaningOf(event);
+  if (meaning?.kind === 'pod-bound') {
+    return [meaning.pod];
   }
   const actions = actionsOf(event).filter(({ verb }) => verb === 'create' || verb === 'bind');
   return actions.map(({ key }) => key).filter((key) => key.startsWith('pods/'));

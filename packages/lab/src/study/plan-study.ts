@@ -1,4 +1,12 @@
-// Decides what a study runs, and checks all of it before the first run.
+// Decides what a study runs.
+//
+// The problem. A study is many runs over values and seeds, and can take an hour. A wrong value in the last run would
+// waste all of them.
+//
+// The idea. The values of the parameters are multiplied into combinations first.
+//
+// The invariant. All of the plan is checked before the first run.
+
 import { pick } from '@wherry/formats';
 import type { Experiment } from '../experiments/experiment.ts';
 import { type GivenValues, quoted } from '../experiments/parameters.ts';

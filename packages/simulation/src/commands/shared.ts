@@ -1,6 +1,6 @@
 // The commands that a simulated cluster shares with every other kind.
 
-import { actions, whySite } from '@wherry/clusters';
+import { actions, whySources } from '@wherry/clusters';
 import type { CommandHost } from '@wherry/clusters/commands';
 import * as kubectl from '@wherry/kubectl/portable';
 import type { Cluster } from '@wherry/lab';
@@ -21,7 +21,7 @@ export function shared(define: (parent: Command, host: CommandHost) => unknown):
 
 export function whyCommand(parent: Command, context: Context): void {
   const connect = async (scheduler: string) => context.connect(scheduler.replace(/^https?:\/\//, ''));
-  kubectl.whyCommand(parent, context, () => whySite(context, open(context), connect));
+  kubectl.whyCommand(parent, context, () => whySources(context, open(context), connect));
 }
 
 function open({ cluster, status }: Context): Cluster {

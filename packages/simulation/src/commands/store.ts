@@ -21,15 +21,15 @@ interface Written {
 export function storeCommand(parent: Command, { terminal, cluster }: Context): void {
   kubectl.storeCommands(parent, {
     clusterOption: () => new Option('--name <cluster>').hideHelp(),
-    open: (flags) => cluster.world.clock.sleep(START_MS).then(() => simulatedSite(cluster, terminal, flags)),
+    open: (flags) => cluster.world.clock.sleep(START_MS).then(() => simulatedAccess(cluster, terminal, flags)),
   });
 }
 
-function simulatedSite(
+function simulatedAccess(
   cluster: SimulatedCluster,
-  terminal: kubectl.StoreSite['terminal'],
+  terminal: kubectl.StoreAccess['terminal'],
   flags: kubectl.StoreFlags,
-): kubectl.StoreSite {
+): kubectl.StoreAccess {
   const { store } = cluster;
   const realOnly = ['cacert', 'cert', 'key', 'keysFile', 'dataDir'].find((name) => name in flags);
   if (realOnly !== undefined) {
@@ -37,11 +37,11 @@ function simulatedSite(
       `Cannot use --${realOnly.replace(/[A-Z]/, '-$&').toLowerCase()}: a simulated store has no real files`,
     );
   }
-  const operate: kubectl.StoreSite['operate'] = <T extends object>(request: { readonly kind: string }) =>
+  const operate: kubectl.StoreAccess['operate'] = <T extends object>(request: { readonly kind: string }) =>
     store.operate<T>(request, flags.endpoints?.split(',')).catch((error: unknown) => {
       throw new Failure(messageOf(error));
     });
-  const site: kubectl.StoreSite = {
+  const access: kubectl.StoreAccess = {
     terminal,
     operate,
     operateOnStore: operate,
@@ -60,10 +60,10 @@ function simulatedSite(
     printEnvironment() {
       throw new Failure('etcdctl cannot reach a simulated store: use the other commands of "wherry store"');
     },
-    recover: (all) => recover(cluster, site, all),
-    restore: (file, all) => restore(cluster, site, file, all),
+    recover: (all) => recover(cluster, access, all),
+    restore: (file, all) => restore(cluster, access, file, all),
   };
-  return site;
+  return access;
 }
 
 const runningMembers = ({ processes }: SimulatedCluster): readonly SimulatedProcess[] =>
@@ -71,13 +71,17 @@ const runningMembers = ({ processes }: SimulatedCluster): readonly SimulatedProc
     ({ spec, state, restarts }) => spec.kind === 'store' && (state !== 'gone' || restarts.backingOff),
   );
 
-async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags: kubectl.RecoverFlags): Promise<void> {
+async function recover(
+  cluster: SimulatedCluster,
+  access: kubectl.StoreAccess,
+  flags: kubectl.RecoverFlags,
+): Promise<void> {
   const { store } = cluster;
   const dataDirs = await Promise.all(
-    store.slots.map(({ name }) => kubectl.inspectDataDir(site, name, name, flags.acceptDataLoss)),
+    store.slots.map(({ name }) => kubectl.inspectDataDir(access, name, name, flags.acceptDataLoss)),
   );
-  const { members } = await site.operate<{ members: readonly kubectl.MemberHealth[] }>({ kind: 'status' });
-  const { name, held } = await kubectl.confirmRecovery(site, flags, dataDirs, members, true);
+  const { members } = await access.operate<{ members: readonly kubectl.MemberHealth[] }>({ kind: 'status' });
+  const { name, held } = await kubectl.confirmRecovery(access, flags, dataDirs, members, true);
   for (const process of runningMembers(cluster)) {
     await process.stop();
   }
@@ -88,17 +92,17 @@ async function recover(cluster: SimulatedCluster, site: kubectl.StoreSite, flags
     bumpRevisions: flags.bumpRevision ?? SAFE_BUMP_REVISIONS,
     acceptsDataLoss: held.damage !== undefined,
   };
-  const { revision, keys } = await site.operate<Written>(request);
+  const { revision, keys } = await access.operate<Written>(request);
   store.switchToDrafts(revision);
-  site.terminal.out(`${name} continues with ${counted(keys, 'key')} at revision ${revision}`);
+  access.terminal.out(`${name} continues with ${counted(keys, 'key')} at revision ${revision}`);
   cluster.process(name).start();
   await cluster.untilReady([cluster.process(name)]);
-  kubectl.reportRecovery(site, store.slots, name);
+  kubectl.reportRecovery(access, store.slots, name);
 }
 
 async function restore(
   cluster: SimulatedCluster,
-  site: kubectl.StoreSite,
+  access: kubectl.StoreAccess,
   file: string,
   flags: kubectl.RestoreFlags,
 ): Promise<void> {
@@ -107,7 +111,7 @@ async function restore(
   if (isRunning && flags.restart !== true) {
     throw new Failure('Cannot restore the store while it runs: add --restart, or stop it first with "wherry down"');
   }
-  const restored = await site.operate<Written>({
+  const restored = await access.operate<Written>({
     kind: 'snapshotRestore',
     file,
     skipHashCheck: flags.skipHashCheck === true,
@@ -120,10 +124,10 @@ async function restore(
     await cluster.down();
   }
   store.switchToDrafts(restored.revision);
-  kubectl.reportRestore(site.terminal, file, restored);
+  kubectl.reportRestore(access.terminal, file, restored);
   if (isRunning) {
     await cluster.up();
   } else {
-    site.terminal.out('"wherry up" starts the cluster');
+    access.terminal.out('"wherry up" starts the cluster');
   }
 }

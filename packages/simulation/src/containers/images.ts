@@ -1,4 +1,7 @@
 // The images whose programs the simulation has: Wherry's samples, and those that the usual tutorials use.
+//
+// The simulation asks no registry, and yet a misspelt image must fail to pull, since tutorials teach that. So a repository
+// states the form of its tags. The forms are generous: a tag that never existed may be pulled, but one that exists is.
 import { editDistance, ownValue } from '@wherry/formats';
 import { parseImageReference } from '@wherry/kubelet';
 import { samples } from '@wherry/presets';
@@ -54,8 +57,19 @@ const only = (name: string, program: ContainerProgram, distribution: Distributio
   programs: { [name]: program },
 });
 
+/** The part of a tag that names the base image or the build, as in `1.27-alpine3.20-slim`. */
 const VARIANT = '(alpine[\\d.]*|slim|perl|otel|jessie|stretch|buster|bullseye|bookworm|trixie|forky)';
 const tagsOf = (versions: string): RegExp => new RegExp(`^(${versions}|${VARIANT})(-${VARIANT})*$`);
+
+/** Such as `latest`, `1.36.1`, `musl` and `stable-glibc`. The versions go from 1.20 to 1.39. */
+const BUSYBOX_TAGS =
+  /^(latest|(un)?stable|1(\.[23]\d(\.\d)?)?|glibc|musl|uclibc|buildroot|ubuntu)(-(glibc|musl|uclibc|ubuntu|[\d.]+))?$/;
+/** Such as `edge`, `3.20.1` and the snapshot `20240329`. */
+const ALPINE_TAGS = /^(latest|edge|20\d{6}|[23](\.\d\d?){0,2})$/;
+/** The versions go from 1.7 to 1.39, each with up to 19 patches. So the tutorials' `1.161` is missing. */
+const NGINX_TAGS = tagsOf('latest|stable|mainline|1(\\.([7-9]|[1-3]\\d)(\\.1?\\d)?)?');
+/** Such as `2`, `2.2` and `2.4.62`. */
+const HTTPD_TAGS = tagsOf('latest|2(\\.[24](\\.\\d\\d)?)?');
 
 const busybox: Repository = { image: () => ({ distribution: 'busybox', command: ['sh'] }) };
 const debian: Repository = { image: () => ({ distribution: 'debian', command: ['bash'] }) };
@@ -72,22 +86,19 @@ const bootcamp: Repository = {
 
 /** By registry and repository. */
 const repositories: Readonly<Record<string, Repository>> = {
-  'docker.io/library/busybox': {
-    ...busybox,
-    tags: /^(latest|(un)?stable|1(\.[23]\d(\.\d)?)?|glibc|musl|uclibc|buildroot|ubuntu)(-(glibc|musl|uclibc|ubuntu|[\d.]+))?$/,
-  },
+  'docker.io/library/busybox': { ...busybox, tags: BUSYBOX_TAGS },
   'docker.io/library/alpine': {
-    tags: /^(latest|edge|20\d{6}|[23](\.\d\d?){0,2})$/,
+    tags: ALPINE_TAGS,
     image: () => ({ distribution: 'alpine', command: ['/bin/sh'] }),
   },
   'docker.io/library/debian': debian,
   'docker.io/library/ubuntu': debian,
   'docker.io/library/nginx': {
-    tags: tagsOf('latest|stable|mainline|1(\\.([7-9]|[1-3]\\d)(\\.1?\\d)?)?'),
+    tags: NGINX_TAGS,
     image: nginxImage,
   },
   'docker.io/library/httpd': {
-    tags: tagsOf('latest|2(\\.[24](\\.\\d\\d)?)?'),
+    tags: HTTPD_TAGS,
     image: (tag) => ({
       distribution: distributionOf(tag),
       command: ['httpd-foreground'],
@@ -178,11 +189,12 @@ export function commandLine(image: Image, command?: readonly string[], args?: re
   if (args === undefined || args.length === 0) {
     return [...entrypoint, ...defaults];
   }
-  // An unknown image may have an entrypoint, but none that would make sense before a shell.
+  const [first = ''] = args;
+  // An unknown image may have an entrypoint, but none that would make sense before a shell or `sleep`.
   if (image === UNKNOWN_IMAGE) {
-    return /^(\/bin\/)?(ba)?sh$|^sleep$/.test(args[0] ?? '') ? args : [];
+    return ['sh', 'bash', '/bin/sh', '/bin/bash', 'sleep'].includes(first) ? args : [];
   }
-  // The entrypoint of curl's image passes options and URLs to curl.
-  const isForCurl = defaults[0] === 'curl' && /^-|[:.]/.test(args[0] ?? '');
-  return [...(isForCurl ? defaults : entrypoint), ...args];
+  // The entrypoint of curl's image passes an option or a URL to curl, and runs anything else as a program.
+  const isOptionOrUrl = first.startsWith('-') || first.includes(':') || first.includes('.');
+  return [...(defaults[0] === 'curl' && isOptionOrUrl ? defaults : entrypoint), ...args];
 }

@@ -1,4 +1,10 @@
 // Runs a script: POSIX's Shell Command Language, 2.9 Shell Commands.
+//
+// The methods follow the grammar. A script is a sequence of lists, a list joins pipelines by `&&` and `||`, and a pipeline
+// joins simple and compound commands by `|`. Each method returns the exit code of its part.
+//
+// `break`, `continue`, `return` and `exit` leave several of those levels at once, so they throw a `Jump`, as `set -e` does.
+// Three methods catch it: `#loop` the first two, `#function` a return, and `#untilExit` whatever ends the shell.
 import { ownValue } from '@wherry/formats';
 import { builtins, type ShellOfBuiltin } from './builtins.ts';
 import { AFTER_SIGPIPE, AFTER_SIGTERM, MISUSE, NOT_FOUND } from './exit-codes.ts';
@@ -22,15 +28,15 @@ const DEPTH_MAX = 100;
 /** The process ID of a shell's first job in the background. */
 const FIRST_JOB = 7;
 
-/** Where in a script a command is. */
-interface Place {
+/** What a command's position in its script means for it. */
+interface Position {
   /** Its status is tested, so `set -e` does not apply. */
   readonly isTested: boolean;
   /** Nothing follows it, so it takes the place of the shell's process, and gets its signals. */
   readonly isLast: boolean;
 }
 
-const TESTED: Place = { isTested: true, isLast: false };
+const TESTED: Position = { isTested: true, isLast: false };
 
 /** What a shell needs besides a process. */
 export interface ShellHost {
@@ -134,11 +140,13 @@ export class Shell implements ShellOfBuiltin {
     stderr(`${name}: ${this.state.options.has('i') ? '' : where}${message}\n`);
   }
 
-  async #script(script: Script, process: Process, place: Place): Promise<number> {
+  async #script(script: Script, process: Process, position: Position): Promise<number> {
     let code = 0;
     for (const list of script) {
-      const isLast = place.isLast && list === script.at(-1);
-      code = list.isBackground ? this.#startJob(list, process) : await this.#list(list, process, { ...place, isLast });
+      const isLast = position.isLast && list === script.at(-1);
+      code = list.isBackground
+        ? this.#startJob(list, process)
+        : await this.#list(list, process, { ...position, isLast });
       this.state.status = code;
     }
     return code;
@@ -167,24 +175,23 @@ export class Shell implements ShellOfBuiltin {
     return 0;
   }
 
-  async #list({ pipelines }: List, process: Process, place: Place): Promise<number> {
+  async #list({ pipelines }: List, process: Process, position: Position): Promise<number> {
     const { state } = this;
     let code = 0;
     for (const pipeline of pipelines) {
       if ((pipeline.operator === '&&' && code !== 0) || (pipeline.operator === '||' && code === 0)) {
         continue;
       }
-      const own = pipeline.isNegated || pipeline !== pipelines.at(-1) ? TESTED : place;
-      code = await this.#pipeline(pipeline, process, own);
+      // `!`, `&&` and `||` test the exit code of the pipeline.
+      const isTestedHere = pipeline.isNegated || pipeline !== pipelines.at(-1);
+      const pipelinePosition = isTestedHere ? TESTED : position;
+      code = await this.#pipeline(pipeline, process, pipelinePosition);
       if (pipeline.isNegated) {
         code = code === 0 ? 1 : 0;
       }
       await this.#runTraps(process);
       state.status = code;
-      // A compound command has applied `set -e` to its own commands.
-      const isCompound =
-        pipeline.commands.length === 1 && !/^(simple|subshell)$/.test(pipeline.commands[0]?.kind ?? '');
-      if (code !== 0 && state.options.has('e') && !own.isTested && !isCompound) {
+      if (code !== 0 && state.options.has('e') && !pipelinePosition.isTested && !hasAppliedErrexit(pipeline)) {
         throw new Jump('exit', code);
       }
     }
@@ -198,10 +205,10 @@ export class Shell implements ShellOfBuiltin {
     }
   }
 
-  async #pipeline({ commands }: Pipeline, process: Process, place: Place): Promise<number> {
+  async #pipeline({ commands }: Pipeline, process: Process, position: Position): Promise<number> {
     const [only] = commands;
     if (only !== undefined && commands.length === 1) {
-      return this.#command(only, process, place);
+      return this.#command(only, process, position);
     }
     const stages = commands.map((command) => ({ command, child: childOf(process), output: new Pipe() }));
     const running = stages.map(async ({ command, child, output }, index) => {
@@ -211,7 +218,7 @@ export class Shell implements ShellOfBuiltin {
       output.onBroken = child.kill;
       const shell = this.#subshell();
       try {
-        return await shell.#untilExit(() => shell.#command(command, { ...child.process, stdin, stdout }, place));
+        return await shell.#untilExit(() => shell.#command(command, { ...child.process, stdin, stdout }, position));
       } catch (error) {
         if (child.process.signal.aborted && !process.signal.aborted) {
           return AFTER_SIGPIPE;
@@ -230,15 +237,17 @@ export class Shell implements ShellOfBuiltin {
     return (this.state.options.has('pipefail') ? codes.findLast((code) => code !== 0) : codes.at(-1)) ?? 0;
   }
 
-  async #command(command: Command, process: Process, place: Place): Promise<number> {
+  async #command(command: Command, process: Process, position: Position): Promise<number> {
     await process.pace.take(process.signal);
     const here = { ...process, directory: this.state.directory };
     try {
       if (command.kind === 'simple') {
-        return await this.#simple(command, here, place);
+        return await this.#simple(command, here, position);
       }
-      const own = await this.#redirected(command, here);
-      return own === undefined ? 1 : await this.#compound(command, own, { ...place, isLast: false });
+      const withRedirections = await this.#redirected(command, here);
+      return withRedirections === undefined
+        ? 1
+        : await this.#compound(command, withRedirections, { ...position, isLast: false });
     } catch (error) {
       // An expansion has failed.
       if (!(error instanceof ProgramError)) {
@@ -286,10 +295,10 @@ export class Shell implements ShellOfBuiltin {
     };
   }
 
-  async #compound(command: CompoundCommand, process: Process, place: Place): Promise<number> {
+  async #compound(command: CompoundCommand, process: Process, position: Position): Promise<number> {
     switch (command.kind) {
       case 'group':
-        return this.#script(command.body, process, place);
+        return this.#script(command.body, process, position);
       case 'subshell':
         return this.#subshell().runToExit(command.body, { ...process, handlers: undefined });
       case 'function':
@@ -297,7 +306,7 @@ export class Shell implements ShellOfBuiltin {
         return 0;
       case 'if': {
         const holds = (await this.#script(command.condition, process, TESTED)) === 0;
-        return this.#script(holds ? command.body : command.otherwise, process, place);
+        return this.#script(holds ? command.body : command.otherwise, process, position);
       }
       case 'while':
       case 'until': {
@@ -305,7 +314,7 @@ export class Shell implements ShellOfBuiltin {
           const code = await this.#script(command.condition, process, TESTED);
           return command.kind === 'while' ? code === 0 : code !== 0;
         };
-        return this.#loop(goesOn, command.body, process, place);
+        return this.#loop(goesOn, command.body, process, position);
       }
       case 'for': {
         const values = (await expandFields(command.words, this.#scope(process))).toReversed();
@@ -316,7 +325,7 @@ export class Shell implements ShellOfBuiltin {
           }
           return value !== undefined;
         };
-        return this.#loop(goesOn, command.body, process, place);
+        return this.#loop(goesOn, command.body, process, position);
       }
       case 'case': {
         const scope = this.#scope(process);
@@ -324,7 +333,7 @@ export class Shell implements ShellOfBuiltin {
         for (const { patterns, body } of command.branches) {
           for (const word of patterns) {
             if ((await expandPattern(word, scope)).matches(text)) {
-              return this.#script(body, process, place);
+              return this.#script(body, process, position);
             }
           }
         }
@@ -333,11 +342,11 @@ export class Shell implements ShellOfBuiltin {
     }
   }
 
-  async #loop(goesOn: () => Promise<boolean>, body: Script, process: Process, place: Place): Promise<number> {
+  async #loop(goesOn: () => Promise<boolean>, body: Script, process: Process, position: Position): Promise<number> {
     let code = 0;
     while (await goesOn()) {
       try {
-        code = await this.#script(body, process, place);
+        code = await this.#script(body, process, position);
       } catch (error) {
         if (!(error instanceof Jump) || error.kind === 'exit' || error.kind === 'return') {
           throw error;
@@ -354,7 +363,7 @@ export class Shell implements ShellOfBuiltin {
     return code;
   }
 
-  async #simple(command: SimpleCommand & Command, process: Process, place: Place): Promise<number> {
+  async #simple(command: SimpleCommand & Command, process: Process, position: Position): Promise<number> {
     const { state } = this;
     this.#line = command.line;
     let substituted = 0;
@@ -373,8 +382,8 @@ export class Shell implements ShellOfBuiltin {
     if (state.options.has('x')) {
       process.stderr(traceLine(assigned, words));
     }
-    const own = await this.#redirected(command, process);
-    if (own === undefined) {
+    const withRedirections = await this.#redirected(command, process);
+    if (withRedirections === undefined) {
       return 1;
     }
     if (words.length === 0) {
@@ -382,7 +391,7 @@ export class Shell implements ShellOfBuiltin {
     }
     const environment = new Map([...state.environment, ...assigned]);
     if (words[0] !== 'exec' || this.#host.notBuiltIn?.includes('exec')) {
-      return this.#call(words, { ...own, environment }, place);
+      return this.#call(words, { ...withRedirections, environment }, position);
     }
     if (words.length === 1) {
       throw new NotSimulated('"exec" without a command');
@@ -391,7 +400,10 @@ export class Shell implements ShellOfBuiltin {
       this.#handlers?.delete(name);
     }
     state.traps.clear();
-    throw new Jump('exit', await this.#call(words.slice(1), { ...own, environment }, { ...place, isLast: true }));
+    throw new Jump(
+      'exit',
+      await this.#call(words.slice(1), { ...withRedirections, environment }, { ...position, isLast: true }),
+    );
   }
 
   /** The assignments after `export` are not split into fields. */
@@ -404,12 +416,12 @@ export class Shell implements ShellOfBuiltin {
     return expandFields(quoted, scope);
   }
 
-  async #call(words: readonly string[], process: Process, place: Place): Promise<number> {
+  async #call(words: readonly string[], process: Process, position: Position): Promise<number> {
     const { state } = this;
     const [name = '', ...args] = words;
     const body = state.functions.get(name);
     if (body !== undefined) {
-      return this.#function(body, args, process, place);
+      return this.#function(body, args, process, position);
     }
     const builtin = this.#host.notBuiltIn?.includes(name) ? undefined : ownValue(builtins, name);
     if (builtin !== undefined) {
@@ -425,18 +437,18 @@ export class Shell implements ShellOfBuiltin {
       this.#complain(process, `${name}: ${state.dialect === 'bash' ? 'command not found' : 'not found'}`);
       return NOT_FOUND;
     }
-    const takesOver = place.isLast && state.traps.size === 0;
+    const takesOver = position.isLast && state.traps.size === 0;
     return runProgram(program, words, takesOver ? process : { ...process, handlers: undefined });
   }
 
-  async #function(body: Script, args: readonly string[], process: Process, place: Place): Promise<number> {
+  async #function(body: Script, args: readonly string[], process: Process, position: Position): Promise<number> {
     const { state } = this;
     const { positional } = state;
     const outerLocals = state.hidden;
     state.positional = args;
     state.hidden = new Map();
     try {
-      return await this.#script(body, deeper(process), { ...place, isLast: false });
+      return await this.#script(body, deeper(process), { ...position, isLast: false });
     } catch (error) {
       if (error instanceof Jump && error.kind === 'return') {
         return error.value;
@@ -468,4 +480,9 @@ function traceLine(assigned: ReadonlyMap<string, string>, words: readonly string
   const quoted = (word: string): string => (/^[\w./:,+-]+$/.test(word) ? word : `'${word}'`);
   const assignments = [...assigned].map(([name, value]) => `${name}=${quoted(value)}`);
   return `+ ${[...assignments, ...words.map(quoted)].join(' ')}\n`;
+}
+
+/** A compound command that runs in this shell has applied `set -e` to the commands inside it. */
+function hasAppliedErrexit({ commands: [first, second] }: Pipeline): boolean {
+  return second === undefined && first?.kind !== 'simple' && first?.kind !== 'subshell';
 }

@@ -2,10 +2,11 @@
 import type { Pod } from '@wherry/api';
 import type { Quantities, VerticalPodAutoscaler } from '../api/types.ts';
 import { proportionalLimits, type Ranges, requestBounds } from './limits.ts';
-import { withinPodRange } from './pod-range.ts';
+import { podRangeFactors, scaled } from './pod-range.ts';
 import { type Bounded, bound, policyOf } from './policy.ts';
 
 type Container = NonNullable<Pod['spec']>['containers'][number];
+type Field = 'target' | 'lowerBound' | 'upperBound';
 
 /** The recommendation for one container of a pod, after capping. */
 export interface CappedRecommendation {
@@ -28,34 +29,37 @@ export function capRecommendations(
   ranges: Ranges,
 ): ReadonlyMap<string, CappedRecommendation> {
   const recommended = autoscaler.status?.recommendation?.containerRecommendations ?? [];
-  const containers = (pod.spec?.containers ?? []).map((container) => {
+  const containers = pod.spec?.containers ?? [];
+  const keepsLimits = (name: string): boolean => policyOf(autoscaler, name)?.controlledValues === 'RequestsOnly';
+
+  /** Caps one field of a container's recommendation. It is undefined for a container without one. */
+  const capAlone = (container: Container, field: Field) => {
     const recommendation = recommended.find(({ containerName }) => containerName === container.name);
-    const isLimitKept = policyOf(autoscaler, container.name)?.controlledValues === 'RequestsOnly';
-    return { container, recommendation, isLimitKept, resources: container.resources ?? {} };
-  });
-  const amountsOf = (field: 'target' | 'lowerBound' | 'upperBound') => {
-    const each = containers.map(
-      ({ container, recommendation }) =>
-        recommendation && capContainer(autoscaler, container, recommendation[field] ?? {}, ranges),
-    );
-    const parts = containers.map((entry, index) => ({ ...entry, wanted: each[index]?.amounts }));
-    const amounts = withinPodRange(parts, ranges);
-    return each.map((entry, index) => ({ amounts: amounts[index] ?? {}, notes: entry?.notes ?? [] }));
+    return recommendation && capContainer(autoscaler, container, recommendation[field] ?? {}, ranges);
   };
-  const targets = amountsOf('target');
-  const lower = amountsOf('lowerBound');
-  const upper = amountsOf('upperBound');
+  const capInPod = (container: Container, field: Field): Quantities => {
+    const amounts = capAlone(container, field)?.amounts ?? {};
+    const parts = containers.map((each) => ({
+      resources: each.resources ?? {},
+      wanted: capAlone(each, field)?.amounts,
+      isLimitKept: keepsLimits(each.name),
+    }));
+    return keepsLimits(container.name) ? amounts : scaled(amounts, podRangeFactors(parts, ranges));
+  };
+
   const capped = new Map<string, CappedRecommendation>();
-  for (const [index, { container, recommendation, isLimitKept, resources }] of containers.entries()) {
-    if (recommendation === undefined) {
+  for (const container of containers) {
+    const { name, resources = {} } = container;
+    const notes = capAlone(container, 'target')?.notes;
+    if (notes === undefined) {
       continue;
     }
-    const { amounts: target = {}, notes = [] } = targets[index] ?? {};
-    capped.set(container.name, {
+    const target = capInPod(container, 'target');
+    capped.set(name, {
       target,
-      lowerBound: lower[index]?.amounts ?? {},
-      upperBound: upper[index]?.amounts ?? {},
-      limits: isLimitKept ? {} : proportionalLimits(resources, target, ranges.container),
+      lowerBound: capInPod(container, 'lowerBound'),
+      upperBound: capInPod(container, 'upperBound'),
+      limits: keepsLimits(name) ? {} : proportionalLimits(resources, target, ranges.container),
       notes,
     });
   }

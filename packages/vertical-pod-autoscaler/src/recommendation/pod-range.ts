@@ -11,21 +11,20 @@ export interface Part {
 }
 
 /**
- * Scales the recommended requests together until the pod fits the LimitRanges of type Pod; admission would reject it
+ * The recommended requests are scaled together until the pod fits the LimitRanges of type Pod. Admission would reject it
  * otherwise.
+ * @returns the factor for each resource
  */
-export function withinPodRange(parts: readonly Part[], ranges: Ranges): readonly (Quantities | undefined)[] {
-  const factors = new Map(['cpu', 'memory'].map((resource) => [resource, factorOf(resource, parts, ranges)]));
-  return parts.map(({ wanted, isLimitKept }) => {
-    if (wanted === undefined || isLimitKept) {
-      return wanted;
-    }
-    const changed = Object.entries(wanted).map(([resource, amount]) => {
-      const factor = factors.get(resource) ?? 1;
-      return [resource, factor === 1 ? amount : times(resource, amount, factor)];
-    });
-    return Object.fromEntries(changed);
+export function podRangeFactors(parts: readonly Part[], ranges: Ranges): ReadonlyMap<string, number> {
+  return new Map(['cpu', 'memory'].map((resource) => [resource, factorOf(resource, parts, ranges)]));
+}
+
+export function scaled(amounts: Quantities, factors: ReadonlyMap<string, number>): Quantities {
+  const changed = Object.entries(amounts).map(([resource, amount]) => {
+    const factor = factors.get(resource) ?? 1;
+    return [resource, factor === 1 ? amount : times(resource, amount, factor)];
   });
+  return Object.fromEntries(changed);
 }
 
 function factorOf(resource: string, parts: readonly Part[], { container, pod }: Ranges): number {

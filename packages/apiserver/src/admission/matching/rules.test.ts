@@ -42,6 +42,6 @@ it.each<readonly [string, Partial<NamedRuleWithOperations>, Partial<RuleAttribut
   ['one of the cluster, if asked for', { scope: 'Cluster' }, { isNamespaced: false }, true],
   ['the object that it names', { resourceNames: ['p'] }, {}, true],
   ['another object', { resourceNames: ['q'] }, {}, false],
-])('ruleMatches: %s', (_name, ruleChange, deedChange, expected) => {
-  expect(ruleMatches({ ...rule, ...ruleChange }, { ...deed, ...deedChange })).toBe(expected);
+])('ruleMatches: %s', (_name, ruleChange, requestChange, expected) => {
+  expect(ruleMatches({ ...rule, ...ruleChange }, { ...deed, ...requestChange })).toBe(expected);
 });

@@ -7,7 +7,7 @@ import { Failure } from '@wherry/kubectl/failure';
 import { changeExtraFlags, extraFlagOptions } from '@wherry/presets';
 import { asUserError } from '../../context/user-error.ts';
 import { authorityFile } from '../../pki/published-authority.ts';
-import type { RotationSite } from '../../pki/rotate.ts';
+import type { RotatedCluster } from '../../pki/rotate.ts';
 import type { UpFlags } from '../../state/config.ts';
 import { projectOf } from './made-cluster.ts';
 import { namesOf } from './plan.ts';
@@ -52,7 +52,7 @@ export async function runDown(context: Context, layout: ClusterLayout, deletes: 
   context.terminal.err(`Cluster "${layout.name}" is ${deletes ? 'deleted' : 'down'}`);
 }
 
-export function rotationSite(context: Context, layout: ClusterLayout): RotationSite {
+export function rotatedCluster(context: Context, layout: ClusterLayout): RotatedCluster {
   const record = readRecord(layout);
   const project = projectOf(context, layout, record);
   return {

@@ -1,8 +1,8 @@
 import { hasClusterData, readRemains } from '@wherry/clusters/home';
 import { replacedValues } from '@wherry/presets';
 import type Docker from 'dockerode';
+import { startFaultExpiry } from '../../daemons/fault-expiry.ts';
 import { rejectFaultsOnApi } from '../../daemons/holds.ts';
-import { startKeeper } from '../../daemons/keeper.ts';
 import { observeDaemons } from '../../daemons/records.ts';
 import { killOrphans } from '../../daemons/stop.ts';
 import { readSurroundings, type Surroundings } from '../../nodes/taken-ranges.ts';
@@ -23,7 +23,7 @@ import type { Plan, Startup } from './startup.ts';
 export async function recover({ context, layout, progress, faults, hasFaults }: Startup): Promise<void> {
   // The process that ends faults on time may itself have ended with the host.
   if (hasFaults) {
-    startKeeper(context, `--name=${layout.name}`);
+    startFaultExpiry(context, `--name=${layout.name}`);
   }
   rejectFaultsOnApi(layout, faults);
   await killOrphans(context, layout);

@@ -93,7 +93,7 @@ export async function restoreDaemons(context: LabContext, visit: Visit): Promise
     verb === 'fault' ? after.faults.filter((id) => !before.faults.includes(id)) : [],
   );
   for (const { id, isDue } of cluster.faults.listed().toReversed()) {
-    // One that ends with its run does not wait for its keeper, which may have been killed too.
+    // One that ends with its run does not wait for its expiry process, which may have been killed too.
     if (added.includes(id) || isDue) {
       await cluster.faults.end(id);
     }

@@ -1,22 +1,7 @@
-import type { Command } from 'commander';
-import type { CommandDefinition, Context } from '../../command-line/context.ts';
-import {
-  type ConnectionFlags,
-  type FileFlags,
-  type WriteFlags,
-  withConnectionFlags,
-  withFiles,
-  withRecord,
-  withSaveConfig,
-  withWrite,
-} from '../../command-line/flags.ts';
+import type { CommandDefinition } from '../../command-line/context.ts';
+import { withFiles, withRecord } from '../../command-line/flags.ts';
+import { type CreateFlags, withCreate } from './flags.ts';
 import { createKinds } from './kind-commands.ts';
-
-export interface CreateFlags extends ConnectionFlags, FileFlags, WriteFlags {
-  readonly selector?: string;
-  readonly raw?: string;
-  readonly validate: string;
-}
 
 export const createCommand: CommandDefinition = (parent, context) => {
   const create = withRecord(withCreate(withFiles(parent.command('create'))))
@@ -29,14 +14,3 @@ export const createCommand: CommandDefinition = (parent, context) => {
   create.enablePositionalOptions();
   createKinds(create, context);
 };
-
-/** Adds the flags that `create` and all its subcommands share. */
-export function withCreate(command: Command): Command {
-  return withSaveConfig(withWrite(withConnectionFlags(command))).option(
-    '--validate <strategy>',
-    'how to treat unknown fields: strict, warn or ignore',
-    'strict',
-  );
-}
-
-export type DefineSubcommands = (create: Command, context: Context) => void;

@@ -8,7 +8,7 @@ import { mapManifests, selectManifests, withGivenNamespace, withoutVersion } fro
 import { report } from '../../objects/report.ts';
 import { createGenerated, recorded, sendRaw, writeOptions } from '../../objects/write.ts';
 import { withSession } from '../../session/session.ts';
-import type { CreateFlags } from './command.ts';
+import type { CreateFlags } from './flags.ts';
 
 const FIELD_MANAGER = 'wherry-create';
 

@@ -5,8 +5,8 @@ import type { Context } from '../../command-line/context.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { distinctKind } from '../../objects/kinds.ts';
 import { withSession } from '../../session/session.ts';
-import type { CreateFlags } from './command.ts';
 import { createOne } from './create.ts';
+import type { CreateFlags } from './flags.ts';
 
 interface JobFlags extends CreateFlags {
   readonly image?: string;

@@ -2,7 +2,7 @@ import type { ApiObject } from '@wherry/api';
 import type { Command } from 'commander';
 import type { Context } from '../../command-line/context.ts';
 import { collect, collectArray } from '../../command-line/flags.ts';
-import { type CreateFlags, type DefineSubcommands, withCreate } from './command.ts';
+import { type CreateFlags, type DefineSubcommands, withCreate } from './flags.ts';
 import { createRbac } from './rbac-commands.ts';
 import { createServices } from './service-commands.ts';
 

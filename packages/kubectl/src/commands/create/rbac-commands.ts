@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import { collect, collectArray, withSubjects } from '../../command-line/flags.ts';
-import { type CreateFlags, type DefineSubcommands, withCreate } from './command.ts';
+import { type CreateFlags, type DefineSubcommands, withCreate } from './flags.ts';
 import { generatorsOf } from './kind-commands.ts';
 
 /** Defines the subcommands for roles, role bindings and tokens. */

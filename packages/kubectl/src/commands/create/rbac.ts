@@ -9,8 +9,8 @@ import { CommandError } from '../../errors/command-error.ts';
 import { parseOutput, printObjects } from '../../printers/printer.ts';
 import type { Discovery } from '../../session/discovery.ts';
 import { withSession } from '../../session/session.ts';
-import type { CreateFlags } from './command.ts';
 import { createOne } from './create.ts';
+import type { CreateFlags } from './flags.ts';
 
 const RBAC = 'rbac.authorization.k8s.io';
 

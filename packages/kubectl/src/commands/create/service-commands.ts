@@ -1,5 +1,5 @@
 import { collect, collectArray } from '../../command-line/flags.ts';
-import type { DefineSubcommands } from './command.ts';
+import type { DefineSubcommands } from './flags.ts';
 import { generatorsOf } from './kind-commands.ts';
 
 export const createServices: DefineSubcommands = (create, context) => {

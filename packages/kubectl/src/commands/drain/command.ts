@@ -1,4 +1,4 @@
-import { type Command, Option } from 'commander';
+import type { Command } from 'commander';
 import type { CommandDefinition, Context } from '../../command-line/context.ts';
 import { type ConnectionFlags, type WriteFlags, withConnectionFlags, withWrite } from '../../command-line/flags.ts';
 
@@ -11,8 +11,7 @@ export interface DrainFlags extends CordonFlags {
   readonly deleteEmptydirData?: boolean;
   readonly force?: boolean;
   readonly disableEviction?: boolean;
-  /** Only the lab gives it, so that the pods of one workload do not wait for the requests about another's. */
-  readonly unlimitedRequests?: boolean;
+  readonly kubeApiQps: string;
   readonly gracePeriod: string;
   readonly timeout: string;
   readonly skipWaitForDeleteTimeout: string;
@@ -40,7 +39,7 @@ export const drainCommand: CommandDefinition = (parent, context) => {
     .option('--delete-emptydir-data', 'also evict pods with emptyDir volumes, whose data is lost')
     .option('--force', 'also evict pods that have no controller')
     .option('--disable-eviction', 'delete pods instead of evicting them, bypassing disruption budgets')
-    .addOption(new Option('--unlimited-requests').hideHelp())
+    .option('--kube-api-qps <number>', 'requests a second to each API group; kubectl always sends 5', '5')
     .option('--grace-period <seconds>', 'grace period; -1 uses the pod’s own', '-1')
     .option('--timeout <duration>', 'give up after this long; 0s waits forever', '0s')
     .option(

@@ -24,7 +24,7 @@ import { type Session, withSession } from '../../session/session.ts';
 import type { DrainFlags } from './command.ts';
 import { cordon, nodeNames } from './cordon.ts';
 import { isTerminatingTooLong, podDeleteStatus } from './filters.ts';
-import { type DrainClients, drainClients } from './request-limit.ts';
+import { type DrainClients, drainClients, requestLimitOf } from './request-limit.ts';
 
 interface DrainSession extends Session {
   readonly clients: DrainClients;
@@ -67,8 +67,9 @@ class UndeletablePodsError extends CommandError {
 export function drain(context: Context, names: readonly string[], flags: DrainFlags): Promise<void> {
   parseInteger('--grace-period', flags.gracePeriod);
   durationMs('--timeout', flags.timeout);
+  const limit = requestLimitOf(flags.kubeApiQps);
   return withSession(context, flags, async (opened) => {
-    const session = { ...opened, clients: drainClients(opened, flags.unlimitedRequests === true) };
+    const session = { ...opened, clients: drainClients(opened, limit) };
     const nodes = await nodeNames(session, 'drain', names, flags);
     for (const name of nodes) {
       await cordon(session, name, true, flags);

@@ -12,7 +12,7 @@ export interface WhyFlags extends ConnectionFlags {
 }
 
 /** What `why` reads besides the API: the daemons' logs, and the schedulers' attempts. */
-export interface WhySite {
+export interface WhySources {
   /** The URLs of the cluster's schedulers. Undefined if they are of a kind that records no attempts. */
   readonly schedulers: readonly string[] | undefined;
   connect(scheduler: string, session: Session): Promise<Transport>;
@@ -29,12 +29,12 @@ export interface WhySite {
   }>;
 }
 
-export type OpenWhySite = (flags: WhyFlags) => Promise<WhySite>;
+export type OpenWhySources = (flags: WhyFlags) => Promise<WhySources>;
 
 /** Runs the command where the cluster's logs are. `here` runs it in this process. */
 type Locate = (flags: WhyFlags, command: Command, here: () => Promise<void>) => Promise<void>;
 
-export function whyCommand(parent: Command, context: Context, open: OpenWhySite, locate?: Locate): Command {
+export function whyCommand(parent: Command, context: Context, open: OpenWhySources, locate?: Locate): Command {
   return withConnectionFlags(parent.command('why'))
     .description(
       'Show what is wrong with an object, and who changed it and why; for a pod, also the scheduling decision',

@@ -7,13 +7,13 @@ import { parseSelection } from '../../objects/selection.ts';
 import { type Session, withSession } from '../../session/session.ts';
 import { columnsOf, wrapRow } from '../../terminal/wrap.ts';
 import { attemptText, type PlacementAttempt } from './attempt-text.ts';
-import type { OpenWhySite, WhyFlags, WhySite } from './command.ts';
+import type { OpenWhySources, WhyFlags, WhySources } from './command.ts';
 import { presentTroubles } from './present.ts';
 
 const NO_RECORD =
   'No scheduler has a record of choosing this node. Either the pod named it, or the record is gone: a scheduler keeps only its latest attempts, and none after a restart.';
 
-export function why(context: Context, words: readonly string[], flags: WhyFlags, open: OpenWhySite): Promise<void> {
+export function why(context: Context, words: readonly string[], flags: WhyFlags, open: OpenWhySources): Promise<void> {
   if (flags.output !== undefined && flags.output !== 'json') {
     throw new CommandError('why knows only -o json');
   }
@@ -26,16 +26,16 @@ export function why(context: Context, words: readonly string[], flags: WhyFlags,
     const scope = resource.namespaced ? { namespace: session.namespace } : {};
     const object = await session.client.get(resource, name, scope);
     const isPod = resource.resource === 'pods' && resource.group === '';
-    const site = await open(flags);
-    const schedulers = flags.scheduler ?? site.schedulers;
+    const sources = await open(flags);
+    const schedulers = flags.scheduler ?? sources.schedulers;
     const hasAttempts = isPod && schedulers !== undefined;
-    const attempts = hasAttempts ? await fetchAttempts(session, site, schedulers, object) : [];
+    const attempts = hasAttempts ? await fetchAttempts(session, sources, schedulers, object) : [];
     const width = columnsOf(context);
     const {
       changes: history,
       gaps,
       lines,
-    } = await site.history(resource, object, flags.all === true, width !== undefined);
+    } = await sources.history(resource, object, flags.all === true, width !== undefined);
     const troubles = await presentTroubles(session.client, resource, object).catch((error: unknown) => {
       session.signal.throwIfAborted();
       session.terminal.err(`Warning: what is wrong with it now is not known: ${messageOf(error)}`);
@@ -91,7 +91,7 @@ function describeScheduling({ metadata, spec, status }: Pod): string {
 /** Only the leading scheduler has attempts. They are matched by UID, to exclude an earlier pod of the same name. */
 async function fetchAttempts(
   session: Session,
-  site: WhySite,
+  sources: WhySources,
   schedulers: readonly string[],
   pod: Pod,
 ): Promise<readonly PlacementAttempt[]> {
@@ -100,7 +100,7 @@ async function fetchAttempts(
     session.terminal.err('Warning: no scheduler of this cluster runs on this machine; name one with --scheduler');
   }
   for (const server of schedulers) {
-    const transport = await site.connect(server, session);
+    const transport = await sources.connect(server, session);
     try {
       const path = `/attempts?pod=${encodeURIComponent(`${namespace}/${name}`)}`;
       const response = await transport.request({ method: 'GET', path, signal: session.signal });

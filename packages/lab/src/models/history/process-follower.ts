@@ -33,7 +33,7 @@ const SELF_CONTAINED = [
   'cronjob-controller',
   'node-controller',
 ];
-/** For each controller. Without the later ones, the rules excuse more. */
+/** For each controller. Without the later ones, the rules allow more. */
 const IDLE_VIEWS_MAX = 2_000;
 /** No rule judges them, and they are most of the requests. */
 const UNJUDGED = /\/(leases|events|tokenreviews|subjectaccessreviews|token)(\/|$)/;

@@ -4,7 +4,7 @@ import { ownedBy } from '../history/objects.ts';
 import type { State } from '../history/store-history.ts';
 
 /** Something that a daemon has yet to do. */
-export interface Duty {
+export interface DueAction {
   /** A sentence that says what is amiss. It stays the same for as long as that lasts. */
   readonly text: string;
   /** As in a `Decision`. A daemon whose requests have failed gets the time of its back-off too. */
@@ -32,7 +32,7 @@ export interface Moment extends State {
  */
 export const PROMPTLY_MS = 30_000;
 
-export function duty(author: string, object: ApiObject, what: string, withinMs = PROMPTLY_MS): Duty {
+export function dueAction(author: string, object: ApiObject, what: string, withinMs = PROMPTLY_MS): DueAction {
   return { author, text: `${object.kind} ${objectKey(object)} ${what}`, withinMs };
 }
 
@@ -42,15 +42,15 @@ export const mayCreatePods = ({ metadata }: ApiObject, moment: Moment): boolean 
 
 export const podsOf = (owner: ApiObject, moment: Moment): readonly Pod[] => ownedBy(owner, moment.list(resources.pods));
 
-/** A duty for each field of a status that has another number. */
-export function statusDuties(
+/** A due action for each field of a status that has another number. */
+export function statusDueActions(
   author: string,
   object: ApiObject & { readonly status?: object },
   wanted: Readonly<Record<string, number | undefined>>,
-): readonly Duty[] {
+): readonly DueAction[] {
   const shown = (object.status ?? {}) as Readonly<Record<string, unknown>>;
   const wrong = Object.entries(wanted).filter(([field, value]) => (shown[field] ?? 0) !== (value ?? 0));
   return wrong.map(([field, value]) =>
-    duty(author, object, `has status.${field} ${shown[field] ?? 0}, not ${value ?? 0}`),
+    dueAction(author, object, `has status.${field} ${shown[field] ?? 0}, not ${value ?? 0}`),
   );
 }

@@ -1,6 +1,6 @@
 import { resources } from '@wherry/api';
 import { expect, it } from 'vitest';
-import { workloadDuties } from './workloads.ts';
+import { workloadDueActions } from './workloads.ts';
 
 const complete = { conditions: [{ type: 'Complete', status: 'True' }] };
 
@@ -8,14 +8,14 @@ it.each([
   ['its back-off', { spec: {}, status: { failed: 1 } }, 0],
   ['its TTL', { spec: { ttlSecondsAfterFinished: 5 }, status: complete }, 0],
   ['its first pod', { spec: {}, status: {} }, 1],
-])('a wrong clock excuses only timers: a Job that waits for %s', (_, fields, dutiesLeft) => {
+])('a wrong clock explains only late timers: a Job that waits for %s', (_, fields, dueActionsLeft) => {
   const job = { kind: 'Job', metadata: { name: 'a', namespace: 'default', uid: '1' }, ...fields };
   const moment = {
     get: () => ({ status: { phase: 'Active' } }),
     list: (resource) => (resource === resources.jobs ? [job] : []),
   };
-  expect(workloadDuties({ ...moment, hadClockFault: false })).toHaveLength(1);
-  expect(workloadDuties({ ...moment, hadClockFault: true })).toHaveLength(dutiesLeft);
+  expect(workloadDueActions({ ...moment, hadClockFault: false })).toHaveLength(1);
+  expect(workloadDueActions({ ...moment, hadClockFault: true })).toHaveLength(dueActionsLeft);
 });
 
 it('a CronJob has until after its next run to delete an old Job', () => {
@@ -28,5 +28,5 @@ it('a CronJob has until after its next run to delete an old Job', () => {
     get: () => ({ status: { phase: 'Active' } }),
     list: (resource) => ({ cronjobs: [cronJob], jobs: [job] })[resource.resource] ?? [],
   };
-  expect(workloadDuties(moment)).toMatchObject([{ text: expect.stringContaining('keeps more'), withinMs: 90_000 }]);
+  expect(workloadDueActions(moment)).toMatchObject([{ text: expect.stringContaining('keeps more'), withinMs: 90_000 }]);
 });

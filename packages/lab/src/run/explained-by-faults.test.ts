@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { crashes, knowsOwnWrites } from './excuses.ts';
+import { crashes, knowsOwnWrites } from './explained-by-faults.ts';
 
 const outage = (kind, member, what = kind) => ({ what, kind, members: [member], fromMs: 1000, toMs: 2000 });
 

@@ -2,9 +2,9 @@
 
 import type { Exit } from '../facts/facts.ts';
 import type { Member } from '../members/member.ts';
-import { deedOf, isStop } from '../record/deeds.ts';
 import type { TimelineEvent } from '../record/event.ts';
-import { tellsOfRemoval } from '../record/life-deeds.ts';
+import { tellsOfRemoval } from '../record/life-meanings.ts';
+import { isStop, meaningOf } from '../record/meanings.ts';
 import { LAST_LINES_MS } from './exits.ts';
 import type { Outage } from './result.ts';
 
@@ -66,10 +66,10 @@ export function crashes(
 
 /** @param events those of one daemon, up to its exit */
 function fatalError(events: readonly TimelineEvent[]): TimelineEvent | undefined {
-  const lines = events.filter((event) => event.kind !== 'request' && deedOf(event)?.kind !== 'exited');
+  const lines = events.filter((event) => event.kind !== 'request' && meaningOf(event)?.kind !== 'exited');
   const lastMs = lines.at(-1)?.atMs ?? 0;
   const life = lines.findLast(({ kind }) => kind === 'life');
   const isOrderly = life !== undefined && isStop(life);
   const error = lines.findLast(({ isError, atMs }) => isError && atMs >= lastMs - LAST_LINES_MS);
-  return isOrderly && error !== undefined && deedOf(error)?.kind !== 'uncaught-error' ? undefined : error;
+  return isOrderly && error !== undefined && meaningOf(error)?.kind !== 'uncaught-error' ? undefined : error;
 }

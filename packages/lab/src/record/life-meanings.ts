@@ -3,7 +3,7 @@ import { WAIT_MESSAGE } from '@wherry/daemon';
 import type { TimelineEvent } from './event.ts';
 import { EXITED, RESTARTING } from './log-event.ts';
 
-export type LifeDeed =
+export type LifeMeaning =
   /** `isAsked` by SIGTERM. */
   | { readonly kind: 'stopping'; readonly isAsked: boolean }
   | { readonly kind: 'stopped' }
@@ -20,7 +20,7 @@ export type LifeDeed =
   /** An API server has been asked for a compacted revision. */
   | { readonly kind: 'compacted-read' };
 
-type Read = (groups: readonly string[], event: TimelineEvent) => LifeDeed | undefined;
+type Read = (groups: readonly string[], event: TimelineEvent) => LifeMeaning | undefined;
 
 const exactly = (message: string): RegExp => new RegExp(`^${message}$`);
 

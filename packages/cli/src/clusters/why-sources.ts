@@ -1,7 +1,7 @@
 import { undiciTransport } from '@wherry/client';
-import { whySite } from '@wherry/clusters';
+import { whySources } from '@wherry/clusters';
 import { type Context, hasRecord, type OtherClusterFlags } from '@wherry/clusters/home';
-import type { ConnectionFlags, WhySite } from '@wherry/kubectl';
+import type { ConnectionFlags, WhySources } from '@wherry/kubectl';
 import { kubeconfigFile } from '@wherry/kubectl/lazy';
 import type { Cluster } from '@wherry/lab';
 import { apiCluster } from '../connection/api-cluster.ts';
@@ -9,9 +9,12 @@ import { isOwnCluster } from '../state/stored-config.ts';
 import { providerOf, targetOfKubeconfig } from './open.ts';
 import { otherCluster } from './select.ts';
 
-export async function openWhySite(context: Context, flags: ConnectionFlags & OtherClusterFlags): Promise<WhySite> {
+export async function openWhySources(
+  context: Context,
+  flags: ConnectionFlags & OtherClusterFlags,
+): Promise<WhySources> {
   const cluster = (await otherCluster(context, flags)) ?? (await clusterOfKubeconfig(context, flags));
-  return whySite(context, cluster, async (server, session) =>
+  return whySources(context, cluster, async (server, session) =>
     undiciTransport({ ...(await session.authenticate()), headers: {}, proxyUrl: undefined, server }),
   );
 }

@@ -1,7 +1,7 @@
 import type { Terminal } from '../terminal/terminal.ts';
 
 /** The store that a command's flags select: one of real processes, or a simulated one. */
-export interface StoreSite {
+export interface StoreAccess {
   readonly terminal: Terminal;
   /**
    * Runs an operation in the store's own program, which alone knows the store's protocols and file formats.
@@ -40,7 +40,7 @@ export interface StoreSite {
 /** What the commands of `wherry store` ask of a cluster. */
 export interface StoreOperations {
   /** @param etcdctl the words of etcdctl that send the same request */
-  request(etcdctl: string, send: (site: StoreSite) => Promise<void>): Promise<void>;
+  request(etcdctl: string, send: (access: StoreAccess) => Promise<void>): Promise<void>;
   printEnvironment(): Promise<void>;
   save(file: string, keysFile: string | undefined): Promise<void>;
   restore(file: string, flags: RestoreFlags): Promise<void>;

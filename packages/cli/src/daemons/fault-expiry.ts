@@ -6,7 +6,7 @@ import { commandLineFile } from '../bundles/programs.ts';
  * Starts `wherry fault keep`, which ends faults that are due. It is detached, so it survives this process.
  * @param flag selects the cluster
  */
-export function startKeeper(context: Context, flag: string): void {
+export function startFaultExpiry(context: Context, flag: string): void {
   const child = spawn(context.node, [commandLineFile(context.root), 'fault', 'keep', flag], {
     detached: true,
     stdio: 'ignore',

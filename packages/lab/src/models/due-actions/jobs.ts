@@ -12,14 +12,22 @@ import {
 } from '@wherry/api';
 import { backoffMs, hasSucceeded, isDecided, isPastDeadline, isTracked, reasonsToEnd, tally } from '../history/jobs.ts';
 import { hasFinished, ownedBy } from '../history/objects.ts';
-import { type Duty, duty, type Moment, mayCreatePods, PROMPTLY_MS, podsOf, statusDuties } from './duty.ts';
+import {
+  type DueAction,
+  dueAction,
+  type Moment,
+  mayCreatePods,
+  PROMPTLY_MS,
+  podsOf,
+  statusDueActions,
+} from './due-action.ts';
 
 /** The longest wait before the Job controller repeats a write that failed. */
 const JOB_RETRY_MS_MAX = 60_000;
 /** After a lost answer or a change of leader, an index may run twice. */
 const REPEATS_MAX = 10;
 
-export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
+export function* jobDueActions(job: Job, moment: Moment): Generator<DueAction> {
   const author = 'job-controller';
   const { suspend, parallelism = 1, completions, ttlSecondsAfterFinished, managedBy } = job.spec ?? {};
   if (managedBy !== undefined) {
@@ -29,14 +37,14 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   // A failed pod keeps its finalizer until the next pod of its index has taken over its count.
   const keepsFailed = job.spec?.backoffLimitPerIndex !== undefined && !isDecided(job);
   for (const pod of pods.filter(isTracked).filter(keepsFailed ? hasSucceeded : isPodTerminal)) {
-    yield duty(author, pod, 'has ended, and its Job has not counted it');
+    yield dueAction(author, pod, 'has ended, and its Job has not counted it');
   }
 
   // As upstream, a clock that is behind lengthens the timer of a TTL or a back-off, and its correction does not shorten it.
   const areTimersRight = !moment.hadClockFault;
   if (hasFinished(job)) {
     if (areTimersRight && ttlSecondsAfterFinished !== undefined && ttlSecondsAfterFinished <= 60) {
-      yield duty(
+      yield dueAction(
         'ttl-after-finished-controller',
         job,
         'outlives its TTL',
@@ -51,29 +59,29 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const startsLater = Date.parse(job.status?.startTime ?? '') > moment.nowMs;
   if (!startsLater && !isDecided(job)) {
     const ready = pods.filter(isPodActive).filter(isPodReady).length;
-    yield* statusDuties(author, job, { active, ready });
+    yield* statusDueActions(author, job, { active, ready });
     const [reason] = reasonsToEnd(job, pods);
     if (reason !== undefined) {
-      yield duty(author, job, `has not ended with ${reason}`);
+      yield dueAction(author, job, `has not ended with ${reason}`);
     }
     if (areTimersRight && isPastDeadline(job, moment.nowMs)) {
-      yield duty(author, job, 'runs beyond its deadline');
+      yield dueAction(author, job, 'runs beyond its deadline');
     }
   }
   if (isDecided(job) && active > 0) {
-    yield duty(author, job, 'has ended, and has active pods');
+    yield dueAction(author, job, 'has ended, and has active pods');
   }
   if (suspend === true) {
     if (active > 0) {
-      yield duty(author, job, 'is suspended, and has active pods');
+      yield dueAction(author, job, 'is suspended, and has active pods');
     }
     return;
   }
 
-  // A Job that repeats its work without end always has a new duty, and so would never be late with one.
+  // A Job that repeats its work without end always has a new due action, and so would never be late with one.
   const repeats = pods.filter(hasSucceeded).length - Number(completions);
   if (repeats > REPEATS_MAX && !isDecided(job)) {
-    yield duty(author, job, 'runs on after more successes than it needs');
+    yield dueAction(author, job, 'runs on after more successes than it needs');
   }
 
   if (pods.some(isBeingDeleted) || !mayCreatePods(job, moment) || parallelism === 0) {
@@ -88,7 +96,7 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   const left = completions === undefined && succeeded === 0 ? parallelism : (completions ?? 0) - succeeded;
   const wanted = Math.max(1, Math.min(parallelism, left));
   if (active < wanted && (failed === 0 || (active === 0 && areTimersRight))) {
-    yield duty(
+    yield dueAction(
       author,
       job,
       `has not finished, and has ${active} active pods after ${succeeded + failed} that ended`,
@@ -97,7 +105,7 @@ export function* jobDuties(job: Job, moment: Moment): Generator<Duty> {
   }
   // Once a Job without completions has a success, its other pods run to their end.
   if (active > parallelism && (completions !== undefined || succeeded === 0)) {
-    yield duty(author, job, `has ${active} active pods, not ${parallelism}`);
+    yield dueAction(author, job, `has ${active} active pods, not ${parallelism}`);
   }
 }
 
@@ -111,7 +119,7 @@ function completionDelayMs({ status }: Job): number {
   return aheadMs > 0 ? aheadMs + JOB_RETRY_MS_MAX : 0;
 }
 
-export function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty> {
+export function* cronJobDueActions(cronJob: CronJob, moment: Moment): Generator<DueAction> {
   const author = 'cronjob-controller';
   const {
     schedule,
@@ -125,7 +133,7 @@ export function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty
   for (const { uid, name } of cronJob.status?.active ?? []) {
     const job = moment.list(resources.jobs).find(({ metadata }) => metadata?.uid === uid);
     if (job === undefined || hasFinished(job)) {
-      yield duty(author, cronJob, `lists ${name} as active, which has ended`);
+      yield dueAction(author, cronJob, `lists ${name} as active, which has ended`);
     }
   }
 
@@ -136,10 +144,15 @@ export function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty
   const successes = jobs.filter(({ status }) => status?.completionTime !== undefined).length;
   // As upstream, a deletion that was refused is not tried again before the next run.
   if (successes > successfulJobsHistoryLimit) {
-    yield duty(author, cronJob, `keeps more than ${successfulJobsHistoryLimit} successful Jobs`, PROMPTLY_MS + 60_000);
+    yield dueAction(
+      author,
+      cronJob,
+      `keeps more than ${successfulJobsHistoryLimit} successful Jobs`,
+      PROMPTLY_MS + 60_000,
+    );
   }
   if (jobs.filter(({ status }) => isConditionTrue(status?.conditions, 'Failed')).length > failedJobsHistoryLimit) {
-    yield duty(author, cronJob, `keeps more than ${failedJobsHistoryLimit} failed Jobs`, PROMPTLY_MS + 60_000);
+    yield dueAction(author, cronJob, `keeps more than ${failedJobsHistoryLimit} failed Jobs`, PROMPTLY_MS + 60_000);
   }
 
   if (moment.nowMs % 60_000 >= 1000 * Number(startingDeadlineSeconds)) {
@@ -151,6 +164,6 @@ export function* cronJobDuties(cronJob: CronJob, moment: Moment): Generator<Duty
   const last = cronJob.status?.lastScheduleTime ?? cronJob.metadata?.creationTimestamp ?? '';
   const dueMs = moment.nowMs - (moment.nowMs % 60_000);
   if (Date.parse(last) < dueMs) {
-    yield duty(author, cronJob, `has made no Job since ${last}`);
+    yield dueAction(author, cronJob, `has made no Job since ${last}`);
   }
 }

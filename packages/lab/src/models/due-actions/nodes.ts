@@ -11,7 +11,7 @@ import {
 } from '@wherry/api';
 import { unfitReason } from '../../checks/placement.ts';
 import { claimsOf, isNodeReady, noExecuteTaints, outcomeOf, priorityOf, toleratedMs } from '../history/objects.ts';
-import { type Duty, duty, type Moment, PROMPTLY_MS } from './duty.ts';
+import { type DueAction, dueAction, type Moment, PROMPTLY_MS } from './due-action.ts';
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 /** The node lifecycle controller looks every 5 s, and an eviction follows its timer at once. */
@@ -23,7 +23,7 @@ const ORPHANED_POD_MS = 80_000 + PROMPTLY_MS;
 /** A container that has lost its node's power several times waits for its back-off. */
 const START_MS = 90_000;
 
-export function* nodeDuties(moment: Moment): Generator<Duty> {
+export function* nodeDueActions(moment: Moment): Generator<DueAction> {
   const author = 'node-controller';
   const nodes = moment.list(resources.nodes);
   const unready = nodes.filter((node) => !isNodeReady(node)).length;
@@ -37,35 +37,35 @@ export function* nodeDuties(moment: Moment): Generator<Duty> {
     // A kubelet renews its Lease after a quarter of its duration.
     const isSilent = moment.leaseAgeMs(`kube-node-lease/${name}`) > 500 * (lease?.spec?.leaseDurationSeconds ?? 40);
     if (isSilent && moment.isHealthy(name)) {
-      yield duty('kubelet', node, 'has a Lease that is not renewed');
+      yield dueAction('kubelet', node, 'has a Lease that is not renewed');
     } else if (isSilent && !isUnknown) {
-      yield duty(author, node, 'is silent, and not marked', moment.nodeGraceMs + SOON_MS);
+      yield dueAction(author, node, 'is silent, and not marked', moment.nodeGraceMs + SOON_MS);
     }
     if (moment.isHealthy(name) && !isNodeReady(node)) {
-      yield duty('kubelet', node, 'is not Ready');
+      yield dueAction('kubelet', node, 'is not Ready');
     }
     if (isUnknown && !isTainted && evicts) {
-      yield duty(author, node, 'is unreachable, and not tainted', SOON_MS + unready * TAINT_EVERY_MS);
+      yield dueAction(author, node, 'is unreachable, and not tainted', SOON_MS + unready * TAINT_EVERY_MS);
     }
     const leftOver = node.spec?.taints?.find(
       ({ key }) => key === UNREACHABLE || key === 'node.kubernetes.io/not-ready',
     );
     if (isNodeReady(node) && leftOver !== undefined) {
-      yield duty(author, node, `is Ready, and has the taint ${leftOver.key}`);
+      yield dueAction(author, node, `is Ready, and has the taint ${leftOver.key}`);
     }
   }
 }
 
-export function* podDuties(moment: Moment): Generator<Duty> {
+export function* podDueActions(moment: Moment): Generator<DueAction> {
   const pods = moment.list(resources.pods);
   for (const pod of pods) {
     if (pod.spec?.schedulerName !== 'default-scheduler') {
       continue;
     }
     if (pod.spec.nodeName) {
-      yield* boundPodDuties(pod, moment);
+      yield* boundPodDueActions(pod, moment);
     } else if (!isBeingDeleted(pod) && !isPodTerminal(pod)) {
-      yield* schedulingDuties(pod, moment);
+      yield* schedulingDueActions(pod, moment);
     }
   }
   for (const { identity, podUid, node } of moment.running) {
@@ -80,12 +80,12 @@ export function* podDuties(moment: Moment): Generator<Duty> {
   }
 }
 
-function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
+function* boundPodDueActions(pod: Pod, moment: Moment): Generator<DueAction> {
   const { nodeName = '' } = pod.spec ?? {};
   const node = moment.get(resources.nodes, nodeName);
   if (node === undefined) {
     if (!pod.metadata?.finalizers) {
-      yield duty('pod-garbage-collector', pod, 'is on a node that is gone', ORPHANED_POD_MS);
+      yield dueAction('pod-garbage-collector', pod, 'is on a node that is gone', ORPHANED_POD_MS);
     }
     return;
   }
@@ -94,7 +94,7 @@ function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
     // As upstream, a second taint that is tolerated for a shorter time does not move the timer of the first.
     const seconds = (pod.spec?.tolerations ?? []).map(({ tolerationSeconds }) => Number(tolerationSeconds ?? 0));
     const timerMs = allowedMs === 0 ? 0 : 1000 * Math.max(...seconds);
-    yield duty('node-controller', pod, `is not evicted from ${nodeName}`, timerMs + SOON_MS);
+    yield dueAction('node-controller', pod, `is not evicted from ${nodeName}`, timerMs + SOON_MS);
   }
   // A pod may stay ready on an unreachable node: it is marked only by a controller that changes the node from Ready.
   if (!moment.isHealthy(nodeName)) {
@@ -103,22 +103,22 @@ function* boundPodDuties(pod: Pod, moment: Moment): Generator<Duty> {
   if (isBeingDeleted(pod)) {
     const graceMs = 1000 * Number(pod.metadata?.deletionGracePeriodSeconds ?? 0);
     if (graceMs > 0) {
-      yield duty('kubelet', pod, 'is still terminating', graceMs + PROMPTLY_MS);
+      yield dueAction('kubelet', pod, 'is still terminating', graceMs + PROMPTLY_MS);
     }
   } else if (!isPodTerminal(pod)) {
-    yield* kubeletDuties(pod, moment);
+    yield* kubeletDueActions(pod, moment);
   }
 }
 
-function* kubeletDuties(pod: Pod, moment: Moment): Generator<Duty> {
+function* kubeletDueActions(pod: Pod, moment: Moment): Generator<DueAction> {
   const statuses = pod.status?.containerStatuses ?? [];
   if (statuses.length === 0) {
-    yield duty('kubelet', pod, 'has no status from its kubelet');
+    yield dueAction('kubelet', pod, 'has no status from its kubelet');
   }
   const isRunning = moment.running.some(({ podUid }) => podUid === pod.metadata?.uid);
   const isHollow = pod.spec?.nodeName?.startsWith('hollow-') === true;
   if (isPodReady(pod) && !isRunning && !isHollow) {
-    yield duty('kubelet', pod, 'is ready, and no container of it runs');
+    yield dueAction('kubelet', pod, 'is ready, and no container of it runs');
   }
   const hasVolumes = claimsOf(pod).every((key) => {
     const claim = moment.get(resources.persistentvolumeclaims, key);
@@ -136,11 +136,11 @@ function* kubeletDuties(pod: Pod, moment: Moment): Generator<Duty> {
     fails: false,
   };
   if (!isReached[outcome]) {
-    yield duty('kubelet', pod, `is ${pod.status?.phase}, and should be a pod that is "${outcome}"`, START_MS);
+    yield dueAction('kubelet', pod, `is ${pod.status?.phase}, and should be a pod that is "${outcome}"`, START_MS);
   }
 }
 
-function* schedulingDuties(pod: Pod, moment: Moment): Generator<Duty> {
+function* schedulingDueActions(pod: Pod, moment: Moment): Generator<DueAction> {
   const { affinity, topologySpreadConstraints, schedulingGates, resourceClaims } = pod.spec ?? {};
   // The model does not know these well enough to say that a pod fits.
   if ((affinity?.podAffinity ?? topologySpreadConstraints ?? schedulingGates ?? resourceClaims) !== undefined) {
@@ -151,7 +151,7 @@ function* schedulingDuties(pod: Pod, moment: Moment): Generator<Duty> {
   const podsOn = ({ metadata }: Node) =>
     others.filter(({ spec, status }) => (spec?.nodeName || status?.nominatedNodeName) === metadata?.name);
   if (nodes.some((node) => unfitReason(pod, node, podsOn(node)) === undefined)) {
-    yield duty(
+    yield dueAction(
       'scheduler',
       pod,
       'fits a node, and is not bound',
@@ -165,7 +165,7 @@ function* schedulingDuties(pod: Pod, moment: Moment): Generator<Duty> {
   const stay = (node: Node) =>
     podsOn(node).filter((other) => priorityOf(other) >= priorityOf(pod) || !other.spec?.nodeName);
   if (nodes.some((node) => unfitReason(pod, node, stay(node)) === undefined)) {
-    yield duty('scheduler', pod, 'could preempt, and has no nominated node');
+    yield dueAction('scheduler', pod, 'could preempt, and has no nominated node');
   }
 }
 

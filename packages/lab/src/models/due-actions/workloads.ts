@@ -1,4 +1,4 @@
-// What the controllers of workloads must do. A duty depends only on what its own controller reads, so a pod that cannot
+// What the controllers of workloads must do. A due action depends only on what its own controller reads, so a pod that cannot
 // be scheduled or does not get ready leaves none open.
 
 import {
@@ -36,10 +36,18 @@ import {
   shunsNode,
   wantsNode,
 } from '../history/objects.ts';
-import { type Duty, duty, type Moment, mayCreatePods, PROMPTLY_MS, podsOf, statusDuties } from './duty.ts';
-import { cronJobDuties, jobDuties } from './jobs.ts';
+import {
+  type DueAction,
+  dueAction,
+  type Moment,
+  mayCreatePods,
+  PROMPTLY_MS,
+  podsOf,
+  statusDueActions,
+} from './due-action.ts';
+import { cronJobDueActions, jobDueActions } from './jobs.ts';
 
-export function workloadDuties(moment: Moment): readonly Duty[] {
+export function workloadDueActions(moment: Moment): readonly DueAction[] {
   const isLive = (object: ApiObject) =>
     !isBeingDeleted(object) &&
     moment.get(resources.namespaces, object.metadata?.namespace ?? '')?.status?.phase === 'Active';
@@ -47,27 +55,27 @@ export function workloadDuties(moment: Moment): readonly Duty[] {
     ...moment
       .list(resources.replicasets)
       .filter(isLive)
-      .flatMap((set) => [...replicaSetDuties(set, moment)]),
+      .flatMap((set) => [...replicaSetDueActions(set, moment)]),
     ...moment
       .list(resources.deployments)
       .filter(isLive)
-      .flatMap((each) => [...deploymentDuties(each, moment)]),
+      .flatMap((each) => [...deploymentDueActions(each, moment)]),
     ...moment
       .list(resources.statefulsets)
       .filter(isLive)
-      .flatMap((set) => [...statefulSetDuties(set, moment)]),
+      .flatMap((set) => [...statefulSetDueActions(set, moment)]),
     ...moment
       .list(resources.daemonsets)
       .filter(isLive)
-      .flatMap((set) => [...daemonSetDuties(set, moment)]),
+      .flatMap((set) => [...daemonSetDueActions(set, moment)]),
     ...moment
       .list(resources.jobs)
       .filter(isLive)
-      .flatMap((job) => [...jobDuties(job, moment)]),
+      .flatMap((job) => [...jobDueActions(job, moment)]),
     ...moment
       .list(resources.cronjobs)
       .filter(isLive)
-      .flatMap((each) => [...cronJobDuties(each, moment)]),
+      .flatMap((each) => [...cronJobDueActions(each, moment)]),
   ];
 }
 
@@ -82,27 +90,27 @@ function availabilityMs(minReadySeconds: number, { hadClockFault }: Moment): num
   return PROMPTLY_MS + 1000 * minReadySeconds;
 }
 
-function* replicaSetDuties(set: ReplicaSet, moment: Moment): Generator<Duty> {
+function* replicaSetDueActions(set: ReplicaSet, moment: Moment): Generator<DueAction> {
   const author = 'replicaset-controller';
   const { replicas = 1, selector, minReadySeconds = 0 } = set.spec ?? {};
   const active = podsOf(set, moment).filter(isPodActive);
   if (active.length > replicas || (active.length < replicas && mayCreatePods(set, moment))) {
-    yield duty(author, set, `has ${counted(active.length, 'pod')}, not ${replicas}`);
+    yield dueAction(author, set, `has ${counted(active.length, 'pod')}, not ${replicas}`);
   }
   for (const pod of moment.list(resources.pods).filter(isPodActive)) {
     const isSelected =
       pod.metadata?.namespace === set.metadata?.namespace && labelSelectorMatches(selector, pod.metadata?.labels);
     if (isSelected && controllerOf(pod.metadata) === undefined) {
-      yield duty(author, pod, 'is not adopted');
+      yield dueAction(author, pod, 'is not adopted');
     }
     if (!isSelected && active.includes(pod)) {
-      yield duty(author, pod, 'is not released');
+      yield dueAction(author, pod, 'is not released');
     }
   }
   const readyReplicas = active.filter(isPodReady).length;
   const { generation } = set.metadata ?? {};
-  yield* statusDuties(author, set, { observedGeneration: generation, replicas: active.length, readyReplicas });
-  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas })) {
+  yield* statusDueActions(author, set, { observedGeneration: generation, replicas: active.length, readyReplicas });
+  for (const each of statusDueActions(author, set, { availableReplicas: readyReplicas })) {
     yield { ...each, withinMs: availabilityMs(minReadySeconds, moment) };
   }
 }
@@ -123,7 +131,7 @@ function canRollOn(deployment: Deployment, sets: readonly ReplicaSet[], current:
   return old > 0 && old + (current[0]?.status?.availableReplicas ?? 0) > leastAvailable;
 }
 
-function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Duty> {
+function* deploymentDueActions(deployment: Deployment, moment: Moment): Generator<DueAction> {
   const author = 'deployment-controller';
   const { replicas = 1, template, paused } = deployment.spec ?? {};
   const sets = ownedBy(deployment, moment.list(resources.replicasets));
@@ -135,7 +143,7 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   if (isRecreating) {
     return;
   }
-  yield* statusDuties(author, deployment, {
+  yield* statusDueActions(author, deployment, {
     observedGeneration: generation,
     replicas: total('replicas'),
     readyReplicas: total('readyReplicas'),
@@ -143,18 +151,18 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
   });
   const [only, second] = sets.filter(({ spec }) => spec?.replicas !== 0);
   if (paused === true && only !== undefined && second === undefined && only.spec?.replicas !== replicas) {
-    yield duty(author, deployment, `is paused, and not scaled to ${replicas}`);
+    yield dueAction(author, deployment, `is paused, and not scaled to ${replicas}`);
   }
   if (paused === true || sets.some(isBeingDeleted)) {
     return;
   }
   const current = sets.filter(({ spec }) => isSameTemplate(spec?.template, template));
   if (current.length === 0) {
-    yield duty(author, deployment, 'has no ReplicaSet for its template');
+    yield dueAction(author, deployment, 'has no ReplicaSet for its template');
   }
   const [newest] = current;
   if (newest !== undefined && current.length === 1) {
-    yield* rolloutRecordDuties(deployment, newest, sets, moment);
+    yield* rolloutRecordDueActions(deployment, newest, sets, moment);
   }
   // A rollout waits only for pods that are not available, and only if its bounds allow no further step.
   const isAvailable = sets.every(({ spec, status }) => (status?.availableReplicas ?? 0) === spec?.replicas);
@@ -162,7 +170,7 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
     return;
   }
   if (asked(current) !== replicas || asked(sets) !== replicas) {
-    yield duty(
+    yield dueAction(
       author,
       deployment,
       `stays at ${asked(current)} new and ${asked(sets) - asked(current)} old replicas of ${replicas}`,
@@ -171,37 +179,37 @@ function* deploymentDuties(deployment: Deployment, moment: Moment): Generator<Du
 }
 
 /** What `rollout status` and `rollout undo` rely on. */
-function* rolloutRecordDuties(
+function* rolloutRecordDueActions(
   deployment: Deployment,
   current: ReplicaSet,
   sets: readonly ReplicaSet[],
   { nowMs, hadClockFault }: Moment,
-): Generator<Duty> {
+): Generator<DueAction> {
   const author = 'deployment-controller';
   const { replicas = 1, minReadySeconds = 0, revisionHistoryLimit = 10, strategy } = deployment.spec ?? {};
   const { availableReplicas = 0, conditions } = deployment.status ?? {};
   const old = sets.filter((set) => set !== current);
-  yield* statusDuties(author, deployment, { updatedReplicas: current.status?.replicas });
+  yield* statusDueActions(author, deployment, { updatedReplicas: current.status?.replicas });
   if (old.some((set) => revisionOf(set) >= revisionOf(current))) {
-    yield duty(author, current, 'lacks the highest revision');
+    yield dueAction(author, current, 'lacks the highest revision');
   }
   if ((current.spec?.minReadySeconds ?? 0) !== minReadySeconds) {
-    yield duty(author, current, 'lacks the minReadySeconds of its Deployment');
+    yield dueAction(author, current, 'lacks the minReadySeconds of its Deployment');
   }
 
   const needed = strategy?.type === 'Recreate' ? replicas : rolloutBounds(deployment).leastAvailable;
   const hasEnough = availableReplicas >= needed;
   if (isConditionTrue(conditions, 'Available') !== hasEnough) {
-    yield duty(author, deployment, 'has a wrong condition Available');
+    yield dueAction(author, deployment, 'has a wrong condition Available');
   }
   const { reason } = getCondition(conditions, 'Progressing') ?? {};
   if (!hadClockFault && reason !== 'ProgressDeadlineExceeded' && progressDeadlineMs(deployment) < nowMs) {
-    yield duty(author, deployment, 'does not report that its progress deadline has passed');
+    yield dueAction(author, deployment, 'does not report that its progress deadline has passed');
   }
 
   const isComplete = current.status?.availableReplicas === replicas && deployment.status?.replicas === replicas;
   if (isComplete && asked(old) === 0 && old.length > revisionHistoryLimit) {
-    yield duty(author, deployment, `keeps more than ${revisionHistoryLimit} old ReplicaSets`);
+    yield dueAction(author, deployment, `keeps more than ${revisionHistoryLimit} old ReplicaSets`);
   }
 }
 
@@ -209,18 +217,23 @@ function* rolloutRecordDuties(
  * Revisions that pods use do not count against the limit.
  * @param named how many more the set itself may use
  */
-function* historyDuties(author: string, set: StatefulSet | DaemonSet, named: number, moment: Moment): Generator<Duty> {
+function* historyDueActions(
+  author: string,
+  set: StatefulSet | DaemonSet,
+  named: number,
+  moment: Moment,
+): Generator<DueAction> {
   const { revisionHistoryLimit = 10 } = set.spec ?? {};
   const used = podsOf(set, moment).map(revisionHashOf);
   const revisions = ownedBy(set, moment.list(resources.controllerrevisions));
   const unused = revisions.filter((each) => !used.includes(revisionHashOf(each) ?? each.metadata?.name));
   if (unused.length > revisionHistoryLimit + named) {
-    yield duty(author, set, `keeps more than ${revisionHistoryLimit} old revisions`);
+    yield dueAction(author, set, `keeps more than ${revisionHistoryLimit} old revisions`);
   }
 }
 
 /** A claim goes with its StatefulSet because it names that as its owner. */
-function* retentionDuties(set: StatefulSet, pod: Pod, moment: Moment): Generator<Duty> {
+function* retentionDueActions(set: StatefulSet, pod: Pod, moment: Moment): Generator<DueAction> {
   const { whenDeleted = 'Retain' } = set.spec?.persistentVolumeClaimRetentionPolicy ?? {};
   for (const { metadata } of set.spec?.volumeClaimTemplates ?? []) {
     const claim = moment.get(
@@ -231,12 +244,12 @@ function* retentionDuties(set: StatefulSet, pod: Pod, moment: Moment): Generator
     const isForeign = owners.some((uid) => uid !== set.metadata?.uid && uid !== pod.metadata?.uid);
     const wanted = whenDeleted === 'Delete' ? set.metadata?.uid : undefined;
     if (claim !== undefined && !isForeign && owners[0] !== wanted) {
-      yield duty('statefulset-controller', claim, `has owners that do not fit the policy ${whenDeleted}`);
+      yield dueAction('statefulset-controller', claim, `has owners that do not fit the policy ${whenDeleted}`);
     }
   }
 }
 
-function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
+function* statefulSetDueActions(set: StatefulSet, moment: Moment): Generator<DueAction> {
   const author = 'statefulset-controller';
   const { replicas = 1, ordinals, podManagementPolicy, updateStrategy, minReadySeconds = 0 } = set.spec ?? {};
   const pods = podsOf(set, moment);
@@ -257,31 +270,31 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
   if (isBlocked) {
     return;
   }
-  yield* statusDuties(author, set, {
+  yield* statusDueActions(author, set, {
     observedGeneration: set.metadata?.generation,
     replicas: pods.length,
     readyReplicas,
     updatedReplicas: pods.filter((pod) => !isBeingDeleted(pod) && revisionHashOf(pod) === set.status?.updateRevision)
       .length,
   });
-  for (const each of statusDuties(author, set, { availableReplicas: readyReplicas })) {
+  for (const each of statusDueActions(author, set, { availableReplicas: readyReplicas })) {
     yield { ...each, withinMs };
   }
-  yield* historyDuties(author, set, 2, moment);
+  yield* historyDueActions(author, set, 2, moment);
   if (isWaiting && podManagementPolicy !== 'Parallel') {
     return;
   }
   const wanted = Array.from({ length: replicas }, (_, index) => index + (ordinals?.start ?? 0));
   for (const ordinal of wanted) {
     if (!pods.some((pod) => ordinalOf(pod) === ordinal)) {
-      yield duty(author, set, `lacks pod ${ordinal}`, withinMs + 1000 * ordinal);
+      yield dueAction(author, set, `lacks pod ${ordinal}`, withinMs + 1000 * ordinal);
     }
   }
   for (const pod of pods.filter((each) => !isBeingDeleted(each))) {
     if (!wanted.includes(ordinalOf(pod)) || isPodTerminal(pod)) {
-      yield duty(author, pod, 'is not deleted by its StatefulSet', withinMs);
+      yield dueAction(author, pod, 'is not deleted by its StatefulSet', withinMs);
     } else {
-      yield* retentionDuties(set, pod, moment);
+      yield* retentionDueActions(set, pod, moment);
     }
   }
   const isRolling = updateStrategy?.type === 'RollingUpdate';
@@ -290,11 +303,11 @@ function* statefulSetDuties(set: StatefulSet, moment: Moment): Generator<Duty> {
     .filter((pod) => updated.includes(ordinalOf(pod)))
     .filter((pod) => revisionHashOf(pod) !== set.status?.updateRevision);
   if (isRolling && !isWaiting && outdated.length > 0) {
-    yield duty(author, set, `stays at ${counted(outdated.length, 'old pod')}`, withinMs);
+    yield dueAction(author, set, `stays at ${counted(outdated.length, 'old pod')}`, withinMs);
   }
 }
 
-function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
+function* daemonSetDueActions(set: DaemonSet, moment: Moment): Generator<DueAction> {
   const author = 'daemon-set-controller';
   const { updateStrategy, minReadySeconds = 0, template } = set.spec ?? {};
   const pods = podsOf(set, moment);
@@ -303,23 +316,23 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
   for (const node of nodes.filter((each) => wantsNode(set, each))) {
     const own = podsOn.get(node.metadata?.name) ?? [];
     if (own.length === 0 && mayCreatePods(set, moment)) {
-      yield duty(author, set, `has no pod for ${node.metadata?.name}`);
+      yield dueAction(author, set, `has no pod for ${node.metadata?.name}`);
     }
     if (own.filter(isPodActive).length > 1 && !updateStrategy?.rollingUpdate?.maxSurge) {
-      yield duty(author, set, `has several pods for ${node.metadata?.name}`);
+      yield dueAction(author, set, `has several pods for ${node.metadata?.name}`);
     }
   }
   for (const { metadata } of nodes) {
     const isSelected = labelsMatch(labelFilterOf(template?.spec?.nodeSelector ?? {}), metadata?.labels);
     if (!isSelected && podsOn.get(metadata?.name)?.some(isPodActive)) {
-      yield duty(author, set, `has a pod for ${metadata?.name}, which it does not select`);
+      yield dueAction(author, set, `has a pod for ${metadata?.name}, which it does not select`);
     }
   }
   // A failed pod stays for a back-off, which doubles up to 15 minutes.
   for (const pod of pods.filter((each) => isPodTerminal(each) && !isBeingDeleted(each))) {
-    yield duty(author, pod, 'has ended, and is not replaced', PROMPTLY_MS + 900_000);
+    yield dueAction(author, pod, 'has ended, and is not replaced', PROMPTLY_MS + 900_000);
   }
-  yield* historyDuties(author, set, 1, moment);
+  yield* historyDueActions(author, set, 1, moment);
 
   const wanted = nodes.filter((node) => !shunsNode(set, node));
   const hasItsPod = (node: Node) => wantsNode(set, node) && podsOn.get(node.metadata?.name)?.every(isPodActive);
@@ -332,21 +345,21 @@ function* daemonSetDuties(set: DaemonSet, moment: Moment): Generator<Duty> {
   // An old pod that is not ready is replaced whatever the bounds are, or no broken rollout could be undone.
   const canGoOn = pods.every(isServing) || !outdated.every(isServing);
   if (updateStrategy?.type === 'RollingUpdate' && outdated.length > 0 && canGoOn) {
-    yield duty(author, set, `stays at ${counted(outdated.length, 'old pod')} of ${pods.length}`, withinMs);
+    yield dueAction(author, set, `stays at ${counted(outdated.length, 'old pod')} of ${pods.length}`, withinMs);
   }
 
   if (pods.length !== wanted.length) {
     return;
   }
   const numberReady = pods.filter(isPodReady).length;
-  yield* statusDuties(author, set, {
+  yield* statusDueActions(author, set, {
     observedGeneration: set.metadata?.generation,
     desiredNumberScheduled: wanted.length,
     currentNumberScheduled: wanted.length,
     numberMisscheduled: 0,
     numberReady,
   });
-  for (const each of statusDuties(author, set, { numberAvailable: numberReady })) {
+  for (const each of statusDueActions(author, set, { numberAvailable: numberReady })) {
     yield { ...each, withinMs };
   }
 }

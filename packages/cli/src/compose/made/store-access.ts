@@ -12,17 +12,17 @@ import {
   type RestoreFlags,
   reportRecovery,
   reportRestore,
+  type StoreAccess,
   type StoreFlags,
-  type StoreSite,
 } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { hintFor, SAFE_BUMP_REVISIONS } from '@wherry/presets';
 import { LOOPBACK } from '../../specs/addresses.ts';
+import { storeAccess } from '../../store/access.ts';
 import { storeConnection } from '../../store/connection.ts';
 import { ownerOf } from '../../store/membership.ts';
 import { fetchStatuses, forceNewCluster } from '../../store/recover.ts';
 import { restoreInto } from '../../store/restore.ts';
-import { storeSite } from '../../store/site.ts';
 import { writeFlags } from './files.ts';
 import { madeCluster, projectOf } from './made-cluster.ts';
 import { initialCluster, namesOf, peerUrl } from './plan.ts';
@@ -32,7 +32,7 @@ import { down, stopDaemon, up } from './up.ts';
 /** The default of the store's --initial-cluster-token. */
 const TOKEN = 'etcd-cluster';
 
-export function madeStoreSite(context: Context, layout: ClusterLayout, given: StoreFlags): StoreSite {
+export function madeStoreAccess(context: Context, layout: ClusterLayout, given: StoreFlags): StoreAccess {
   const { terminal, clock } = context;
   const record = readRecord(layout);
   const cluster = madeCluster(context, layout);
@@ -57,11 +57,11 @@ export function madeStoreSite(context: Context, layout: ClusterLayout, given: St
 
   async function recover(all: RecoverFlags): Promise<void> {
     const found = await Promise.all(
-      members.map(({ name, dataDir }) => inspectDataDir(site, name, dataDir, all.acceptDataLoss)),
+      members.map(({ name, dataDir }) => inspectDataDir(access, name, dataDir, all.acceptDataLoss)),
     );
     const statuses = await fetchStatuses(context, storeConnection(context, flags));
-    const newest = await confirmRecovery(site, all, found, statuses, true);
-    await site.withLock(async () => {
+    const newest = await confirmRecovery(access, all, found, statuses, true);
+    await access.withLock(async () => {
       await Promise.all(members.map(({ name }) => stopDaemon(projectOf(context, layout, record), name)));
       await forceNewCluster(context, newest, all.bumpRevision ?? SAFE_BUMP_REVISIONS, async (draft, suffix) => {
         // First, so that no member starts a new, empty store after an interruption.
@@ -72,7 +72,7 @@ export function madeStoreSite(context: Context, layout: ClusterLayout, given: St
       await cluster.start(newest.name);
     });
     await cluster.untilHealthy([newest.name], true);
-    reportRecovery(site, site.slots(), newest.name);
+    reportRecovery(access, access.slots(), newest.name);
   }
 
   /** Nothing is stopped or renamed until every member's new data is on disk. */
@@ -101,8 +101,8 @@ export function madeStoreSite(context: Context, layout: ClusterLayout, given: St
     }
   }
 
-  const base = storeSite(context, flags);
-  const site: StoreSite = {
+  const base = storeAccess(context, flags);
+  const access: StoreAccess = {
     ...base,
     slots() {
       const { storeMembers } = readRecord(layout);
@@ -112,14 +112,14 @@ export function madeStoreSite(context: Context, layout: ClusterLayout, given: St
         isMember: storeMembers?.includes(name) ?? true,
       }));
     },
-    recordMembers: (isMember) => saveMembers(site.slots().flatMap((slot) => (isMember(slot) ? slot.name : []))),
+    recordMembers: (isMember) => saveMembers(access.slots().flatMap((slot) => (isMember(slot) ? slot.name : []))),
     async clearSlot(name, memberId) {
       await cluster.kill(name);
       return (await ownerOf(context, join(layout.data, name))) === memberId ? undefined : cluster.loseData?.(name);
     },
     recover: (all) => (all.dataDir === undefined ? recover(all) : base.recover(all)),
     restore: (file, all) =>
-      all.dataDir === undefined ? site.withLock(() => restore(file, all)) : base.restore(file, all),
+      all.dataDir === undefined ? access.withLock(() => restore(file, all)) : base.restore(file, all),
   };
-  return site;
+  return access;
 }

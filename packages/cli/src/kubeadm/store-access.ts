@@ -1,7 +1,7 @@
 // `wherry store` in a step of an experiment. Its requests become commands of etcdctl on the machines.
 
 import type { Context } from '@wherry/clusters/home';
-import type { StoreSite } from '@wherry/kubectl';
+import type { StoreAccess } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { replaceFlags } from '@wherry/presets';
 import { changeCommand } from './manifests.ts';
@@ -9,7 +9,7 @@ import type { ProgramMember } from './members.ts';
 import type { Roster } from './roster.ts';
 import { ask, etcdctl, membersOfStore, storeHashes, storeStatuses } from './store.ts';
 
-type Request = Parameters<StoreSite['operateOnStore']>[0];
+type Request = Parameters<StoreAccess['operateOnStore']>[0];
 
 interface EtcdMember {
   readonly ID: string;
@@ -24,7 +24,7 @@ const SET_ASIDE = '[ ! -e /var/lib/etcd/member ] || { mv /var/lib/etcd/member "$
 
 const hex = (id: string): string => BigInt(id).toString(16);
 
-export async function machinesStoreSite(context: Context, roster: Roster): Promise<StoreSite> {
+export async function machinesStoreAccess(context: Context, roster: Roster): Promise<StoreAccess> {
   const daemons = await membersOfStore(roster);
   const peerUrlOf = ({ machine }: ProgramMember): string => `https://${roster.host(machine).address}:2380`;
   const daemonOf = ({ peerURLs }: EtcdMember) => daemons.find((daemon) => peerURLs.includes(peerUrlOf(daemon)));

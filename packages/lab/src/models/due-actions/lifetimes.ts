@@ -21,14 +21,14 @@ import {
 import { counted } from '@wherry/formats';
 import { isTracked } from '../history/jobs.ts';
 import { claimsOf, isServing, refersTo } from '../history/objects.ts';
-import { type Duty, duty, type Moment, PROMPTLY_MS, statusDuties } from './duty.ts';
+import { type DueAction, dueAction, type Moment, PROMPTLY_MS, statusDueActions } from './due-action.ts';
 
 /** The garbage collector looks for new resources every 30 s. */
 const COLLECTION_MS = 30_000 + PROMPTLY_MS;
 /** The namespace controller waits for 5 s, and then for half of the pods' grace period, or backs off for up to 60 s. */
 const NAMESPACE_MS = 65_000 + PROMPTLY_MS;
 
-export function* collectionDuties(moment: Moment): Generator<Duty> {
+export function* collectionDueActions(moment: Moment): Generator<DueAction> {
   const author = 'generic-garbage-collector';
   const all = moment.all();
   const byUid = new Map(all.map((object) => [object.metadata?.uid, object]));
@@ -47,13 +47,13 @@ export function* collectionDuties(moment: Moment): Generator<Duty> {
       ({ uid, kind }) => kinds.has(kind) && (!byUid.has(uid) || waits(byUid.get(uid), 'foregroundDeletion')),
     );
     if (gone.length > 0 && !isBeingDeleted(object) && owners.every(({ kind }) => kinds.has(kind))) {
-      yield duty(author, object, `has lost its owner ${gone[0]?.name}`, COLLECTION_MS);
+      yield dueAction(author, object, `has lost its owner ${gone[0]?.name}`, COLLECTION_MS);
     }
     if (waits(object, 'orphan')) {
-      yield duty(author, object, 'waits for its dependents to be orphaned', COLLECTION_MS);
+      yield dueAction(author, object, 'waits for its dependents to be orphaned', COLLECTION_MS);
     }
     if (waits(object, 'foregroundDeletion') && !all.some((other) => refersTo(other, object)?.blockOwnerDeletion)) {
-      yield duty(author, object, 'waits for dependents, and has none', COLLECTION_MS);
+      yield dueAction(author, object, 'waits for dependents, and has none', COLLECTION_MS);
     }
   }
   for (const namespace of moment.list(resources.namespaces).filter(isBeingDeleted)) {
@@ -62,29 +62,29 @@ export function* collectionDuties(moment: Moment): Generator<Duty> {
     const pods = contents.filter(({ kind }) => kind === 'Pod');
     const left = (pods.length > 0 ? pods : contents).find((object) => !isBeingDeleted(object));
     if (left !== undefined) {
-      yield duty('namespace-controller', namespace, `still has ${left.kind} ${left.metadata?.name}`, NAMESPACE_MS);
+      yield dueAction('namespace-controller', namespace, `still has ${left.kind} ${left.metadata?.name}`, NAMESPACE_MS);
     }
     if (contents.length === 0) {
-      yield duty('namespace-controller', namespace, 'is empty, and still there', NAMESPACE_MS);
+      yield dueAction('namespace-controller', namespace, 'is empty, and still there', NAMESPACE_MS);
     }
   }
 }
 
-export function* followerDuties(moment: Moment): Generator<Duty> {
+export function* followerDueActions(moment: Moment): Generator<DueAction> {
   const podsBeside = ({ metadata }: ApiObject) =>
     moment.list(resources.pods).filter((pod) => pod.metadata?.namespace === metadata?.namespace);
   const isLive = (object: ApiObject) =>
     !isBeingDeleted(object) &&
     moment.get(resources.namespaces, object.metadata?.namespace ?? '')?.status?.phase === 'Active';
   for (const service of moment.list(resources.services).filter(isLive)) {
-    yield* endpointDuties(service, podsBeside(service), moment);
+    yield* endpointDueActions(service, podsBeside(service), moment);
   }
   for (const budget of moment.list(resources.poddisruptionbudgets).filter(isLive)) {
-    yield* budgetDuties(budget, podsBeside(budget));
+    yield* budgetDueActions(budget, podsBeside(budget));
   }
   for (const pod of moment.list(resources.pods).filter(isTracked)) {
     if (!moment.list(resources.jobs).some((job) => refersTo(pod, job))) {
-      yield duty('job-controller', pod, 'has the finalizer of a Job that is gone');
+      yield dueAction('job-controller', pod, 'has the finalizer of a Job that is gone');
     }
   }
   for (const quota of moment.list(resources.resourcequotas).filter(isLive)) {
@@ -95,7 +95,7 @@ export function* followerDuties(moment: Moment): Generator<Duty> {
     const used = Number(quota.status?.used?.['pods']);
     // A creation that was admitted and then failed stays counted until the controller's resync, five minutes later.
     if (!pods.some(isBeingDeleted) && !(used >= pods.length)) {
-      yield duty(
+      yield dueAction(
         'resourcequota-controller',
         quota,
         `counts ${used} of ${counted(pods.length, 'pod')}`,
@@ -106,12 +106,12 @@ export function* followerDuties(moment: Moment): Generator<Duty> {
   for (const claim of moment.list(resources.persistentvolumeclaims).filter(isBeingDeleted)) {
     const isUsed = podsBeside(claim).some((pod) => pod.spec?.nodeName && claimsOf(pod).includes(objectKey(claim)));
     if (!isUsed && claim.metadata?.finalizers?.includes('kubernetes.io/pvc-protection')) {
-      yield duty('pvc-protection-controller', claim, 'is deleted and unused, and still protected');
+      yield dueAction('pvc-protection-controller', claim, 'is deleted and unused, and still protected');
     }
   }
 }
 
-function* budgetDuties(budget: PodDisruptionBudget, neighbours: readonly Pod[]): Generator<Duty> {
+function* budgetDueActions(budget: PodDisruptionBudget, neighbours: readonly Pod[]): Generator<DueAction> {
   const { selector, minAvailable, maxUnavailable } = budget.spec ?? {};
   const { disruptedPods = {}, expectedPods = 0, conditions } = budget.status ?? {};
   // An eviction that the API server admitted and did not carry out counts for two minutes.
@@ -128,7 +128,7 @@ function* budgetDuties(budget: PodDisruptionBudget, neighbours: readonly Pod[]):
   const bound = scaledValue(maxUnavailable ?? minAvailable ?? 0, expectedPods, 'up') ?? 0;
   const desiredHealthy = maxUnavailable === undefined ? bound : Math.max(0, expectedPods - bound);
   const disruptionsAllowed = needsScale && expectedPods === 0 ? 0 : Math.max(0, currentHealthy - desiredHealthy);
-  yield* statusDuties('disruption-controller', budget, { currentHealthy, desiredHealthy, disruptionsAllowed });
+  yield* statusDueActions('disruption-controller', budget, { currentHealthy, desiredHealthy, disruptionsAllowed });
 }
 
 function describeEndpoint(
@@ -151,7 +151,7 @@ function targetPorts({ spec }: Service, pod: Pod): readonly number[] {
   });
 }
 
-function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: Moment): Generator<Duty> {
+function* endpointDueActions(service: Service, neighbours: readonly Pod[], moment: Moment): Generator<DueAction> {
   const { selector = {}, publishNotReadyAddresses, type, ipFamilies = [] } = service.spec ?? {};
   if (Object.keys(selector).length === 0 || type === 'ExternalName' || ipFamilies.length > 1) {
     return;
@@ -177,6 +177,6 @@ function* endpointDuties(service: Service, neighbours: readonly Pod[], moment: M
   });
   const text = (addresses: readonly string[]) => [...new Set(addresses)].sort().join(', ') || 'none';
   if (text(listed) !== text(wanted)) {
-    yield duty('endpointslice-controller', service, `has the endpoints ${text(listed)}, not ${text(wanted)}`);
+    yield dueAction('endpointslice-controller', service, `has the endpoints ${text(listed)}, not ${text(wanted)}`);
   }
 }

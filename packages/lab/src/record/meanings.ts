@@ -1,13 +1,13 @@
 // What an event says, as fields. This is the one place that knows the words of the daemons' logs, Wherry's and upstream's.
 import { ownValue, parseDuration } from '@wherry/formats';
 import type { TimelineEvent } from './event.ts';
-import { type LifeDeed, ofLife } from './life-deeds.ts';
+import { type LifeMeaning, ofLife } from './life-meanings.ts';
 import { type Refusal, refusalIn } from './refusal.ts';
 
 type RaftRole = 'follower' | 'preCandidate' | 'candidate' | 'leader';
 
-export type Deed =
-  | LifeDeed
+export type Meaning =
+  | LifeMeaning
   /** Only etcd tells the member's `id` in the same line. */
   | {
       readonly kind: 'raft-role';
@@ -41,10 +41,10 @@ export type Deed =
   | { readonly kind: 'replicas-missing'; readonly replicaSet: string; readonly creating: number }
   | { readonly kind: 'pod-bound'; readonly pod: string; readonly node: string };
 
-export type DeedOf<Kind extends Deed['kind']> = Extract<Deed, { kind: Kind }>;
+export type MeaningOf<Kind extends Meaning['kind']> = Extract<Meaning, { kind: Kind }>;
 
 /** @param groups those of the pattern, from the first */
-type Read = (groups: readonly string[], event: TimelineEvent) => Deed | undefined;
+type Read = (groups: readonly string[], event: TimelineEvent) => Meaning | undefined;
 type Reader = readonly [RegExp, Read];
 
 /** For the reason of a plan. */
@@ -118,7 +118,7 @@ const ofMessages: readonly Reader[] = [
 ];
 
 /** @returns undefined for an event that says nothing which the lab looks for, and for a request, which has fields */
-export function deedOf(event: TimelineEvent): Deed | undefined {
+export function meaningOf(event: TimelineEvent): Meaning | undefined {
   const { kind, controller, text } = event;
   if (kind === 'request' || kind === 'step') {
     return undefined;
@@ -147,7 +147,7 @@ export function withoutInputs(event: TimelineEvent): TimelineEvent {
 
 /** Whether a daemon says that it stops in order, or has done so. */
 export function isStop(event: TimelineEvent): boolean {
-  const kind = event.kind === 'life' ? deedOf(event)?.kind : undefined;
+  const kind = event.kind === 'life' ? meaningOf(event)?.kind : undefined;
   return kind === 'stopping' || kind === 'stopped';
 }
 
@@ -194,7 +194,7 @@ function field({ details = [] }: TimelineEvent, name: string): string {
   return details.find((line) => line.startsWith(`${name}: `))?.slice(name.length + 2) ?? '';
 }
 
-function readRaftRole([role, term]: readonly string[], event: TimelineEvent): Deed {
+function readRaftRole([role, term]: readonly string[], event: TimelineEvent): Meaning {
   const id = CANDIDACY.exec(event.details?.[0] ?? '')?.[1];
   const knowsLeader = !['', '0'].includes(field(event, 'leader'));
   const cluster = field(event, 'cluster');
@@ -202,11 +202,11 @@ function readRaftRole([role, term]: readonly string[], event: TimelineEvent): De
   return { kind: 'raft-role', role: role as RaftRole, term: Number(term), knowsLeader, ...ids };
 }
 
-function readFailedRequest(_: readonly string[], { details = [] }: TimelineEvent): Deed | undefined {
+function readFailedRequest(_: readonly string[], { details = [] }: TimelineEvent): Meaning | undefined {
   const refusal = refusalIn(details.join('\n'));
   return refusal && { kind: 'request-failed', refusal };
 }
 
-function readFailedWatch(_: readonly string[], { details = [] }: TimelineEvent): Deed | undefined {
+function readFailedWatch(_: readonly string[], { details = [] }: TimelineEvent): Meaning | undefined {
   return details.some((line) => line.includes('certificate has expired')) ? { kind: 'certificate-expired' } : undefined;
 }

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { type Context, clusterLayout, quoted, withLockInTurn } from '@wherry/clusters/home';
-import type { StoreFlags, StoreSite } from '@wherry/kubectl';
+import type { StoreAccess, StoreFlags } from '@wherry/kubectl';
 import { Failure } from '@wherry/kubectl/failure';
 import { commandFor } from '@wherry/presets';
 import { operate } from '../daemons/operate.ts';
@@ -10,10 +10,10 @@ import { clearSlot, readSlots, recordMembers } from './membership.ts';
 import { operateOnStore } from './operate.ts';
 
 /** The store of a cluster on this machine, or the one at `--endpoints`. */
-export function storeSite(context: Context, flags: StoreFlags): StoreSite {
+export function storeAccess(context: Context, flags: StoreFlags): StoreAccess {
   const layout = () => clusterLayout(context.home, flags.name);
   const isOwn = flags.endpoints === undefined;
-  const site: StoreSite = {
+  const access: StoreAccess = {
     terminal: context.terminal,
     operate: (request) => operate(context, request),
     operateOnStore: (request) => operateOnStore(context, flags, request),
@@ -30,10 +30,10 @@ export function storeSite(context: Context, flags: StoreFlags): StoreSite {
       return isOwn ? saveBackupKeys(layout(), keysFile) : undefined;
     },
     printEnvironment: () => printEnvironment(context, flags),
-    recover: async (all) => (await import('./recover.ts')).recoverStore(context, site, all),
+    recover: async (all) => (await import('./recover.ts')).recoverStore(context, access, all),
     restore: async (file, all) => (await import('./restore.ts')).restoreSnapshot(context, file, all),
   };
-  return site;
+  return access;
 }
 
 function printEnvironment(context: Context, flags: StoreFlags): void {
