@@ -1,3 +1,3 @@
-# GitHub has this runner, which actionlint 1.7.12 does not know.
+# GitHub has these runners, which actionlint 1.7.12 does not know.
 self-hosted-runner:
-  labels: [ubuntu-26.04]
+  labels: [ubuntu-26.04, ubuntu-26.04-arm]

@@ -14,7 +14,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [ubuntu-24.04, ubuntu-24.04-arm, ubuntu-26.04]
+        os: [ubuntu-24.04, ubuntu-26.04, ubuntu-26.04-arm]
         way: [up, official, kubeadm, compose, compose-machines, vm]
     runs-on: ${{ matrix.os }}
     timeout-minutes: 40
@@ -23,7 +23,7 @@ jobs:
         shell: bash
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - run: npm pack && npm install --global ./wherry-*.tgz

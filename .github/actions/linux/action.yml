@@ -3,7 +3,7 @@ description: Node.js, micromamba for the official programs, the programs of a no
 runs:
   using: composite
   steps:
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
     - uses: mamba-org/setup-micromamba@v3

@@ -62,9 +62,11 @@ describe.runIf(process.platform === 'linux')('a cluster without --bind-address',
   });
 
   test('of an earlier release listens on all addresses only if a host has joined', async () => {
-    const upAsEarlier = async () => {
+    const forgetAddress = () => {
       const { bindAddress: _, ...config } = JSON.parse(cluster.read('cluster.json'));
       writeFileSync(cluster.path('cluster.json'), JSON.stringify(config));
+    };
+    const up = async () => {
       await cluster.wherryOk(['up']);
       return (await status()).daemons.find(({ kind }) => kind === 'apiserver').addresses;
     };
@@ -73,9 +75,14 @@ describe.runIf(process.platform === 'linux')('a cluster without --bind-address',
       JSON.stringify({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'far' }, status: { addresses } }),
     );
     await cluster.wherryOk(['down']);
-    expect(await upAsEarlier()).toEqual(['0.0.0.0:17618']);
+    forgetAddress();
+    expect(await cluster.wherry(['up'])).toMatchObject({ code: 0, stderr: expect.stringContaining('once more') });
+    expect(await up()).toEqual(['0.0.0.0:17618']);
+    forgetAddress();
+    expect(await up()).toEqual(['0.0.0.0:17618']);
     await cluster.wherryOk(['delete', 'node', 'far']);
-    expect(await upAsEarlier()).toEqual(['127.0.0.1:17618']);
+    forgetAddress();
+    expect(await up()).toEqual(['127.0.0.1:17618']);
   });
 
   test('is opened by --bind-address 0.0.0.0, and says so', async () => {

@@ -5,38 +5,42 @@ import { ALL_ADDRESSES } from '../../specs/addresses.ts';
 import type { ClusterConfig, UpFlags } from '../../state/config.ts';
 import { readCheckedConfig } from '../../state/config-schema.ts';
 import { migrateBindAddress } from '../../state/migrate.ts';
-import { writeConfig } from '../../state/stored-config.ts';
+import { requireConfig, writeConfig } from '../../state/stored-config.ts';
 import { withAdminClient } from '../wait.ts';
 import type { Startup } from './startup.ts';
 
 const LIST_MS_MAX = 30_000;
 
-/**
- * Runs `up`, and chooses the bind address of a cluster whose release recorded none. That depends on whether a host has
- * joined, which only the API knows. So a cluster that is down starts on loopback, and is opened afterwards if need be.
- */
-export async function withBindAddress<Result extends { readonly config: ClusterConfig }>(
-  { context, layout, progress }: Startup,
-  flags: UpFlags,
-  run: (flags: UpFlags) => Promise<Result>,
-): Promise<Result> {
+/** Whether the cluster is of a release that recorded no bind address, and the user has given none. */
+export function lacksBindAddress(layout: ClusterLayout, flags: UpFlags): boolean {
   const recorded = readCheckedConfig(layout);
-  if (recorded === undefined || (flags.bindAddress ?? recorded.bindAddress) !== undefined) {
-    return run(flags);
-  }
-  const ask = () => neededBindAddress(context, layout, recorded);
-  // An API that does not answer is asked again once it is started.
-  const known = await ask().catch(() => undefined);
-  const result = await run({ ...flags, ...(known !== undefined && { bindAddress: known }) });
-  const bindAddress = known ?? (await ask());
-  if (bindAddress === ALL_ADDRESSES) {
-    return known === undefined ? { ...result, config: (await run({ bindAddress })).config } : result;
-  }
-  const config = { ...result.config, bindAddress };
+  return recorded !== undefined && (flags.bindAddress ?? recorded.bindAddress) === undefined;
+}
+
+/**
+ * Such a cluster stays open only if a host has joined it, which only its API knows.
+ * @returns undefined if the API does not answer. The cluster then starts on loopback
+ */
+export function askBindAddress({ context, layout }: Startup): Promise<string | undefined> {
+  return neededBindAddress(context, layout, requireConfig(layout)).catch(() => undefined);
+}
+
+/** Records the bind address of such a cluster once it runs. It may be another one than the cluster has started with. */
+export async function recordBindAddress(
+  { context, layout, progress }: Startup,
+  started: ClusterConfig,
+): Promise<ClusterConfig> {
+  const bindAddress = started.bindAddress ?? (await neededBindAddress(context, layout, started));
+  const config = { ...started, bindAddress };
   await writeConfig(layout, config);
-  const cure = hintFor(layout, `up --bind-address ${ALL_ADDRESSES}`);
-  progress.note(`no host has joined, so the cluster listens only on this computer: ${cure} opens it to others`);
-  return { ...result, config };
+  if (bindAddress !== ALL_ADDRESSES) {
+    const cure = hintFor(layout, `up --bind-address ${ALL_ADDRESSES}`);
+    progress.note(`no host has joined, so the cluster listens only on this computer: ${cure} opens it to others`);
+  } else if (started.bindAddress === undefined) {
+    const again = hintFor(layout, 'up');
+    progress.note(`other hosts have joined this cluster, and cannot reach it yet: run ${again} once more to open it`);
+  }
+  return config;
 }
 
 async function neededBindAddress(context: Context, layout: ClusterLayout, config: ClusterConfig): Promise<string> {

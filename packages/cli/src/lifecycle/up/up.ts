@@ -25,7 +25,7 @@ import { faultsInForce, readFaults } from '../../state/fault-records.ts';
 import { Undo } from '../undo.ts';
 import { Unhealthy, withAdminClient } from '../wait.ts';
 import { writeFiles } from './files.ts';
-import { withBindAddress } from './joined-hosts.ts';
+import { askBindAddress, lacksBindAddress, recordBindAddress } from './joined-hosts.ts';
 import { makePlan, recover } from './plan.ts';
 import { checkDaemonFlags, checkMachine } from './preflight.ts';
 import { awaitHealth, awaitHollowNodes, awaitNodes, watchFileWarnings } from './readiness.ts';
@@ -55,7 +55,12 @@ export async function up(
   try {
     const faults = faultsInForce(layout, context.clock.now());
     const startup = { context, layout, progress, undo, findEngine, faults, hasFaults: readFaults(layout).length > 0 };
-    return await withBindAddress(startup, flags, (given) => runPhases(startup, given));
+    if (!lacksBindAddress(layout, flags)) {
+      return await runPhases(startup, flags);
+    }
+    const bindAddress = await askBindAddress(startup);
+    const result = await runPhases(startup, { ...flags, ...(bindAddress !== undefined && { bindAddress }) });
+    return { ...result, config: await recordBindAddress(startup, result.config) };
   } catch (error) {
     if (error instanceof Unhealthy) {
       throw error;
