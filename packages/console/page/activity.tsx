@@ -44,7 +44,7 @@ function withWarningsJoined(rows: readonly ActivityRow[]): readonly (readonly Ac
   return groups;
 }
 
-/** One row, or warnings that follow each other. */
+/** Shows one row, or a group of consecutive warnings. */
 function Rows({ rows }: { rows: readonly ActivityRow[] }) {
   const oldest = rows.at(-1) as ActivityRow;
   const total = rows.reduce((sum, { repeats }) => sum + 1 + (repeats?.total ?? 0), 0);

@@ -9,7 +9,7 @@ export interface Backend {
    * @param body makes it a POST
    */
   request<T>(path: string, body?: object): Promise<T>;
-  /** Without it, the report is a link. */
+  /** If this method is absent, the page shows a link to the report. */
   openReport?(): void;
   /** While a cluster starts, no answer counts as late. */
   isStarting?(): boolean;

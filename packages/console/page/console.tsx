@@ -29,7 +29,7 @@ export interface ConsoleProps extends PanelProps {
   readonly title: string;
   /** The sentence above the map while nothing is wrong. */
   readonly hint?: ComponentChildren;
-  /** Before that sentence, also while something is wrong. */
+  /** The guide stands before the hint, and is shown even while something is wrong. */
   readonly guide?: ComponentChildren;
   /** What the map brings forward. Without it, it shows all. */
   readonly subject?: Subject | undefined;
@@ -37,19 +37,19 @@ export interface ConsoleProps extends PanelProps {
   readonly standIn?: ComponentChildren;
   /** Messages, which have their place below the side panel. */
   readonly toasts?: ComponentChildren;
-  /** In the place of the header's "Live". */
+  /** This content replaces the word "Live" in the header. */
   readonly live?: ComponentChildren;
   /** How often the present is asked for. */
   readonly everyMs?: number;
   /** The view is asked for at once when this changes. */
   readonly refresh?: number;
-  /** At the end of the header. */
+  /** This content stands at the end of the header. */
   readonly header?: ComponentChildren;
   /** Inside `.map`, after the cards. */
   readonly overlay?: ComponentChildren;
-  /** One element, which gets the grid's area `dock`. */
+  /** The dock must be a single element, which gets the grid area `dock`. */
   readonly dock?: ComponentChildren;
-  /** At the start of the footer. */
+  /** This content stands at the start of the footer. */
   readonly footer?: ComponentChildren;
 }
 

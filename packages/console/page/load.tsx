@@ -3,7 +3,7 @@ import type { BandView, LoadHistory, LoadView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { count } from './parts.tsx';
 
-/** Of the drawing, which is stretched to its card. */
+/** The width of the drawing's viewBox. The drawing is stretched to fill its card. */
 const WIDTH = 300;
 const HEIGHT = 40;
 

@@ -2,7 +2,7 @@ import type { NamespaceView } from '../src/view/view.ts';
 import { usePage } from './api.ts';
 import { count, Nothing, Pick } from './parts.tsx';
 
-/** Of a kind with more objects, this many have a cell. */
+/** At most this many objects of one kind get a cell. */
 const CELLS_MAX = 60;
 
 /** @param isSubject without it, only those that are being deleted are shown */

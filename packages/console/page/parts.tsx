@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Item, Section, Some } from '../src/view/view.ts';
 import { useAnswer, usePage } from './api.ts';
 
-/** In UTC, as the daemons log it. */
+/** Formats the time of day in UTC, as the daemons log it. */
 export const clockTime = (ms: number): string => new Date(ms).toISOString().slice(11, 19);
 export const count = (number: number): string => number.toLocaleString('en');
 export const counted = (number: number, noun: string): string => `${count(number)} ${noun}${number === 1 ? '' : 's'}`;

@@ -23,7 +23,7 @@ function curve(a: DOMRect, b: DOMRect): readonly Point[] {
   return points([x1, (x1 + x2) / 2, (x1 + x2) / 2, x2], [ay, ay, by, by]);
 }
 
-/** Such a curve between two rows of the map. It turns just before the lower box. */
+/** A cubic Bézier curve between two rows of the map. It turns just before the lower box. */
 function drop(a: DOMRect, b: DOMRect): readonly Point[] {
   const [upper, lower] = a.y < b.y ? [a, b] : [b, a];
   const x1 = upper.x + upper.width / 2;
@@ -126,7 +126,7 @@ export function Wires({ wires }: { wires: readonly Wire[] }) {
   const [drawn, setDrawn] = useState<readonly Drawn[]>([]);
   useLayoutEffect(() => {
     const map = svg.current?.parentElement as HTMLElement;
-    // It also fires once when it starts to observe.
+    // A ResizeObserver also fires once when it starts to observe.
     const observer = new ResizeObserver(() => setDrawn(measure(map, wires)));
     observer.observe(map);
     return () => observer.disconnect();

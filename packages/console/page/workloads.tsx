@@ -110,7 +110,7 @@ function revisionOfPods(workload: WorkloadView, group: PodGroup): ComponentChild
   return workload.groups.length > 1 && <RevisionBadge workload={workload} group={group} text={`${group.revision}`} />;
 }
 
-/** The same for a pod anywhere on the map. */
+/** Shows the revision of a pod anywhere on the map, while its workload has several revisions. */
 export function RevisionOf({ pod }: { pod: string }) {
   for (const workload of usePage().view.map.workloads?.items ?? []) {
     const group = workload.groups.find(({ pods }) => pods.items.some(({ key }) => key === pod));

@@ -38,7 +38,7 @@ const storyRows = comparison.timeline.map(({ side, number, sinceOriginMs, phase,
   ),
 );
 
-/** Both start equally long before their first fault, and pan and zoom together. */
+/** Both timelines start equally long before their first fault, and pan and zoom together. */
 function timelines() {
   const origins = comparison.runs.map(({ originMs }) => originMs);
   const beforeMs = Math.min(...reports.map(({ startedMs }, side) => origins[side] - startedMs));

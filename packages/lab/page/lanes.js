@@ -203,7 +203,7 @@ function buckets({ left, right, x, timeAt }, run, times, tookMs) {
   return points;
 }
 
-/** A binary search. */
+/** Finds the bucket that contains `atMs` by binary search. */
 function bucketAt(points, atMs) {
   let low = 0;
   let high = points.length;

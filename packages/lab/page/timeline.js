@@ -192,7 +192,7 @@ class Timeline {
     this.show(from, to + this.overshoot);
   }
 
-  /** All of the run, to scale. */
+  /** Shows the whole run, to scale. */
   showWhole() {
     this.scale = new TimeScale(this.run);
     this.overshoot = 0;
@@ -412,7 +412,7 @@ class Timeline {
     pen.stroke();
   }
 
-  /** From the first cause to the event itself. A chain of the story does not reach back before its fault. */
+  /** Returns the chain from the first cause to the event itself. A chain of the story stops at its fault. */
   causesOf({ index, statement, sinceMs = statement?.sinceMs ?? 0 }) {
     const { events } = this.run;
     const chain = [];

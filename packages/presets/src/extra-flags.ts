@@ -97,7 +97,7 @@ export function replacedValues(changes: ExtraFlagChanges): readonly string[] {
   return extraFlagOptions.flatMap(({ option, key }) => replacedValuesOf(option, changes[key] ?? []));
 }
 
-/** The same for one option. */
+/** Returns the warnings of `replacedValues` for one option. */
 export function replacedValuesOf(option: string, changes: readonly string[]): readonly string[] {
   const warnings: string[] = [];
   const given = new Map<string, string | undefined>();

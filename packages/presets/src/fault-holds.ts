@@ -4,7 +4,7 @@ import { DEFAULT_CLUSTER, hintFor, type NamedCluster } from './hints.ts';
 /** How many faults a cluster remembers after their end. */
 export const ENDED_FAULTS_MAX = 1_000;
 
-/** As far as these rules read it. The lab has the whole type. */
+/** The part of a fault's step that these rules read. The lab has the whole type. */
 interface Step {
   readonly act: string;
   readonly member?: string;
@@ -67,7 +67,7 @@ export function isHindered(faults: readonly Fault[], daemon: Daemon): boolean {
   return findFault(faults, (step) => isOn(step, daemon) && hinders(step)) !== undefined;
 }
 
-/** One of the holds because of which there can be no API: on half of the store, on all API servers, or on their balancer. */
+/** Returns one of the holds that leave no API: those on half of the store, on all API servers, or on their balancer. */
 export function holdOnApi(faults: readonly Fault[], daemons: readonly Daemon[]): Hold | undefined {
   const among = (isWanted: (daemon: Daemon) => boolean, share: number): Hold | undefined => {
     const all = daemons.filter(isWanted);

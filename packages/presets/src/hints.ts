@@ -26,7 +26,7 @@ export function commandFor({ name, flag }: NamedCluster, words: string, program 
   return TAKES_NAME.test(words) ? `${program} ${words} --name ${name}` : `WHERRY_CLUSTER=${name} ${program} ${words}`;
 }
 
-/** The same in quotation marks, for a sentence. */
+/** Returns the command of `commandFor` in quotation marks, for use in a sentence. */
 export function hintFor(cluster: NamedCluster, words: string): string {
   return `"${commandFor(cluster, words)}"`;
 }

@@ -1,6 +1,9 @@
 // The daemons' flags that may be given several times. A test compares them with the official programs' --help.
 
-/** Their items are separated by commas: pflag's stringSlice, the maps of k8s.io/component-base/cli/flag, etcd's lists. */
+/**
+ * The items of these flags are separated by commas: pflag's stringSlice, the maps of k8s.io/component-base/cli/flag,
+ * and etcd's lists.
+ */
 const commaSeparated = `
   admission-control advertise-client-urls allow-metric-labels allowed-unsafe-sysctls api-audiences
   authorization-always-allow-paths authorization-mode backend bug cipher-suites cluster-dirs cluster-dns cni-bin-dir

@@ -207,7 +207,9 @@ export const mitigations: readonly MitigationRow[] = [
 /** The mitigations that Kubernetes has adopted, each with the feature gate that now does its work. */
 const adopted: Readonly<Record<string, string>> = { 'discount-outage': 'NodeControllerLeaseCircuitBreaker' };
 
-/** For the names that a release has saved in a cluster's folder or in a link. */
+/**
+ * Drops the mitigations that Kubernetes has adopted from names that a release saved in a cluster's folder or a link.
+ */
 export const withoutAdopted = (names: readonly string[] = []): readonly string[] =>
   names.filter((name) => !Object.hasOwn(adopted, name));
 

@@ -9,9 +9,9 @@ const RESET_AFTER_MS = 2 * DELAY_MS_MAX;
 /** The last time that a daemon exited by itself. */
 export interface DaemonExit {
   readonly code: number;
-  /** What it logged as the cause. */
+  /** What the daemon logged as the cause. */
   readonly reason: string;
-  /** In milliseconds since 1970. */
+  /** The time of the exit, in milliseconds since 1970. */
   readonly atMs: number;
   /** How long after that it is, or was, started again. */
   readonly delayMs: number;
@@ -22,7 +22,7 @@ export interface Restarts {
   /** How often it was started again after that. */
   readonly restarts?: number;
   readonly lastExit?: DaemonExit;
-  /** Whether it is waiting for the end of its back-off. */
+  /** Whether the daemon is waiting for the end of its back-off. */
   readonly backingOff?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** Each runs one file of examples/. Echo has two versions to demonstrate a rollout, which differ only in their response. */
+/**
+ * Each sample runs one file of examples/. To demonstrate a rollout, echo has two versions, which differ only in their
+ * response.
+ */
 export const samples = [
   { name: 'echo', version: '1', program: 'server.mjs', port: 8080 },
   { name: 'echo', version: '2', program: 'server.mjs', port: 8080 },

@@ -3,7 +3,7 @@ export type Profile = 'upstream' | 'fast';
 /** Flags that set how quickly a dead node or leader is detected and replaced. */
 export interface Timings {
   readonly apiserver: readonly string[];
-  /** For the scheduler and the controller-manager. */
+  /** The leader election flags of the scheduler and the controller-manager. */
   readonly leaderElection: readonly string[];
   readonly controllerManager: readonly string[];
   readonly kubelet: readonly string[];

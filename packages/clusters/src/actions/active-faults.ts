@@ -18,7 +18,7 @@ export function secondsLeft({ endsAt, isDue }: ReturnType<Faults['listed']>[numb
   return isDue ? 0 : Math.max(1, Math.ceil((endsAt - nowMs) / 1000));
 }
 
-/** Those that commands must respect. */
+/** Returns the faults that commands must respect: those that are not yet due to end. */
 export function faultsInForce({ faults }: Pick<Cluster, 'faults'>): readonly FaultRecord[] {
   return faults.listed().filter(({ isDue }) => !isDue);
 }

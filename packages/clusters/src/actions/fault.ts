@@ -100,7 +100,7 @@ export async function clearFaults(context: Context, cluster: Cluster, id: string
   }
 }
 
-/** Newest first. */
+/** Returns the IDs of the faults, newest first, and then those of the damaged records. */
 function idsOf(faults: Faults): readonly string[] {
   return [...faults.damaged(), ...faults.listed().map(({ id }) => id)].reverse();
 }

@@ -51,7 +51,7 @@ export async function runConsole(
   }
 }
 
-/** Without a browser the link is still of use. */
+/** Opens the link in a browser. A failure is only printed, because the link is still of use without a browser. */
 export async function showLink(context: Context, link: string): Promise<void> {
   await openSecretLink(context, link).catch((error: unknown) => context.terminal.err(describeError(error)));
 }

@@ -26,7 +26,7 @@ interface Measured {
 
 /** Asks the daemons of a real cluster directly, so that it works without the API and without a quorum. */
 export class DaemonSampler {
-  /** Those of the latest sample. */
+  /** The cluster's setup at the time of the latest sample. */
   setup: ClusterSetup;
   states: readonly DaemonState[] = [];
   readonly #cluster: Cluster;

@@ -22,7 +22,7 @@ export interface Context extends Required<KubectlContext> {
 /** Registers a command on its parent. Its action imports the implementation lazily, to keep start-up fast. */
 export type CommandDefinition = (parent: Command, context: Context) => void;
 
-/** For work that must not stop halfway, also after Ctrl-C. */
+/** Returns a context whose signal never aborts, for work that must not stop halfway even after Ctrl-C. */
 export function uninterrupted<T extends Context>(context: T): T {
   return { ...context, signal: new AbortController().signal };
 }

@@ -26,5 +26,5 @@ export function withWaitLimit(context: Context, timeout: string | undefined): Co
   return { ...context, environment: { ...context.environment, WHERRY_TIMEOUT: timeout } };
 }
 
-/** For callers that sample all daemons again and again, since each sample waits for the slowest. */
+/** A sample waits this long for a daemon. It is short, because samples are repeated and each waits for the slowest. */
 export const SAMPLE_TIMEOUT_MS = 1000;

@@ -2,7 +2,7 @@
 import type { ClusterKind } from '@wherry/lab';
 import { type Command, Option } from 'commander';
 
-/** Each of these names a cluster that has no folder in $WHERRY_HOME. */
+/** Each of these flags names a cluster that has no folder in $WHERRY_HOME. */
 export interface OtherClusterFlags {
   readonly compose?: string | true;
   readonly host?: true;
@@ -43,7 +43,9 @@ export function withClusterFlags(command: Command): Command {
   return withOtherClusterFlags(command.addOption(clusterOption()));
 }
 
-/** For the lab, which takes no `--host`: it cannot reach the other hosts of that cluster. */
+/**
+ * Returns the kind of cluster that the flags name. The lab takes no `--host`, since it cannot reach the other hosts.
+ */
 export function otherKind({ compose, hosts, vagrant }: OtherClusterFlags): ClusterKind | undefined {
   if (hosts !== undefined || vagrant !== undefined) {
     return 'hosts';
@@ -51,7 +53,7 @@ export function otherKind({ compose, hosts, vagrant }: OtherClusterFlags): Clust
   return compose === undefined ? undefined : 'compose';
 }
 
-/** The same flags, for another command. */
+/** Formats the flags as arguments for another command. */
 export function otherClusterWords({ compose, hosts, vagrant }: OtherClusterFlags): readonly string[] {
   const given = Object.entries({ compose, hosts, vagrant }).filter(([, value]) => value !== undefined);
   return given.map(([flag, value]) => (value === true ? `--${flag}` : `--${flag}=${value}`));

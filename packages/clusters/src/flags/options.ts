@@ -2,7 +2,7 @@
 import { collect } from '@wherry/kubectl';
 import { InvalidArgumentError, Option } from 'commander';
 
-/** For a repeatable flag whose value is one text, with commas. */
+/** Joins the values of a repeatable flag with commas. */
 export function joinRepeats(value: string, earlier: string | undefined): string {
   return earlier === undefined ? value : `${earlier},${value}`;
 }

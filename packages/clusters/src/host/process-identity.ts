@@ -7,7 +7,7 @@ import { unlessCode } from './unless-code.ts';
 /** Identifies a process uniquely: PIDs are reused, and after a reboot even the start time can repeat. */
 export interface ProcessIdentity {
   readonly pid: number;
-  /** In an OS-specific unit; only compared for equality. */
+  /** The unit depends on the operating system, so the value is only compared for equality. */
   readonly startTime: string;
   /** Changes on every boot. */
   readonly bootId: string;
@@ -73,7 +73,7 @@ function listParents(): readonly (readonly [pid: number, parent: number])[] {
 export interface ProcessActivity {
   /** `busy`: one of its threads runs, or waits for a core or for the disk. */
   readonly state: 'busy' | 'sleeping' | 'paused';
-  /** In an OS-specific unit; only compared for equality. */
+  /** The unit depends on the operating system, so the value is only compared for equality. */
   readonly cpuTime: string;
 }
 

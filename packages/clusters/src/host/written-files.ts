@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { writeAtomically } from '@wherry/daemon';
 import { unlessCode } from './unless-code.ts';
 
-/** It has the format of `sha256sum`. */
+/** This file has the format of the output of `sha256sum`. */
 export const WRITTEN_FILES = '.wherry-files';
 
 /** The lines of a record. A path can have several, while its file is being replaced. */
@@ -14,7 +14,7 @@ export type Written = ReadonlySet<string>;
 
 export const lineFor = (path: string, content: string | Uint8Array): string => `${hash('sha256', content)}  ${path}`;
 
-/** Empty if the folder has no record. A path that leads out of the folder is passed over. */
+/** Returns an empty set if the folder has no record. A path that leads out of the folder is skipped. */
 export function readWritten(folder: string): Written {
   const text = unlessCode(['ENOENT'], () => readFileSync(join(folder, WRITTEN_FILES), 'utf8')) ?? '';
   return new Set(text.split('\n').filter((line) => /^[0-9a-f]{64} {2}./.test(line) && !/[ /]\.\.\//.test(line)));

@@ -6,7 +6,7 @@ import type { InnerCommand, LabContext } from '../lab-host/lab-context.ts';
 /** The program that has the commands `lab` and `console`. */
 export interface LabHost {
   readonly context: Context;
-  /** It is loaded only when it is used, for a fast start. */
+  /** Loads the lab's context on demand, so that `wherry` starts fast. */
   labContext(): Promise<LabContext>;
   /**
    * The cluster that a command's flags select.

@@ -1,4 +1,4 @@
-// All that the lab and the console need of the program that has them.
+// This module declares what the lab and the console need from the program that contains them.
 //
 // Problem: they make, find and remove clusters of every kind, and each kind needs much of this computer.
 // Idea: `wherry` gives them those few operations. Whatever a cluster can do while it runs is in `Cluster`.
@@ -20,7 +20,7 @@ export interface Clusters {
   kindOf(context: Context, flags: RunFlags): ClusterKind;
   /** Starts a cluster of the experiment's shape in an empty folder. */
   make(context: Context, layout: ClusterLayout, experiment: Experiment, flags: RunFlags): Promise<void>;
-  /** Also one whose record is damaged. */
+  /** Removes a cluster, even if its record is damaged. */
   remove(context: Context, layout: ClusterLayout): Promise<void>;
   /**
    * The running cluster that the flags name.
@@ -57,12 +57,15 @@ export interface Clusters {
 
 /** A running cluster that a run did not make. */
 export interface Host {
-  /** As the subject of a sentence, such as `cluster "play"`. */
+  /** The name can be the subject of a sentence, such as `cluster "play"`. */
   readonly name: string;
   readonly kubeconfig: string;
   /** The flag that has chosen it. */
   readonly flag: string;
-  /** Set if its own folder holds the record of a run. Its size is recorded there too, unless it is inside a container. */
+  /**
+   * Set if the cluster's own folder holds the record of a run. The cluster's size is recorded there too, unless it is
+   * inside a container.
+   */
   readonly own?: { readonly layout: ClusterLayout; readonly size: Parameters<typeof missingFlags>[0] | undefined };
 }
 
@@ -84,7 +87,7 @@ export interface Programs {
   readonly commandLineFile: string;
   /** The script of the console's page. Its style sheet is beside it. */
   consolePage(): Promise<string>;
-  /** It has a bundle of its own, so its classes are not those of this one. */
+  /** The simulation is a separate bundle, so its classes are not identical to those of this bundle. */
   simulation(): Promise<Simulation>;
 }
 

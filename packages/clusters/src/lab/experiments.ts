@@ -45,13 +45,13 @@ export interface ExperimentFile {
   /** The file name without its extension. */
   readonly name: string;
   readonly text: string;
-  /** What its paths are relative to. Absent for a built-in one. */
+  /** The folder to which the file's paths are relative. It is absent for a built-in experiment. */
   readonly folder?: string;
   /** Set for the built-in `own-service`, whose runs are chosen by code. */
   readonly isOwnService?: true;
 }
 
-/** For a file in this folder. */
+/** Returns a function that resolves the paths named by a file in `folder`. */
 export const relativeTo =
   (folder: string): Locate =>
   (path) =>

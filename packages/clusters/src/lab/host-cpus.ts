@@ -8,7 +8,7 @@ const LOADAVG = '/proc/loadavg';
 export function hostCpus(): Cpus {
   const hasCount = existsSync(LOADAVG);
   return {
-    // Not availableParallelism: in a container that is its quota, while the load is the whole machine's.
+    // In a container, availableParallelism() gives the quota, while the load is that of the whole machine.
     cores: Math.max(1, cpus().length),
     runnable() {
       const count = hasCount ? / (\d+)\//.exec(readFileSync(LOADAVG, 'utf8'))?.[1] : undefined;

@@ -23,7 +23,7 @@ type StoredInvariant = Lacking<Invariant, 'id' | 'verdict'>;
 type StoredOutcomes = Lacking<Outcomes, 'tookMs' | 'failedAfterMs'>;
 
 interface StoredParts {
-  /** Up to 0.7.0, the name of `description`. */
+  /** Records of 0.7.0 and earlier have `description` under this name. */
   readonly learn?: string;
   readonly expectations: readonly StoredExpectation[];
   readonly invariants: readonly StoredInvariant[];
@@ -56,7 +56,7 @@ export function migrateRun({ learn = '', traffic, ...stored }: StoredRun): RunRe
   });
 }
 
-/** Up to 0.7.0, its name was `what`. */
+/** Records of 0.7.0 and earlier have an expectation's name in `what`. */
 function migrateExpectation({ what = '', ...stored }: StoredExpectation): Expectation {
   return { name: what, measure: 'time', ...stored };
 }

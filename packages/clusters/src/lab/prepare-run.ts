@@ -95,7 +95,7 @@ export function modeOptions(written: FailureSettings, mode: FailureSettings): re
   ];
 }
 
-/** Only then do the experiment's summary and the times of the official programs describe the run. */
+/** Only with the default parameters do the summary and the times of the official programs describe the run. */
 export const hasDefaults = (run: Pick<Experiment, 'parameters'>, defaults: Pick<Experiment, 'parameters'>): boolean =>
   run.parameters === undefined || jsonEqual(run.parameters, defaults.parameters);
 
@@ -128,7 +128,7 @@ export async function requireManifests(
   if (missing !== undefined) {
     throw new Failure(`There is no file ${missing}, which "${name}" applies${withValues}`);
   }
-  // It reads its manifests before its first run.
+  // `own-service` reads its manifests before its first run.
   if (isOwnService(experiment)) {
     return;
   }

@@ -122,7 +122,7 @@ function vainWaits({ steps, expectations }: RunResult, width: number): readonly 
   return lines.length === 0 ? [] : ['Where the lab gave up waiting', ...lines];
 }
 
-/** Each check that failed, in full, and the verdict. */
+/** Returns the lines that show each failed check in full, and the verdict. */
 function checks(result: RunResult, width: number): readonly string[] {
   const { steps, expectations, invariants, verdict, simulated, seed } = result;
   const failures = [

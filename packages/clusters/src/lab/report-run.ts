@@ -37,7 +37,7 @@ export interface RunRequest {
   readonly name: string;
   readonly seed: number;
   readonly flags: RunFlags;
-  /** Those of `--set`. */
+  /** The values given with `--set`. */
   readonly values: GivenValues;
   /** Whether one of them differs from its default. */
   readonly isChanged: boolean;
@@ -172,7 +172,7 @@ export function announce(
   (isOwnService(experiment) ? err : out)(`${lines.join('\n')}\n`);
 }
 
-/** For a run that makes its cluster, before it does. */
+/** Announces a run that makes its own cluster, before the cluster is made. */
 export function announceOwn(context: LabContext, experiment: Experiment, run: RunRequest): void {
   const { profile, simulate, bug: bugs = [] } = run.flags;
   const { failures = 'upstream', mitigations } = experiment.cluster;

@@ -10,7 +10,7 @@ import { namesIn } from '../state/folder-contents.ts';
 
 export const recordFiles = { run: 'run.json', study: 'study.json' } as const;
 
-/** They go last, so that an interrupted removal can be repeated. A damaged record goes too. */
+/** These files are removed last, so that an interrupted removal can be repeated. A damaged record is removed too. */
 const ownFiles: readonly string[] = [recordFiles.run, recordFiles.study, WRITTEN_FILES, WRITER_FILE];
 /** The drafts of a killed command, and the pages that are not in the record: comparisons, and those from a container or an earlier release. */
 const UNRECORDED =

@@ -188,7 +188,7 @@ async function runOn(
   await execute(context, mode ? inMode(experiment, mode) : experiment, run, { cluster, ...setting });
 }
 
-/** The same run, for a cluster inside a container. */
+/** Returns the command that performs this run inside the cluster's container. */
 function inContainer(layout: ClusterLayout, { name, seed, flags, values }: RunRequest): InnerCommand {
   const words = ['lab', 'run', '--cluster', layout.name, '--seed', String(seed)];
   // The user has been asked outside, where the terminal is.
@@ -238,7 +238,7 @@ function virtualWaits(context: LabContext, flags: RunFlags): NonNullable<RunOpti
 interface RunTarget extends RunSetting {
   readonly cluster: Cluster;
   readonly profile: 'upstream' | 'fast';
-  /** For a cluster that the run did not make. */
+  /** Only a run on a cluster that it did not make has a journal. */
   readonly journal?: Journal | undefined;
 }
 

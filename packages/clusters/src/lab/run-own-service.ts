@@ -32,7 +32,7 @@ interface Players {
   play(experiment: Experiment): Promise<RunResult>;
 }
 
-/** Each experiment gets a cluster of its own, on all cores. */
+/** Each experiment gets a cluster of its own, and the experiments run in parallel on all cores. */
 export async function simulateOwnService(
   context: LabContext,
   own: OwnService,

@@ -58,7 +58,7 @@ export function createRunFolder(context: Context, result: RunResult, given: Give
   return createFolder(context, stem, result.simulated ? context.clock.now() : result.startedMs);
 }
 
-/** Its name ends with the time, or with the next second that no other folder has. */
+/** Creates a folder whose name ends with the time, or with the next second that no other folder has. */
 export async function createFolder(context: Context, stem: string, atMs: number): Promise<string> {
   await mkdir(runsFolder(context), { recursive: true, mode: 0o700 });
   for (let stampMs = atMs; ; stampMs += 1000) {
@@ -106,7 +106,7 @@ export function studyAssets(context: Context): PageAssets {
   return { css: ['page.css', 'plot.css', 'study.css'].map((name) => readAsset(context, name)).join(''), scripts: [] };
 }
 
-/** Oldest first. Whatever has no record is passed over, such as a stray file or the folder of an interrupted run. */
+/** Lists what is saved, oldest first. A stray file or an interrupted run's folder has no record, and is skipped. */
 export function allSaved(context: Context): readonly Saved[] {
   const parent = runsFolder(context);
   const found = (existsSync(parent) ? readdirSync(parent) : []).flatMap((name) => {
@@ -133,7 +133,7 @@ export interface SavedGroup {
   readonly folders: readonly string[];
 }
 
-/** Oldest first. */
+/** Returns the saved groups, oldest first. */
 export function savedGroups(context: Context): readonly SavedGroup[] {
   const parent = runsFolder(context);
   const all = allSaved(context);

@@ -118,7 +118,7 @@ export class TrialPool implements Disposable {
       env: environment,
       stdio: ['pipe', 'pipe', 'inherit'],
     });
-    // Its output then ends too, and `play` reports that.
+    // Killing the child ends its output too, and `play` reports that.
     child.stdin.on('error', () => child.kill('SIGKILL'));
     const worker = { child, replies: createInterface({ input: child.stdout })[Symbol.asyncIterator](), trials: 0 };
     this.#all.add(worker);

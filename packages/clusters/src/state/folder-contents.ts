@@ -8,7 +8,7 @@ import type { ClusterLayout } from './layout.ts';
 export const namesIn = (folder: string): readonly string[] =>
   unlessCode(['ENOENT', 'ENOTDIR'], () => readdirSync(folder)) ?? [];
 
-/** Without hidden files, such as the `.DS_Store` and `._cluster.json` of macOS. */
+/** Lists a folder without its hidden files, such as the `.DS_Store` and `._cluster.json` of macOS. */
 export const visibleNamesIn = (folder: string): readonly string[] =>
   namesIn(folder).filter((name) => !name.startsWith('.'));
 

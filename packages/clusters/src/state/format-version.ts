@@ -12,7 +12,7 @@ import { readJsonFile } from './json-file.ts';
  * Raise it when an older release would misread the folder, and change the number in docs/operate/upgrading.md.
  */
 export const FORMAT_VERSION = 1;
-/** That of cluster.json. migrate.ts reads the earlier ones. */
+/** The latest format version of cluster.json. migrate.ts reads the earlier ones. */
 export const FORMAT_VERSION_MAX = 4;
 
 /** Turns the fields of a file into today's. */
@@ -88,7 +88,7 @@ export function readVersionedIfExists<T extends object>(
   throw new Damaged(`Cannot read ${file}: it is damaged. ${advice}`);
 }
 
-/** For a command that can do without the file. */
+/** Returns undefined if the file is damaged, for a command that can do without the file. */
 export function unlessDamaged<T>(read: () => T): T | undefined {
   try {
     return read();

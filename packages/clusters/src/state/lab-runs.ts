@@ -40,7 +40,7 @@ export function usedPlaces(context: Pick<Context, 'home'>): readonly Place[] {
   return [context.home, visitsFolder(context)].flatMap(placesIn).filter(isUsed);
 }
 
-/** Also those of runs that were given its kubeconfig, or a copy of that. */
+/** Returns the cluster's places that are in use, including those of runs that were given its kubeconfig or a copy. */
 export function placesOfCluster(context: Pick<Context, 'home'>, layout: ClusterLayout): readonly Place[] {
   const leadsHere = (place: Place): boolean => {
     const server = visitAt(place)?.server;

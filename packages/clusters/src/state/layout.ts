@@ -16,7 +16,7 @@ export interface ClusterLayout {
   readonly logs: string;
   /** Holds one record per started daemon. */
   readonly run: string;
-  /** cluster.json, the `ClusterConfig`. */
+  /** The path of cluster.json, which holds the `ClusterConfig`. */
   readonly config: string;
   /** The API servers' audit policy. */
   readonly auditPolicy: string;

@@ -52,12 +52,12 @@ export async function withLock<T>(
     if (holderOf(layout.lock)?.pid === pid) {
       rmSync(layout.lock, { force: true });
     }
-    // So that a rejected command leaves no empty cluster folder behind.
+    // A rejected command must not leave an empty cluster folder behind.
     unlessCode(['ENOTEMPTY', 'ENOENT', 'ENOTDIR', 'EBUSY', 'EACCES'], () => rmdirSync(layout.folder));
   }
 }
 
-/** Like `withLock`, but first waits for the lock's holder. That may be the restart of a daemon, which no user sees. */
+/** Works like `withLock`, but first waits for the lock's holder, which may be a daemon's restart that no user sees. */
 export async function withLockInTurn<T>(
   context: Context,
   layout: Lockable,
@@ -92,7 +92,7 @@ function acquire(layout: Lockable, pid: number): void {
     // Each time, because a command that ends removes an empty folder.
     mkdirSync(layout.folder, { recursive: true, mode: 0o700 });
     try {
-      // Under 60 bytes on Linux, which ext4 keeps in the inode.
+      // On Linux the link's target is under 60 bytes long, so ext4 keeps it in the inode.
       symlinkSync(`${pid}_${own?.startTime}_${own?.bootId}`, layout.lock);
       return;
     } catch (error) {

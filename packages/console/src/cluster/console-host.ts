@@ -26,34 +26,33 @@ export interface ConsoleHost {
   /** The command that starts the cluster, if not plain `wherry up`. */
   readonly upCommand?: string;
   readonly name: string;
-  /** Those of the machine that the daemons share with the console. */
+  /** The CPUs of the machine that the daemons share with the console. */
   readonly cpus?: Cpus;
-  /** With it, the console keeps less history, and never asks the store for an older revision. */
+  /** If this is set, the console keeps less history, and never asks the store for an older revision. */
   readonly simulation?: {
     /** The kinds of faults that cannot be made, with the reasons. */
     readonly lacks: Readonly<Record<string, string>>;
-    /** For a page, which would otherwise show the last sample while time is paused. */
+    /** Reads the daemons for a page, which would otherwise show the last sample while time is paused. */
     daemonsNow(): Promise<readonly DaemonView[]>;
-    /** For a page. */
+    /** Supplies these fields of the view to a page. */
     present?(): Pick<View, 'otherRequests' | 'notSimulated'>;
   };
-  /** For a page: `View.failures`. */
+  /** Supplies `View.failures` to a page. */
   failures?(): string;
-  /** For a page: `View.asksAllMembers`. */
+  /** Supplies `View.asksAllMembers` to a page. */
   asksAllMembers?(): boolean;
   /** Takes a sample. Called once a second. */
   daemons(): Promise<readonly DaemonView[]>;
-  /** With it, Activity shows the cluster's Events, and nothing from the logs. */
+  /** If this method exists, Activity shows the cluster's Events, and nothing from the logs. */
   apiEvents?(following: Following): AsyncIterable<TimelineEvent>;
-  /** For a page: `View.podTraffic` of the pods on this map. */
+  /** Supplies `View.podTraffic` to a page, for the pods on this map. */
   podTraffic?(map: ObjectMap): Readonly<Record<string, number>>;
-  /** For a page: the last lines of a container's log. Without it the API server is asked. */
+  /** Returns the last lines of a container's log to a page. If this method is absent, the API server is asked. */
   podLog?(pod: Item, container: string, lines: number): Promise<string>;
-  /** For a page: the output of `wherry why`. Without it only the logs are read. */
+  /** Returns the output of `wherry why` to a page. If this method is absent, only the logs are read. */
   runWhy?(resource: Resource, object: ApiObject): Promise<string>;
-  /** For a page: `View.clients`. */
+  /** Supplies `View.clients` to a page. */
   clients?(): readonly ClientsView[];
-  /** For a page. */
   experiments(): readonly ExperimentView[];
   /**
    * @param here false to run it on a cluster of its own

@@ -9,7 +9,9 @@ export const requestCounters: Readonly<Record<string, string>> = {
 export interface Count {
   readonly atMs: number;
   readonly value: number;
-  /** Per second, since the previous reading. Absent for the first reading, and after the counter was reset. */
+  /**
+   * The increase per second since the previous reading. It is absent for the first reading and after a counter reset.
+   */
   readonly rate?: number;
 }
 

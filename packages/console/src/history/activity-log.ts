@@ -94,7 +94,7 @@ export class ActivityLog {
     return [...shown].map((row) => rowAsOf(row, untilMs));
   }
 
-  /** Oldest first. */
+  /** Returns the events between the two times, oldest first. */
   between(afterMs: number, untilMs: number): readonly TimelineEvent[] {
     return this.#events.slice(countUntil(this.#events, afterMs), countUntil(this.#events, untilMs));
   }

@@ -1,7 +1,7 @@
 import { meaningOf, type TimelineEvent, waitOf } from '@wherry/lab';
 import type { CountdownView, DaemonView } from '../view/view.ts';
 
-/** Beyond this, the oldest are dropped. */
+/** When the log has more countdowns than this, the oldest are dropped. */
 const COUNTDOWNS_MAX = 5_000;
 /** The ID of the wait at whose end a leader exits. */
 const RENEW_DEADLINE = 'lease-renew-deadline';

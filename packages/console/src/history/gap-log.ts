@@ -7,7 +7,7 @@ interface Period {
 
 /** The times of which the console's record lacks something for good. */
 export class GapLog {
-  /** By what is not known, oldest first. */
+  /** Each key is the text that says what is not known. Its periods are listed oldest first. */
   readonly #periods = new Map<string, Period[]>();
 
   /** @param text what is not known, and why, without a full stop */

@@ -6,7 +6,7 @@ const SENTENCES_MAX = 3;
 
 export interface NewsItem {
   readonly text: string;
-  /** Of several items with one subject, only the last is told. */
+  /** If several items have the same subject, only the last one is reported. */
   readonly subject?: string;
   /** A line of a log or a change of endpoints accompanies something else, and is told only if nothing else is. */
   readonly isDetail?: boolean;

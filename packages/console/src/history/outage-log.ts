@@ -15,7 +15,7 @@ export interface SeenOutage extends Outage {
 
 /** The lab's faults over time, and the times in which daemons were down for other reasons. */
 export class OutageLog {
-  /** In the order in which they were first seen. */
+  /** The outages, in the order in which they were first seen. */
   readonly all: SeenOutage[] = [];
   readonly #onChange: (text: string) => void;
   #faultsSeenMs = 0;

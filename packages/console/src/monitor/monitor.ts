@@ -27,7 +27,7 @@ import { realLimits, simulatedLimits } from './watching.ts';
 const DIFFERENCES_MAX = 100;
 const DENSITY_PARTS = 120;
 const BANDS_MAX = 100;
-/** For this long the map shows where a deleted pod was. */
+/** The map shows where a deleted pod was for this long. */
 const DELETED_MS = 60_000;
 
 const drawn = [...mapped, ...workloadTypes];

@@ -23,7 +23,7 @@ const PROBE_EVERY_MS = 1_000;
 const PROBE_MS_MAX = 4_000;
 const LIST_MS_MAX = 60_000;
 const WATCH_SECONDS = 300;
-/** For the resources on the map. A watch that does not end on time is known to be stuck. */
+/** Watches of the resources on the map last this long. A watch that does not end on time is known to be stuck. */
 const MAP_WATCH_SECONDS = 5;
 /** The length of a watch that is to show whether it has caught up. */
 const CHECK_SECONDS = 1;
@@ -52,7 +52,7 @@ export interface ApiOutage {
 /** How far a resource has been followed. */
 interface Cursor {
   readonly resource: Resource;
-  /** Undefined if it must be listed. */
+  /** The revision is undefined if the resource must be listed. */
   revision: number | undefined;
   /** Whether the next watch is a short one. */
   isCheck: boolean;
@@ -69,7 +69,7 @@ export class ObjectWatcher {
   readonly failures = new Map<string, string>();
   /** Resources of which the journal may lack changes: their watch still replays, has failed, or delivers late. */
   readonly behind = new Set<string>();
-  /** For each resource, a time up to which its watch had delivered all changes. */
+  /** Maps each resource to a time up to which its watch has delivered all changes. */
   readonly currentMs = new Map<string, number>();
   /** When each Lease was last seen to change, by its key. */
   readonly leasesHeardMs = new Map<string, number>();

@@ -11,7 +11,7 @@ import type { TrafficWatcher } from './traffic-watcher.ts';
 const STORIES_MAX = 5;
 /** A story goes on for this long after its last fault has ended. */
 const RECOVERY_MS = 120_000;
-/** Of more events, or more changes to pods or nodes, a story is told from the first and the last. */
+/** If there are more events, or more changes to pods or nodes, a story uses only the first and the last ones. */
 const EVENTS_MAX = 1_000;
 const CHANGES_MAX = 200;
 
@@ -40,7 +40,7 @@ export class Stories {
     this.#watchers = watchers;
   }
 
-  /** As they would have been told at a time, newest first. */
+  /** Returns the stories as they would have been told at `untilMs`, newest first. */
   until(untilMs: number): readonly StoryView[] {
     const { outages, logsReadMs } = this.#watchers.daemons;
     const groups = overlapping(outages.all.filter(({ fromMs }) => fromMs <= untilMs)).slice(-STORIES_MAX);
@@ -71,7 +71,7 @@ export class Stories {
     const events = daemons.activity.between(startedMs, endedMs);
     const pods = this.#changes('pods/', startedMs, endedMs);
     const nodes = this.#changes('nodes/', startedMs, endedMs);
-    // Of reads that were never sent, nobody can say that none failed.
+    // If the console sent no reads at that time, the story cannot say that none failed.
     const tellsReads = this.#hasSeenStart(fromMs) || objects.outages.some((each) => each.fromMs < endedMs);
     const statements = tellObserved({
       startedMs,

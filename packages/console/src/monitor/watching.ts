@@ -3,10 +3,10 @@ import type { NewsItem } from '../history/news.ts';
 
 /** How much history is kept, and how much the console asks of the cluster. */
 interface Limits {
-  /** Of the JSON of changed objects. */
+  /** The total length of the JSON of the changed objects that are kept. */
   readonly characters: number;
   readonly events: number;
-  /** Of the daemons, one a second. */
+  /** The number of samples of the daemons that are kept. One is taken each second. */
   readonly samples: number;
   /** Whether a revision that the console does not have is read from the store. */
   readonly asksStore: boolean;

@@ -96,7 +96,7 @@ export class Journal {
     this.head = Math.max(this.head, revision);
   }
 
-  /** Oldest first. Those up to `floor` may have gaps. */
+  /** Returns the changes, oldest first. Those up to `floor` may have gaps. */
   get changes(): readonly Change[] {
     if (!this.#isSorted) {
       this.#changes.sort((a, b) => a.revision - b.revision);

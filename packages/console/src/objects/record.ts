@@ -20,13 +20,13 @@ export interface ObjectRecord {
   readonly item: Item;
   readonly resource: Resource;
   readonly revision: number;
-  /** Without managedFields and without a Secret's values. */
+  /** The JSON leaves out managedFields and a Secret's values. */
   readonly json: string;
   readonly uid: string;
   /** The UID of its first owner; for an Event, of the object that it is about. */
   readonly parent?: string | undefined;
   readonly node?: string | undefined;
-  /** For an EndpointSlice. */
+  /** Only the record of an EndpointSlice has this field. */
   readonly slice?: { readonly service: string; readonly endpoints: readonly Endpoint[] };
 }
 
@@ -53,7 +53,7 @@ export function toRecord(resource: Resource, object: ApiObject): ObjectRecord {
   };
 }
 
-/** As `kubectl get -o yaml` shows it. */
+/** Returns the object as `kubectl get -o yaml` shows it. */
 export function presentable(resource: Resource, object: ApiObject): ApiObject {
   const { managedFields: _, ...metadata } = object.metadata ?? {};
   return { apiVersion: groupVersion(resource), kind: resource.kind, ...object, metadata };

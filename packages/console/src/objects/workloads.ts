@@ -5,7 +5,7 @@ import type { ObjectRecord } from './record.ts';
 
 const WORKLOADS_MAX = 12;
 const GROUPS_MAX = 4;
-/** Of a group with more, the first are sent. */
+/** If a group has more pods than this, only the first ones are sent. */
 const PODS_MAX = 30;
 const DELETED_MAX = 4;
 const DEPLOYMENT_REVISION = 'deployment.kubernetes.io/revision';
@@ -142,7 +142,7 @@ function revisionGroups(children: readonly ObjectRecord[], pods: Some<ReplicaVie
     .slice(-GROUPS_MAX);
 }
 
-/** Oldest first, so that a new pod moves no other. */
+/** Lists the pods oldest first, so that a new pod moves no other. */
 function replicas(live: readonly ObjectRecord[] = [], deleted: readonly ObjectRecord[] = []): Some<ReplicaView> {
   const first = live.toSorted((a, b) => byKey(a.item, b.item)).slice(0, PODS_MAX);
   const gone = deleted.slice(-DELETED_MAX).map((record): ReplicaView => {

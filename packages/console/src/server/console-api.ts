@@ -14,7 +14,7 @@ export interface ConsoleApi {
 }
 
 interface Route {
-  /** Of the query or the body. */
+  /** The JSON Schema of the query or the body. */
   readonly schema: object;
   answer(monitor: Monitor, input: never): unknown;
 }

@@ -3,7 +3,9 @@ import { messageOf } from '@wherry/formats';
 import fastify, { type FastifyInstance, type FastifyReply, type FastifyRequest } from 'fastify';
 
 const BODY_BYTES_MAX = 16 << 10;
-/** With any port, so that a forwarded one works. Another name means that a foreign site points its DNS at loopback. */
+/**
+ * Any port matches, so a forwarded one works. Another host name means that a foreign site points its DNS at loopback.
+ */
 const LOOPBACK_HOST = /^(127\.0\.0\.1|localhost|\[::1\])(:\d+)?$/;
 const BASE_POLICY = "default-src 'none'; img-src data:; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 

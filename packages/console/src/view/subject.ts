@@ -16,7 +16,7 @@ export type MapPart = (typeof mapParts)[number];
 /** What the map brings forward, in this order. It folds the other parts. */
 export type Subject = readonly {
   readonly part: MapPart;
-  /** Of controllers and Services: only those whose names begin with one of these. */
+  /** Limits the controllers and Services to those whose names begin with one of these prefixes. */
   readonly only?: readonly string[];
 }[];
 

@@ -41,14 +41,14 @@ export interface ReplicaView extends Item {
   readonly node?: string;
   readonly createdMs: number;
   readonly restarts: number;
-  /** It was deleted a moment ago. */
+  /** The pod was deleted a moment ago. */
   readonly isDeleted?: true;
 }
 
 /** The pods of one revision of a workload. */
 export interface PodGroup {
   readonly revision?: number;
-  /** In a Deployment: the ReplicaSet, and how many pods it asks for. */
+  /** In a Deployment, this is the group's ReplicaSet, and `wanted` is the number of pods that it asks for. */
   readonly replicaSet?: Item;
   readonly wanted?: number;
   readonly pods: Some<ReplicaView>;
@@ -97,11 +97,11 @@ export interface RaftView {
   readonly lastIndex?: number;
   readonly committed?: number;
   readonly applied?: number;
-  /** Of a voter that does not lead: how long it has heard no leader, and after how long it asks for votes. */
+  /** A voter that does not lead reports how long it has heard no leader, and after how long it asks for votes. */
   readonly electionTimer?: { readonly elapsedMs: number; readonly timeoutMs: number };
   /** The member that has its vote in this term. */
   readonly votedFor?: string;
-  /** Of a candidate or pre-candidate: the votes that it has, with its own, and the number of voters. */
+  /** A candidate or pre-candidate reports the votes that it has, including its own, and the number of voters. */
   readonly votes?: { readonly granted: number; readonly voters: number };
   readonly entries?: readonly { readonly index: number; readonly term: number; readonly what: string }[];
 }
@@ -110,24 +110,24 @@ export interface DaemonView {
   readonly name: string;
   readonly kind: string;
   readonly node?: string;
-  /** In a cluster of kubeadm: the machine that it runs on. Unlike `node`, the control plane has it too. */
+  /** The machine that the daemon runs on in a kubeadm cluster. Unlike `node`, it is set for the control plane too. */
   readonly machine?: string;
   /** `unknown` is for a time before the console started. */
   readonly state: 'running' | 'paused' | 'gone' | 'unknown';
   readonly healthy: boolean;
-  /** It runs, and has not answered its probe within a second. So `healthy` and `leader` say nothing. */
+  /** The daemon runs but has not answered its probe within a second, so `healthy` and `leader` say nothing. */
   readonly isUnanswered?: true;
   readonly leader: boolean;
   /** How often it was started again after it had exited by itself. */
   readonly restarts?: number;
   readonly lastExit?: { readonly code: number; readonly reason: string };
-  /** Whether it is gone, and waits for such a start. */
+  /** Whether the daemon has exited by itself, and waits to be restarted. */
   readonly backingOff?: boolean;
-  /** Whether it is upstream's program. */
+  /** Whether the daemon is upstream's program. */
   readonly official?: boolean;
-  /** Whether it runs with --enable-fault-injection. */
+  /** Whether the daemon runs with --enable-fault-injection. */
   readonly injectable: boolean;
-  /** For a kubelet: whether its pods are real. */
+  /** Whether the pods of a kubelet are real. */
   readonly runsContainers?: boolean;
   /** Requests a second that it serves; for a store member, commits. */
   readonly rate?: number;
@@ -144,7 +144,7 @@ export interface LoadView {
   /** Responses with 429 a second. */
   readonly rejected?: number;
   readonly memoryBytes?: number;
-  /** Of one core, since the reading before. */
+  /** The CPU use since the previous reading, in percent of one core. */
   readonly cpuPercent?: number;
 }
 
@@ -176,7 +176,7 @@ export interface CountdownView {
   readonly outcome: string;
   readonly reason: string;
   readonly setting?: string;
-  /** Its last reset, and its deadline. */
+  /** The countdown was last reset at `fromMs`, and its deadline is `toMs`. */
   readonly fromMs: number;
   readonly toMs: number;
 }
@@ -208,7 +208,7 @@ export interface ActivityRow extends Activity {
 export interface StoryView {
   readonly title: string;
   readonly fromMs: number;
-  /** In the order of time. */
+  /** The lines are in chronological order. */
   readonly lines: readonly {
     readonly phase: string;
     readonly atMs: number;
@@ -248,10 +248,10 @@ export interface PastView {
 /** The requests that the console sends to a Service. */
 export interface ProbeView {
   readonly service: string;
-  /** Of the last few seconds. */
+  /** `answered` and `failed` count the requests of the last few seconds. */
   readonly answered: number;
   readonly failed: number;
-  /** Of all requests since the first. */
+  /** The totals count all requests since the first. */
   readonly total: { readonly answered: number; readonly failed: number };
   /** The keys of the pods whose names are in the answers. */
   readonly pods: readonly string[];
@@ -263,7 +263,7 @@ export interface ExperimentView {
   readonly description: string;
   /** The flags of `wherry up` that this cluster lacks for it. */
   readonly lacks: readonly string[];
-  /** It reaches beyond objects of its own, and this cluster is its user's. */
+  /** The experiment reaches beyond its own objects, and this cluster belongs to the user. */
   readonly needsOwnCluster?: true;
 }
 
@@ -272,10 +272,10 @@ export interface ClientsView {
   readonly name: string;
   readonly total: number;
   readonly isStopped: boolean;
-  /** By their latest attempt. The others have not ended their first one. */
+  /** `served` and `failing` count clients by their latest attempt. The others have not ended their first one. */
   readonly served: number;
   readonly failing: number;
-  /** Their requests that wait for an answer, those that have ended, and how long those took in all. */
+  /** `waiting` and `ended` count the clients' requests, and `waitedMs` is the total time that the ended ones took. */
   readonly waiting: number;
   readonly ended: number;
   readonly waitedMs: number;
@@ -284,7 +284,7 @@ export interface ClientsView {
 export interface RunView {
   readonly experiment: string;
   readonly lines: readonly string[];
-  /** Absent while it runs. */
+  /** The verdict is absent while the experiment runs. */
   readonly verdict?: string;
   readonly hasReport: boolean;
 }
@@ -315,28 +315,28 @@ export interface View {
   /** Whether the map's objects may be outdated, because no API server answers or a watch is behind. */
   readonly stale: boolean;
   readonly daemons: readonly DaemonView[];
-  /** Of the API servers. */
+  /** The load of the API servers. */
   readonly load?: readonly LoadHistory[];
   readonly faults: readonly FaultView[];
   readonly map: ObjectMap;
-  /** By the node's name. Their past is not kept. */
+  /** The keys are the names of the nodes. Past heartbeats are not kept. */
   readonly heartbeats?: Readonly<Record<string, HeartbeatView>>;
   /** Bytes a second that pods receive and send, by key. In a simulation, the requests a second that they get. */
   readonly podTraffic: Readonly<Record<string, number>>;
   /** Set for a simulated cluster. `lacks` has the kinds of faults that it cannot make, with the reasons. */
   readonly simulation?: { readonly lacks: Readonly<Record<string, string>> };
   readonly probe?: ProbeView;
-  /** Those of the experiment that the console runs on this cluster. Their past is not kept. */
+  /** The clients of the experiment that the console runs on this cluster. Their past is not kept. */
   readonly clients?: readonly ClientsView[];
   /** In a simulation, the requests that others send to Services, such as an experiment. */
   readonly otherRequests?: readonly ProbeView[];
-  /** By the key of a pod: what of it the simulation lacks, in a sentence. */
+  /** Maps the key of a pod to a sentence that says which part of the pod is not simulated. */
   readonly notSimulated?: Readonly<Record<string, string>>;
   /** The requests a second that a probe sends. */
   readonly probeRate: number;
-  /** Newest first. */
+  /** The newest row comes first. */
   readonly activity: readonly ActivityRow[];
-  /** Newest first. */
+  /** The newest story comes first. */
   readonly stories: readonly StoryView[];
   readonly run?: RunView;
 }
@@ -350,10 +350,10 @@ export interface ObjectView {
   readonly yaml: string;
   /** Unified diffs, newest first. */
   readonly changes: Some<ChangeView & { readonly diff: string; readonly atMs?: number }>;
-  /** From the version of a past revision to the current one. */
+  /** The diff from the object's version at a past revision to its current version. */
   readonly diffToNow?: string;
   readonly events: readonly Item[];
-  /** Its owner, its node, and what it owns, runs or selects. */
+  /** The object's owner, its node, and what it owns, runs or selects. */
   readonly related: Some;
 }
 

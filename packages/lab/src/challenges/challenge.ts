@@ -16,13 +16,15 @@ export interface Challenge<Steps = readonly Step[]> {
   readonly difficulty: (typeof difficulties)[number];
   /** The problem as a user of the cluster reports it, with what a repair must leave alone. */
   readonly complaint: string;
-  /** One store member unless given. */
+  /** By default the cluster has one store member. */
   readonly cluster?: { readonly stores?: number } & ClusterFailures;
   /** Breaks a healthy cluster. */
   readonly setup: Steps;
-  /** In order. The first whose steps fail gives the symptom that remains. `{{now}}` differs in every check. */
+  /**
+   * The checks run in order, and the first that fails gives the remaining symptom. `{{now}}` differs in every check.
+   */
   readonly check: readonly { readonly symptom: string; readonly steps: Steps }[];
-  /** From gentle to plain. */
+  /** The hints go from the vaguest to the most explicit. */
   readonly hints: readonly string[];
   /** `commands` are lines for a shell. They may use what the set-up saved with `saveAs`. */
   readonly solution: { readonly cause: string; readonly commands: readonly string[] };

@@ -9,7 +9,7 @@ export interface ContainerRun {
   /** Known in a simulation. */
   readonly node?: string;
   readonly startedMs: number;
-  /** Undefined while it runs. */
+  /** The end is undefined while the container runs. */
   readonly endedMs: number | undefined;
 }
 

@@ -11,7 +11,7 @@ const UNKNOWN = 'an unknown revision';
 const tell = ({ number, revision }: Version): string =>
   revision === ABSENT.revision ? 'nothing' : `${number} at ${revision}`;
 
-/** One object with compare-and-swap on its resourceVersion. */
+/** The model of one object that is updated by compare-and-swap on its resourceVersion. */
 const counter: Model<Version, Request, Version> = {
   initial: ABSENT,
   step(state, input, output) {
@@ -82,7 +82,7 @@ export function nonLinearizable(
   return { problems, isComplete };
 }
 
-/** Of equal writes without an answer at most one took effect, and the first can stand for it. A full store causes thousands. */
+/** Keeps only the first of equal unanswered writes, since at most one took effect. A full store causes thousands. */
 function withoutRepeats(operations: readonly CounterOperation[]): readonly CounterOperation[] {
   const seen = new Set<string>();
   return operations.filter(({ input, output }) => {

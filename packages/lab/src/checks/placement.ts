@@ -29,7 +29,9 @@ export function misplacedPods(
 ): { readonly problems: readonly string[]; readonly judged: number } {
   const versions = Map.groupBy(nodes, ({ object }) => object.metadata?.name);
   const createdMs = new Map<string, number>();
-  /** By node, then by key. A pod that names its node itself can arrive at any time, and is left out. */
+  /**
+   * The keys are the node and then the pod's key. A pod that names its own node can arrive any time and is left out.
+   */
   const placed = new Map<string, Map<string, Pod>>();
   const problems: string[] = [];
   let judged = 0;

@@ -23,7 +23,7 @@ import {
 } from '@wherry/api';
 import { counted } from '@wherry/formats';
 
-/** Objects by kind. */
+/** Looks up objects by their kind. */
 export interface Objects {
   list<T extends ApiObject>(kind: string): readonly T[];
   /** @param key `namespace/name`, or the name */

@@ -13,7 +13,7 @@ export interface StoreHash {
 const PAUSE_MS = 500;
 /** After a long partition a member hears nothing until TCP sends again, which it does every two minutes. */
 export const CATCH_UP_MS_MAX = 135_000;
-/** For a store that a fault still breaks, whose members need not catch up. */
+/** This shorter wait applies while a fault still breaks the store, since its members need not catch up then. */
 export const BROKEN_MS_MAX = 15_000;
 
 /**

@@ -4,7 +4,7 @@ import { covers, type ObservedEvent, type Watched } from './watch-history.ts';
 
 /** A write as the store has it. Values are JSON. */
 export interface StoredChange {
-  /** Below the API servers' prefix: `pods/default/web`. */
+  /** The key without the API servers' prefix, such as `pods/default/web`. */
   readonly key: string;
   readonly revision: number;
   /** Undefined if the write deleted the object, as `before` is if it created it. */
@@ -16,7 +16,7 @@ export interface StoredChange {
 export interface StoredHistory {
   readonly afterRevision: number;
   readonly untilRevision: number;
-  /** There are later changes. */
+  /** There are later changes that this history does not include. */
   readonly isTruncated?: true;
   readonly changes: readonly StoredChange[];
 }

@@ -9,7 +9,7 @@ export interface ObservedEvent<T> {
   readonly key: string;
   readonly object: T;
   readonly atMs: number;
-  /** It comes from a list, not from the watch. */
+  /** The event comes from a list, not from the watch. */
   readonly isListed?: true;
 }
 
@@ -107,7 +107,7 @@ export class WatchHistory<T extends ApiObject> {
     return [...this.#earlier, { after: this.#listRevision, until: this.#revision }];
   }
 
-  /** Whether its API server answers a consistent list, and so is able to send it all changes. */
+  /** Whether the watch's API server answers a consistent list, and so is able to send all changes. */
   isServed(): Promise<boolean> {
     return this.#fetch().then(
       () => true,

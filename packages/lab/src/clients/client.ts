@@ -59,11 +59,11 @@ type Read<T> = (response: ApiResponse) => Promise<T>;
 /** One client that behaves as client-go's do: it has an HTTP/2 connection of its own, and obeys `Retry-After`. */
 export class CrowdClient {
   readonly crowd: Crowd;
-  /** From 0. */
+  /** The clients are numbered from 0. */
   readonly index: number;
   readonly #transport: Transport;
   readonly #headers: Readonly<Record<string, string | string[]>>;
-  /** The latest. */
+  /** The client's latest waits, at most `WAITS_MAX`. */
   readonly #waits: RecordedWait[] = [];
 
   /** @param transport closed by `close` */

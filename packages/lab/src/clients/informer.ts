@@ -5,7 +5,7 @@ import { CLIENT_LISTED_AGAIN } from '../facts/names.ts';
 import type { CrowdClient } from './client.ts';
 import { list, withQuery } from './list.ts';
 
-/** As in client-go, a watch lasts between this and twice this. */
+/** As in client-go, a watch lasts between this many seconds and twice as many. */
 const WATCH_SECONDS_MIN = 300;
 /** An event's type and its object's resourceVersion are within its first bytes, unless it has very many annotations. */
 const HEAD_BYTES = 2_048;

@@ -8,7 +8,7 @@ export interface ApiLoadRequest {
   readonly clients: number;
   /** Path and query. Heartbeats have none. */
   readonly path: string;
-  /** Absent for GET. In the path and the body of a write, `$n` is its number among those of the step. */
+  /** The method is absent for GET. In a write's path and body, `$n` is the write's number among those of the step. */
   readonly method?: Exclude<(typeof methods)[number], 'GET'>;
   /** An object, or a merge patch. */
   readonly body?: object;
@@ -21,7 +21,7 @@ export interface ApiLoadRequest {
   /** Whom the clients impersonate. They are no administrators, so API Priority and Fairness does not exempt them. */
   readonly user?: string;
   readonly pattern?: (typeof patterns)[number];
-  /** They start one after the other within this time, and not all at once. */
+  /** The clients start one after the other within this time, and not all at once. */
   readonly overMs?: number;
   /** How often a poller lists. */
   readonly everyMs?: number;

@@ -33,7 +33,10 @@ const TOO_MANY_REQUESTS = 429;
 
 /** The requests of a `clients` step. Watches count only by their status. */
 export class Tally {
-  /** Of the first million requests, by when they were sent. One that `stop` interrupts has none. */
+  /**
+   * The outcomes of the first million requests, dated by when they were sent. A request that `stop` interrupts has
+   * none.
+   */
   readonly outcomes: RequestOutcome[] = [];
   /** The latest waits of each client that has changed `state`, or was the first in a while to time out. */
   readonly decidingWaits = new Set<RecordedWait>();

@@ -29,13 +29,13 @@ export interface Cluster {
   readonly name: string;
   /** The flag that selects it in a command, such as `--compose=shop`. Absent if `--name` does. */
   readonly flag?: string;
-  /** It holds the record of faults, and is `{{folder}}` in the commands of experiments. */
+  /** The folder holds the record of faults, and is `{{folder}}` in the commands of experiments. */
   readonly folder: string;
   setup(): Promise<ClusterSetup>;
   /** Why a run that has not made this cluster cannot do this on it, although its kind can, as the end of a sentence. */
   whyNotForGuest?(need: Need): Promise<string | undefined>;
 
-  // Its members.
+  // The cluster's members.
 
   /** Asks no daemon anything, since a run calls it twice a second. A cluster that is down has none. */
   daemons(): Promise<readonly DaemonState[]>;
@@ -53,7 +53,7 @@ export interface Cluster {
    */
   untilHealthy(members: readonly string[], isWhole: boolean): Promise<readonly string[]>;
 
-  // Its API.
+  // The cluster's API.
 
   /** The path of the administrator's kubeconfig. A simulated cluster has none. */
   readonly kubeconfig?: string;
@@ -71,7 +71,7 @@ export interface Cluster {
   /** A serving certificate, its key and its new CA, as PEM. */
   certificate(dnsName: string): Promise<{ readonly cert: string; readonly key: string; readonly ca: string }>;
 
-  // What it shows besides the API. Without one of these, a run says that the matter is not known.
+  // What the cluster shows besides the API. Without one of these, a run says that the matter is not known.
 
   /** The log of every daemon that has run, and the API servers' audit logs. */
   logs(): Promise<readonly DaemonLog[]>;
@@ -98,12 +98,12 @@ export interface Cluster {
   readonly storedHistory?: (prefixes: readonly string[], afterRevision: number) => Promise<StoredHistory>;
   /** Undefined if the containers are out of reach. */
   observeContainers?(): ContainerRuns | undefined;
-  /** Only a simulated cluster has it: what it lacks to run a container, as the subject of a sentence. */
+  /** Says what a simulation lacks to run a container, as the subject of a sentence. Other clusters lack this method. */
   readonly whatIsNotSimulated?: (container: Container) => string | undefined;
-  /** Only a simulated cluster shows them. */
+  /** Only a simulated cluster exposes its internals. */
   readonly internals?: ClusterInternals;
 
-  // Its faults. `perform` and `undo` carry out a plan's steps with the methods below it.
+  // The cluster's faults. `perform` and `undo` carry out a plan's steps with the methods below.
 
   readonly faults: Faults;
   /**
@@ -176,9 +176,9 @@ export interface ClusterSetup {
 }
 
 interface ConnectOptions {
-  /** One API server, past the balancer. */
+  /** Connects directly to this API server, and not through the balancer. */
   readonly server?: Member | undefined;
-  /** For load: this many clients share the transport. */
+  /** The number of clients that share the transport to generate load. */
   readonly clients?: number;
 }
 

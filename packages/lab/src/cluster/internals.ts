@@ -12,14 +12,14 @@ export interface ClusterInternals {
   running(): ReadonlyMap<string, DaemonProcess | undefined>;
   /** The faults that are in effect. */
   faults(): readonly { readonly kind: string; readonly targets: readonly string[] }[];
-  /** In the order of their starts. */
+  /** The runs of containers, in the order in which they started. */
   readonly containerRuns: readonly ContainerRun[];
   /** The controller-manager's `--node-monitor-grace-period`. */
   nodeGraceMs(): number;
 }
 
 export interface InternalsObserver {
-  /** All that the store has: at the start, and after each restore from a backup. */
+  /** Receives the store's whole content, at the start and after each restore from a backup. */
   onState(revision: number, writes: readonly StoreWrite[]): void;
   /** Called once for each write and in order, before any client can learn of it. */
   onWrite(write: StoreWrite): void;

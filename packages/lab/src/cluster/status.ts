@@ -23,7 +23,10 @@ export interface DaemonStatus extends Pick<Member, 'name' | 'kind' | 'state' | '
   /** 0 or absent if it has no process. */
   readonly pid?: number;
   readonly healthy: boolean;
-  /** In a brief status, and in the playground: it runs, and has not answered in time. So `healthy` and `leader` say nothing. */
+  /**
+   * The daemon runs but has not answered in time, so `healthy` and `leader` say nothing. Only a brief status and the
+   * playground set this field.
+   */
   readonly isUnanswered?: true;
 }
 

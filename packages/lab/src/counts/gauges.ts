@@ -33,7 +33,7 @@ interface Sampling {
 export class Gauges {
   readonly #expect: readonly Expectation[];
   readonly #sources: Sources;
-  /** By `daemon@step`. */
+  /** The keys have the form `daemon@step`. */
   readonly #scrapes = new Map<string, Scrape>();
   readonly #samplings = new Map<Expectation, Sampling>();
   readonly #listed = new Map<Expectation, number | Error>();

@@ -48,7 +48,7 @@ export function curveOf(of: string, from: string, series: Series): ValueCurve {
   return { of, from, points: thinned(changes).map(([atMs, value]) => [Math.round(atMs - fromMs) / 1000, value]) };
 }
 
-/** Of each group of neighbours it keeps the lowest, the highest and the last, so no peak is lost. */
+/** Keeps the lowest, the highest and the last point of each group of neighbouring points, so that no peak is lost. */
 function thinned(series: Series): Series {
   if (series.length <= CURVE_POINTS_MAX) {
     return series;

@@ -32,7 +32,7 @@ export interface Drill {
   readonly variantCount: number;
   readonly complaint: string;
   readonly fault: readonly DrillStep[];
-  /** In the order of a diagnosis. */
+  /** The signs are in the order in which a diagnosis comes to them. */
   readonly signs: readonly DrillSign[];
   readonly hints: readonly string[];
   readonly cause: string;

@@ -76,7 +76,7 @@ function withVariant(
   return variables;
 }
 
-/** For all texts of one variant, which share a limit. */
+/** Returns the substitution for all texts of one variant, which share a limit. */
 function substitution(errorAt: ErrorAt): Substitute {
   const limit = new SubstitutionLimit();
   return (text, variables, path) =>

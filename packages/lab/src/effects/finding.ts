@@ -58,7 +58,7 @@ export function lasting(periods: readonly Period[], main: Period): string {
   return `for ${roughly(totalMs(periods))}${times}${periods.at(-1)?.toMs === main.toMs ? ', until the end' : ''}`;
 }
 
-/** From the first of some periods to the last. */
+/** Returns the period from the start of the first of these periods to the end of the last. */
 export const spanOf = (periods: readonly Period[]): Period => ({
   fromMs: periods[0]?.fromMs ?? 0,
   toMs: periods.at(-1)?.toMs ?? 0,

@@ -15,7 +15,7 @@ export interface Workload {
   readonly kind: string;
   /** `resource/namespace/name`. */
   readonly key: string;
-  /** Also those of earlier objects of its name. */
+  /** The versions include those of earlier objects with the same name. */
   readonly versions: readonly Version<ApiObject>[];
   /** The versions of each of its pods. */
   readonly pods: readonly (readonly Version<Pod>[])[];
@@ -28,7 +28,7 @@ export class OwnObjects {
   readonly #run: PlayedRun;
   /** The keys of the objects that a user's request has written. */
   readonly #written: ReadonlySet<string>;
-  /** By the label of their workload. */
+  /** The keys are the labels of the pods' workloads. */
   readonly #pods: ReadonlyMap<string | undefined, Workload['pods']>;
 
   constructor(run: PlayedRun, main: Period) {
@@ -90,6 +90,6 @@ export class OwnObjects {
   }
 }
 
-/** Without an audit log, only this shows that an object was changed. */
+/** Without an audit log, only a new generation shows that an object was changed. */
 const hasNewSpec = (versions: readonly Version<ApiObject>[]): boolean =>
   versions[0]?.object.metadata?.generation !== versions.at(-1)?.object.metadata?.generation;

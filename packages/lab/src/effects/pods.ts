@@ -15,7 +15,7 @@ import type { Workload } from './own-objects.ts';
 /** Every new pod goes through such states for a moment. */
 const STATE_MS_MIN = 5_000;
 
-/** By the reason of the condition DisruptionTarget. */
+/** The keys are the reasons of the pod condition DisruptionTarget. */
 const disruptions: Readonly<Record<string, string>> = {
   EvictionByEvictionAPI: 'evicted through the Eviction API',
   DeletionByTaintManager: 'evicted because of a taint',

@@ -44,7 +44,7 @@ function rollsOut(kind: string, object: ApiObject): boolean {
   return ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind) && !waitsForDeletions;
 }
 
-/** As `kubectl rollout status` decides it: k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go. */
+/** Decides as `kubectl rollout status` does. See k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go. */
 function isComplete(kind: string, object: ApiObject): boolean {
   if (((object as Deployment).status?.observedGeneration ?? 0) < (object.metadata?.generation ?? 0)) {
     return false;

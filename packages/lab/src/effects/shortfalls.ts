@@ -16,7 +16,7 @@ const TOLD_MS_MIN = 1_000;
 interface Level extends Period {
   readonly ready: number;
   readonly wanted: number;
-  /** It has begun because the workload wanted more pods. */
+  /** This level began because the workload wanted more pods. */
   readonly isStart: boolean;
 }
 

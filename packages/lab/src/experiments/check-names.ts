@@ -103,7 +103,7 @@ export function checkNames(experiment: Experiment, isSized: boolean, errorAt: Er
     const condition = 'condition' in step ? step.condition : undefined;
     const given: Partial<Record<'object' | 'daemon' | 'fact', string>> & { kind: string } = condition ?? step;
     const plural = given.object?.split('/')[0];
-    // With its group, it may be a custom resource that a command has installed.
+    // A plural with a group may name a custom resource that a command has installed.
     if (!/[.{]/.test(plural ?? '')) {
       require(plural, plurals, path, 'there is no resource');
     }
@@ -215,7 +215,7 @@ function targetProblem({ request, nodes: choice }: Step & { kind: 'fault' }, siz
 }
 
 /**
- * Of all targets, a condition takes those that always mean the same one daemon.
+ * A condition accepts only the targets that always mean the same single daemon.
  * @param size undefined if the file does not decide it
  */
 function daemonProblem(name: string, size: ClusterSize | undefined): string | undefined {

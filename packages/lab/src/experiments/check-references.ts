@@ -15,7 +15,7 @@ export interface PlacedStep {
   readonly path: Path;
   /** The steps that are sure to be over before it begins, in order. */
   readonly before: readonly Step[];
-  /** Those of the other branches. */
+  /** The steps of the other branches. */
   readonly beside: readonly Step[];
 }
 

@@ -1,6 +1,6 @@
 import { allSteps, type Step } from './experiment.ts';
 
-/** For an experiment that waits for pods to run, and does not say on how many nodes. */
+/** An experiment gets this many nodes if it waits for pods to run and does not say on how many nodes. */
 export const DEFAULT_NODES = 3;
 
 /** Whether the steps can pass only on a cluster that begins with nodes. */

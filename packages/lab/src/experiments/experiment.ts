@@ -17,9 +17,11 @@ export interface ClusterSize {
   readonly hollowNodes: number;
   /** DNS servers; one if absent. */
   readonly dns?: number;
-  /** In a simulation and on machines: the daemons with one number share a machine, and use each other. */
+  /**
+   * The daemons with the same number share a machine and use each other. This applies in a simulation and on machines.
+   */
   readonly topology?: 'kubeadm';
-  /** Only in a simulation: when it starts, as `02:59:30` in UTC. By default the seed decides. */
+  /** The time in UTC at which a simulation starts, such as `02:59:30`. By default the seed decides. */
   readonly timeOfDay?: string;
 }
 
@@ -118,7 +120,7 @@ interface ConditionFields {
   settled: { readonly settled: string };
   /** Each workload of a `load` step has the ready pods that it wants. `recovered` asks for no more than it ever had. */
   workloads: { readonly workloads: 'ready' | 'recovered' };
-  /** In a simulation: no daemon has anything left to do, by the models of `models/due-actions`. */
+  /** No daemon has anything left to do, according to `models/due-actions`. Only a simulation can check this. */
   converged: { readonly converged: true };
   /** The number of ready endpoints of a Service (`namespace/name`). */
   endpoints: { readonly endpoints: string; readonly count: number };
@@ -133,7 +135,8 @@ interface ConditionFields {
   /** Whether a fact was observed since the run began, or since a named step. `seen` defaults to true. */
   fact: { readonly fact: string; readonly seen?: boolean; readonly since?: string };
   /**
-   * It has one of two. `status`: a client of this `clients` step has received a complete response with this code.
+   * The condition has either `status` or `are`.
+   * `status`: a client of this `clients` step has received a complete response with this code.
    * `are`: the latest attempt of every client succeeded, or that of more than half of them failed.
    */
   clients: { readonly clients: string; readonly status?: number; readonly are?: 'succeeding' | 'failing' };
@@ -172,7 +175,7 @@ export interface NodeChoice {
 
 /** Manifests that `own-service` has read and chosen for one of its experiments. No file can give them. */
 export interface PreparedLoad {
-  /** In the order of their creation. */
+  /** The objects, in the order in which they are created. */
   readonly objects: readonly ApiObject[];
   /** The Service for requests, or why there is none. */
   readonly entry: Service | string;
@@ -185,7 +188,7 @@ export interface PreparedLoad {
 }
 
 interface AnyStep {
-  /** It names the step's moment, for use in expectations. */
+  /** Names the step's moment, so that expectations can refer to it. */
   readonly name?: string;
   readonly note?: string;
   readonly phase?: StepPhase;
@@ -291,7 +294,7 @@ export interface Expectation extends Partial<MetricQuery> {
   readonly of?: string;
   /** @default 99 */
   readonly percentile?: number;
-  /** In milliseconds, in percent, or in the metric's unit. */
+  /** A bound is given in milliseconds, in percent, or in the metric's unit. */
   readonly atLeast?: ProfileTime;
   readonly atMost?: ProfileTime;
   /** Upstream's documented behaviour; `source` matches where it is documented. */
@@ -322,7 +325,7 @@ export interface Experiment {
   readonly hasOtherValues?: true;
   /** What broke and why, in a run that passes. */
   readonly summary?: string;
-  /** What it teaches, in a few plain sentences. */
+  /** What the experiment teaches, in a few plain sentences. */
   readonly description: string;
   readonly incident?: Incident;
   readonly cluster: ClusterSize & ClusterFailures & DaemonFlags & NodeTraits;

@@ -11,7 +11,7 @@ import type { ErrorAt, Path } from './read-file.ts';
  */
 export type Locate = (path: string) => string;
 
-/** Their values are lists. */
+/** The values of these flags are lists. */
 const LIST_FLAGS = ['-f', '-Rf', '--filename', '--from-file', '--from-env-file'];
 const PATH_FLAGS = [
   ...LIST_FLAGS,

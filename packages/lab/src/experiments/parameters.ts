@@ -6,7 +6,7 @@ type ErrorAt = (path: readonly string[], problem: string) => Error;
 export type Profile = 'upstream' | 'fast';
 
 export type ParameterValue = string | number | boolean;
-/** By name. `String(value)` is the text that was given. */
+/** The keys are the names of the parameters. `String(value)` is the text that was given. */
 export type ParameterValues = Readonly<Record<string, ParameterValue>>;
 /** Values as they are typed after `--set`, by name. */
 export type GivenValues = Readonly<Record<string, string>>;
@@ -138,7 +138,7 @@ export function describeValue(value: ParameterValue): string {
   return /^[^\s"\p{C},]+$/u.test(text) ? text : quoted(text);
 }
 
-/** In quotes, and without control characters. */
+/** Puts the text in quotes and escapes its control characters. */
 export function quoted(text: string): string {
   const escaped = (character: string) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return JSON.stringify(text).replace(/\p{Cc}/gu, escaped);

@@ -51,7 +51,7 @@ class Mistakes extends BadExperiment {
   }
 }
 
-/** Keys and indexes. */
+/** The keys and indexes that lead to a value in the file. */
 export type Path = readonly (string | number)[];
 export type ErrorAt = (path: Path, problem: string) => BadExperiment;
 

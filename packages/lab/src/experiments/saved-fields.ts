@@ -4,9 +4,9 @@ import type { Condition, NodeChoice, Step } from './experiment.ts';
 /** What to do with each kind of field. */
 export interface FieldMap {
   text(text: string): string;
-  /** A regular expression. */
+  /** Maps a field that holds a regular expression. */
   pattern(pattern: string): string;
-  /** It may hold the templates of other programs. */
+  /** Maps an object, which may hold the templates of other programs. */
   object<T extends object>(object: T): T;
 }
 

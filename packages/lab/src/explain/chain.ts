@@ -37,7 +37,7 @@ export interface Point {
 
 /** What a point had to wait for: a wait, or another point. */
 export interface Cause {
-  /** When it was over. */
+  /** When the cause was over. */
   readonly atMs: number;
   readonly wait?: RecordedWait;
   /** Where the chain goes on. After a wait that has none, it goes on within the wait or at its start. */

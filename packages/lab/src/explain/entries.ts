@@ -43,7 +43,7 @@ export function entryOf(evidence: Evidence, wait: RecordedWait, heldUp: Point): 
   if (first === undefined || first.atMs <= stampedMs) {
     return { point: atStart, cause: causeOf(evidence, atStart) };
   }
-  // It counts from a timestamp that was written only later. What led to that timestamp is then its cause.
+  // The wait counts from a timestamp that was written only later. What led to that timestamp is then its cause.
   return { point: atStart, cause: causeAt({ ...writes.pointOf(first), atMs: stampedMs, event: undefined }) };
 }
 
@@ -109,7 +109,7 @@ function timersWithin(evidence: Evidence, atEnd: Point, fromMs: number): readonl
     .map(endOf);
 }
 
-/** Of several writes to one object, the first would have been enough. */
+/** If one object was written several times, only the first write counts, since it would have been enough. */
 function inputsWithin(evidence: Evidence, atEnd: Point, fromMs: number): readonly Cause[] {
   const isWithin = (write: TimelineEvent) => write.atMs > fromMs && evidence.writes.isBefore(write, atEnd);
   const byObject = Map.groupBy(inOrderOfTime(atEnd.inputs?.filter(isWithin) ?? []), ({ objects }) => objects?.[0]);

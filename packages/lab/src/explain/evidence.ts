@@ -14,7 +14,7 @@ export class Evidence {
   readonly needs: Needs;
   readonly writes: Writes;
   readonly steps: Steps;
-  /** All three by lane. */
+  /** The keys of these three maps are lanes. */
   readonly #waits: ReadonlyMap<string, readonly RecordedWait[]>;
   readonly #delays: ReadonlyMap<string, readonly RecordedWait[]>;
   readonly #starts: ReadonlyMap<string, readonly TimelineEvent[]>;
@@ -53,7 +53,7 @@ export class Evidence {
     return lanes.flatMap((lane) => this.#waits.get(lane) ?? []);
   }
 
-  /** Those that ended in that time. */
+  /** Returns the waits of these lanes that ended between the two times. */
   waitsUntil(lanes: readonly string[], sinceMs: number, atMs: number): readonly RecordedWait[] {
     return this.waits(lanes).filter((wait) => endsWithin(wait, sinceMs, atMs));
   }

@@ -87,7 +87,9 @@ export class Needs {
     });
   }
 
-  /** Of those, the faults whose end can have ended the wait: the others of a kind stand in for one that was killed. */
+  /**
+   * Returns the hindering faults whose end can have ended the wait. Other daemons of a kind stand in for a killed one.
+   */
   blocking(need: Need): readonly Outage[] {
     return this.hindering(need).filter(({ kind, members, toMs }) => {
       const isOwn = overlap(members, need.lanes) || members.includes('docker');

@@ -9,7 +9,7 @@ import { AT_ONCE_MS, SLACK_MS } from './chain.ts';
 const STARTED = { kind: 'retry', awaits: 'store', reason: 'the daemon started' } as const;
 const SHUT_DOWN = { kind: 'timeout', reason: 'the daemon shut down' } as const;
 
-/** From one change of a daemon to the next. */
+/** Each row names the wait between one change of a daemon and the next. */
 const transitions: readonly (readonly [from: DaemonChange, to: DaemonChange, RecordedName])[] = [
   ['restarting', 'serving', STARTED],
   ['stopping', 'serving', { kind: 'timeout', reason: 'the daemon shut down and started again' }],

@@ -24,12 +24,12 @@ export function shownParts(parts: readonly TimePart[]): readonly (TimePart & { r
   return [...Map.groupBy(lines, wordsOf).values()].map((same) => ({ ...sumOf(same), times: same.length }));
 }
 
-/** Each reason of each wait once, where it first comes. */
+/** Adds up the parts that have the same wait and reason. Each sum stands where its first part stood. */
 export function partsByReason(parts: readonly TimePart[]): readonly TimePart[] {
   return [...Map.groupBy(parts, (part) => `${part.wait} ${wordsOf(part)}`).values()].map(sumOf);
 }
 
-/** Each reason once, also if several waits have it. */
+/** Adds up the parts that have the same reason, even if they belong to different waits. */
 export function partsByWords(parts: readonly TimePart[]): readonly TimePart[] {
   return [...Map.groupBy(parts, wordsOf).values()].map(sumOf);
 }

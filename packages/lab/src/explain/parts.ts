@@ -15,17 +15,17 @@ export const NO_SETTING = 'none';
 const WORK = { reason: ownReasons.work, setting: NO_SETTING };
 /** What is left beyond so many links counts as unexplained. */
 const LINKS_MAX = 5_000;
-/** Of the other writes that the chain has needed, so many are followed in search of a second fault. */
+/** At most this many of the other writes that the chain has needed are followed in search of a second fault. */
 const RIVALS_MAX = 20;
 /** A shorter part is counted with its neighbour. */
 const PART_MS_MIN = 100;
 
 export interface Chain {
-  /** In the order of time. They add up to the period. */
+  /** The parts are in chronological order, and add up to the period. */
   readonly parts: readonly TimePart[];
   /** The waits on the chain, each in its whole length. */
   readonly waits: readonly RecordedWait[];
-  /** Those whose work or wait is a link of it. */
+  /** The controllers whose work or wait is a link of the chain. */
   readonly controllers: ReadonlySet<string | undefined>;
 }
 

@@ -249,7 +249,7 @@ export class Steps {
   }
 }
 
-/** Of the records that may be of one change, the one whose time fits best. */
+/** Returns the event whose time fits best, among those that may record the same change. */
 function nearest(events: readonly TimelineEvent[], atMs: number): TimelineEvent | undefined {
   const distanceMs = (event: TimelineEvent) => Math.abs(event.atMs - atMs);
   return events

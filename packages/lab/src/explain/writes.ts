@@ -4,7 +4,7 @@ import { type Point, SLACK_MS } from './chain.ts';
 import type { Needs } from './needs.ts';
 import { Writers } from './writers.ts';
 
-/** These act on their node, and what they write to the API has no plan. */
+/** These controllers act on their node, and what they write to the API has no plan. */
 const NODE_CONTROLLERS = ['kubelet', 'proxy'];
 
 /** `default/web` for `pods/default/web`. */
@@ -12,7 +12,7 @@ const keyOf = (object: string): string => object.slice(object.indexOf('/') + 1);
 
 /** A run's writes and plans, by revision, by object and by key. */
 export class Writes {
-  /** In the order of time, like the lists below. */
+  /** The writes are in chronological order, here and in the lists below. */
   readonly all: TimelineEvent[] = [];
   readonly #events: readonly TimelineEvent[];
   readonly #indexes = new Map<TimelineEvent, number>();
@@ -59,7 +59,7 @@ export class Writes {
   }
 
   /**
-   * With the deletions of an object's whole collection.
+   * Returns the writes to a path, including the deletions of an object's whole collection.
    * @param path `resource/namespace/name`, or the start of that for several objects
    */
   ofPath(path: string): readonly TimelineEvent[] {
@@ -89,7 +89,7 @@ export class Writes {
     if (isOfUser(event)) {
       return { atMs, lanes: ['lab'], key: request.path, event };
     }
-    // Without a plan, it is known only to answer what others have written to its object.
+    // A write without a plan is known only to answer what others have written to its object.
     const isEarlier = (write: TimelineEvent) =>
       this.isBefore(write, { atMs, lanes: [], event }) || this.#isLoggedLate(write, event);
     const inputs = objects

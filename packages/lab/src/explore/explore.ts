@@ -6,7 +6,7 @@ import { type Play, playTrial, type Trial } from './trial.ts';
 const SEEDS = 1_000_000;
 
 interface ExploreOptions {
-  /** Determines every trial. */
+  /** The seed determines every trial. */
   readonly seed: number;
   readonly play: Play;
   /** Asked before each trial but the first, with the number of those that have begun. */

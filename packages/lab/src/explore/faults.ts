@@ -7,7 +7,7 @@ import { anyNode, apply, run, type User, type Workload } from './user.ts';
 
 export interface Target extends User {
   readonly cluster: Cluster;
-  /** Those of the trial. Faults for one client are aimed at their controllers and resources. */
+  /** The workloads of the trial. Faults for one client are aimed at their controllers and resources. */
   readonly workloads: readonly Workload[];
   /** Makes a move of a user in the present branch. */
   change(): void;
@@ -81,7 +81,7 @@ export const storeFaults: Moves<Target> = {
     ),
 };
 
-/** These need several members. */
+/** These faults need a store with several members. */
 export const electionFaults: Moves<Target> = {
   'disturb a link between members': ({ script }) =>
     script.fault(link(script, 'store-leader', script.pick('store-follower', 'store-followers')), 500, 10_000),
@@ -121,7 +121,7 @@ export const electionFaults: Moves<Target> = {
     script.attempt({ until: { leader: 'store', changed: true }, within: '8s' });
     script.wait(0, 500);
     endCut();
-    // By then the new leader has replaced the end of its log, and no snapshot covers that yet.
+    // After this wait, the new leader has replaced the end of the old leader's log, and no snapshot covers that yet.
     script.wait(150, 1_200);
     script.fault({ fault: script.pick('kill', 'power-loss'), target: 'store' }, 10, 1_000);
   },
@@ -181,7 +181,9 @@ export const serverFaults: Moves<Target> = {
   },
 };
 
-/** These end the watch of an API server on the store, so that it must fill its caches again. They need several members. */
+/**
+ * These faults end an API server's watch on the store, so that it must refill its caches. They need several members.
+ */
 export const reloadFaults: Moves<Target> = {
   'leave the store without a leader'({ script }) {
     const end = script.hold({ fault: 'kill', target: 'store-followers' });
@@ -249,7 +251,7 @@ function anyWriter(target: Target): string {
   return target.script.pick(...controllers, 'user/system:kube-scheduler', `user/system:node:${anyNode(target)}`);
 }
 
-/** Each begins just before a user's change, so that it meets the work that the change causes. */
+/** Begins the fault just before a user's change, so that the fault hits the work that the change causes. */
 function beforeChange(draw: (target: Target) => FaultFields): (target: Target) => void {
   return (target) => {
     target.script.fault(draw(target), 3_000, 12_000);
@@ -325,7 +327,7 @@ export const cacheSkews: Moves<Target> = {
   },
 };
 
-/** These have a round to themselves. In a busy cluster, some other event would make up for a retry that was forgotten. */
+/** These faults get a round to themselves. In a busy cluster, some other event would make up for a forgotten retry. */
 export const failedWrites: Moves<Target> = {
   'fail the first writes of every daemon in a quiet cluster'(target) {
     const { script, workloads } = target;
@@ -392,7 +394,7 @@ export const nodeFaults: Moves<NodeTarget> = {
   },
   'lose a node until its pods are evicted'(target) {
     target.afterRound(target.script.hold(nodeFault(target, anyNode(target))));
-    // By then its Lease is late, and the models wait for all that follows.
+    // After this wait, the node's Lease is late, and the models wait for all that follows.
     target.script.wait(11_000, 12_000);
   },
   'lose the same node twice'(target) {

@@ -24,7 +24,7 @@ import { workloads } from './workloads.ts';
 
 /** A generated experiment. */
 export interface Plan {
-  /** All of its file but the steps. */
+  /** The content of the experiment's file, without the steps. */
   readonly head: Omit<RawExperiment, 'steps'>;
   readonly lines: readonly Line[];
 }

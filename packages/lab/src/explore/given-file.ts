@@ -100,7 +100,7 @@ export function playGivenFile(given: GivenFile, random: Random, play: Play): Pro
 /** The file's steps, with one to three rounds of faults between them. What its `cluster` leaves open is drawn. */
 export function generateAround({ content, gaps }: GivenFile, random: Random): Plan {
   const script = new Script(random);
-  // Its tolerations and expectations are written for upstream's times.
+  // The file's tolerations and expectations are written for upstream's times.
   const drawn = omit(
     drawCluster(script, 'workloads'),
     'kubeApiserverArg',

@@ -7,9 +7,9 @@ export type Container = PodSpec['containers'][number];
 
 export const HOSTNAME = 'kubernetes.io/hostname';
 
-/** It answers on port 8080, and goes on for five seconds after SIGTERM. */
+/** This container answers on port 8080, and keeps running for five seconds after SIGTERM. */
 export const server = (version = 1): Container => ({ name: 'app', image: `wherry/echo:${version}` });
-/** It ignores SIGTERM, and fails at once if the time is no number. */
+/** This container ignores SIGTERM, and fails at once if `time` is not a number. */
 export const sleeper = (time: string, version = 1): Container => ({ ...server(version), command: ['sleep', time] });
 export const needing = (cpu: string): Container => ({ ...server(), resources: { requests: { cpu } } });
 export const failingProbe = { httpGet: { port: 81 }, periodSeconds: 1 };

@@ -8,7 +8,7 @@ const POD_WRITERS = ['replicaset', 'statefulset', 'daemon-set', 'job']
   .map((name) => `serviceaccount/kube-system/${name}-controller`)
   .join();
 
-/** Its deadline is a distant timer, which must not replace that of a retry. */
+/** The Job's deadline is a distant timer, which must not replace the timer of a retry. */
 function job(name: string) {
   const pods = template('refused-job', 'succeeds', { restartPolicy: 'Never', containers: [sleeper('2')] });
   return apiObject(

@@ -4,7 +4,7 @@ import { apiObject, pod, server } from './objects.ts';
 import type { Moves } from './script.ts';
 import { anyNode, apply } from './user.ts';
 
-/** More than any trial about the store keeps in its Raft log. */
+/** This is more writes than any trial about the store keeps in its Raft log. */
 const MISSED_WRITES = 230;
 
 export const memberRestarts: Moves<Target> = {

@@ -13,7 +13,7 @@ export interface Line {
   readonly unit: number;
   /** Lines with a branch run beside their neighbours of other branches. */
   readonly branch?: number | undefined;
-  /** It comes from the user's file, and so is never removed. */
+  /** The line comes from the user's file, and so is never removed. */
   readonly isGiven?: true;
 }
 

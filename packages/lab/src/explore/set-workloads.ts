@@ -79,7 +79,7 @@ export const statefulSets: Workload = {
   },
 };
 
-/** One is updated in place, and the other with a surge. */
+/** Returns two DaemonSets. One is updated in place, and the other with a surge. */
 function agents({ script }: User, outcome: 'ready' | 'unready' = 'ready'): readonly ApiObject[] {
   const initContainers = [{ ...sleeper('1'), name: 'init' }];
   const container = outcome === 'ready' ? sleeper('inf', 1) : { ...sleeper('inf', 2), readinessProbe: failingProbe };

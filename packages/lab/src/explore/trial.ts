@@ -22,7 +22,7 @@ interface Violation {
 /** A generated experiment, and how it went. */
 export interface Trial {
   readonly lines: readonly Line[];
-  /** All of the file but its steps. */
+  /** The content of the experiment's file, without the steps. */
   readonly head?: Plan['head'];
   /** The experiment file. */
   readonly text: string;

@@ -148,7 +148,7 @@ function team({ script }: User): readonly ApiObject[] {
     apiObject('v1', 'Namespace', { name: namespace }),
     apiObject('v1', 'ResourceQuota', { name: 'pods', namespace }, { spec: { hard: { pods: '3' } } }),
     apiObject('v1', 'ConfigMap', { name: 'settings', namespace }),
-    // It has the name and the labels of a Deployment in another namespace, which no controller may confuse with it.
+    // This Deployment has the name and labels of one in another namespace. No controller may confuse the two.
     workload('Deployment', `${namespace}/web`, { replicas: script.between(1, 4) }, { containers: [server()] }),
   ];
 }

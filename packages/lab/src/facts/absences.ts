@@ -9,11 +9,11 @@ const ABSENCES_MAX = 10_000;
 export interface Absence {
   readonly daemon: string;
   readonly kind: string;
-  /** When its process was last seen. */
+  /** When the daemon's process was last seen. */
   readonly fromMs: number;
-  /** When it was first seen to be gone. */
+  /** When the daemon was first seen to be gone. */
   readonly goneMs: number;
-  /** When it had a process again. */
+  /** When the daemon had a process again. */
   backMs?: number;
   /** See `Member.restarter`. */
   readonly restarter?: string;
@@ -21,7 +21,7 @@ export interface Absence {
 
 /** Polls which daemons have a process, because that is all that Wherry's and upstream's programs show alike. */
 export class AbsenceObserver {
-  /** The first `ABSENCES_MAX`. */
+  /** Only the first `ABSENCES_MAX` absences are kept. */
   readonly absences: Absence[] = [];
   readonly #daemons: () => Promise<readonly DaemonState[]>;
   readonly #clock: Clock;

@@ -3,13 +3,13 @@ import { WATCH_ENDED, WATCH_EXPIRED, WRITE_HUNG } from './names.ts';
 
 /** One fact in several runs. */
 export interface FactRow {
-  /** As observed, or `step: …` and `expectation: …`, which are true if they passed. */
+  /** An observed fact, or `step: …` or `expectation: …`, which is true if the step or expectation passed. */
   readonly fact: string;
-  /** One for each run: null where its record cannot tell, or it did not reach the step. */
+  /** There is one value for each run. It is null if the run's record cannot tell, or the run did not reach the step. */
   readonly values: readonly (boolean | null)[];
 }
 
-/** These have a row in every comparison. Any other observation has one only if some run made it. */
+/** These facts have a row in every comparison. Any other observation has one only if some run made it. */
 const alwaysCompared = [WRITE_HUNG, WATCH_ENDED, WATCH_EXPIRED];
 
 /** Observations first, then steps and expectations in their order. */
@@ -31,7 +31,7 @@ export function factRows(runs: readonly (Facts | undefined)[]): readonly FactRow
   ];
 }
 
-/** Whether it is the verdict of a step or of an expectation, and not an observation. */
+/** Whether the row is the verdict of a step or of an expectation, and not an observation. */
 export const isVerdict = ({ fact }: Pick<FactRow, 'fact'>): boolean => /^(step|expectation): /.test(fact);
 
 /** Wherry's runs of an experiment against those of the official programs. */

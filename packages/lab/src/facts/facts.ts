@@ -23,7 +23,7 @@ export interface Exit {
   readonly restartedMs?: number;
   /** What has restarted it, if not Wherry, such as `systemd on node-1`. */
   readonly restartedBy?: string;
-  /** It was killed for exceeding its memory limit. */
+  /** The daemon was killed for exceeding its memory limit. */
   readonly isOutOfMemory?: true;
 }
 
@@ -101,7 +101,7 @@ export function allObservations({ observations, exits, events }: Happenings): re
   return [...observations, ...ofExits, ...events.flatMap(listOfPods)];
 }
 
-/** All three list the pods when they start, and again only when their watch cannot be resumed. */
+/** These three daemons list the pods when they start, and again only when their watch cannot be resumed. */
 const podLists = {
   scheduler: /^system:kube-scheduler$/,
   'controller-manager': /^system:kube-controller-manager$/,

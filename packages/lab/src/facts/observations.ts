@@ -1,13 +1,13 @@
 import type { Clock } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 
-/** Of each fact, the first so many times are kept, and the latest. */
+/** For each fact, this many of the earliest times are kept, and also the latest time. */
 const TIMES_MAX = 100_000;
 
 /** Something that happened during a run, under the name of its fact: `a write got 500`. */
 export interface Observation {
   readonly fact: string;
-  /** In a run's record, when it happened last. */
+  /** In a run's record, this is the last time at which the fact was observed. */
   readonly atMs: number;
 }
 
@@ -22,12 +22,12 @@ export class Observations {
     this.#onNote = onNote;
   }
 
-  /** Each fact once, with its latest time. */
+  /** Lists each fact once, with its latest time. */
   get all(): readonly Observation[] {
     return [...this.#timesMs].map(([fact, timesMs]) => ({ fact, atMs: timesMs.at(-1) ?? 0 }));
   }
 
-  /** Each fact that was seen from this time on, with its first such time. */
+  /** Lists each fact that was seen at or after `fromMs`, with its first such time. */
   firstFrom(fromMs: number): readonly Observation[] {
     return [...this.#timesMs].flatMap(([fact, timesMs]) => {
       const atMs = timesMs.find((each) => each >= fromMs);

@@ -7,9 +7,11 @@ export interface LimitStep {
   readonly act: 'limit';
   readonly member: string;
   readonly resource: 'cpu' | 'memory';
-  /** In percent of one core, or in bytes. */
+  /** A CPU limit is in percent of one core, and a memory limit is in bytes. */
   readonly amount: number;
-  /** For a real process: the cgroup that has the limit, and the one to which the process returns. */
+  /**
+   * For a real process, `folder` is the cgroup with the limit, and `origin` is the one to which the process returns.
+   */
   readonly cgroup?: { readonly folder: string; readonly origin: string };
 }
 

@@ -12,7 +12,7 @@ export interface PacketLoss {
   readonly local?: { readonly port: number; readonly directions: readonly ('to' | 'from')[] };
   /** Drop packets of the connections that processes of one group open to these peers (`address:port`) on this host. */
   readonly connections?: {
-    /** It is also the mark of those connections. */
+    /** The group's ID is also the mark of those connections. */
     readonly group: number;
     /** If given, the processes are those of these cgroups of v2, whatever their group. The paths are below /sys/fs/cgroup. */
     readonly cgroups?: readonly string[];

@@ -11,7 +11,7 @@ const ipAddress = /^(\d{1,3}(\.\d{1,3}){3}|[\da-f]*(:[\da-f]*){2,7})$/i;
 
 /** A daemon of docker-compose. Its `addresses` have the name of its service, by which the others dial it. */
 export interface ComposeMember extends Member {
-  /** Those of its container. */
+  /** The IP addresses of the member's container. */
   readonly ipAddresses: readonly string[];
 }
 

@@ -8,13 +8,15 @@ import { cutsClients, electedKinds, killable, running, select, sidesOf } from '.
 
 const ETCD_CLIENT_PORT = 2379;
 const API_PORT = 6443;
-/** For the connections of a client that is cut off. No program of Kubernetes uses this range of connection marks. */
+/** The base of the marks for the connections of a client that is cut off. No Kubernetes program uses this range. */
 const CLIENT_MARK = 0x77_68_00;
 
 export interface MachineNetwork {
-  /** Of each machine that is on, by its name: its IP address, and the range of its pods. */
+  /** Maps the name of each machine that is on to its IP address and the address range of its pods. */
   readonly addresses: ReadonlyMap<string, readonly string[]>;
-  /** Of the pod of each scheduler and controller-manager, by its name. Only a fault that `cutsClients` needs them. */
+  /**
+   * Maps each scheduler's and controller-manager's name to its pod's cgroup. Only a fault that `cutsClients` needs it.
+   */
   readonly cgroups: ReadonlyMap<string, string>;
   /** The balancer by which workers reach several control planes. */
   readonly endpoint?: string | undefined;
@@ -172,7 +174,9 @@ function losses(request: FaultRequest, members: readonly Member[], network: Mach
 
 const isOn = (side: readonly Member[], name: string): boolean => side.some(({ machine }) => machine === name);
 
-/** On its machine, only the API server uses the store's port for clients. All other programs share the API server's. */
+/**
+ * Within a machine, only the API server uses the store's client port. All other programs share the API server's port.
+ */
 function localDirections(first: readonly Member[], second: readonly Member[], oneWay: boolean): ('to' | 'from')[] {
   const are = (side: readonly Member[], wanted: string) => side.every(({ kind }) => kind === wanted);
   if (are(first, 'apiserver') && are(second, 'store')) {

@@ -13,7 +13,7 @@ export interface FaultRecord {
   readonly owner: string;
   /** Milliseconds since the Unix epoch. */
   readonly startedAt: number;
-  /** When it will end, or has ended. */
+  /** When the fault will end, or has ended. */
   readonly endsAt: number;
   /** The steps that were performed, or are about to be. */
   readonly steps: readonly { readonly step: FaultStep }[];
@@ -40,11 +40,11 @@ export interface Faults {
    * @throws Error if it cannot be undone now; it stays listed
    */
   end(id: string): Promise<void>;
-  /** Those that have not been undone, oldest first. One that is due holds nothing any more, and should have ended. */
+  /** Lists the faults that have not been undone, oldest first. One that is due holds nothing, and should have ended. */
   listed(): readonly (FaultRecord & { readonly isDue: boolean })[];
   /** The IDs of those whose records cannot be read. */
   damaged(): readonly string[];
-  /** Those in force and those that have ended, oldest first. */
+  /** Lists the faults that are in force and those that have ended, oldest first. */
   recorded(): readonly FaultRecord[];
   /** @returns undefined if that is not known */
   hitsOf(fault: FaultRecord): Promise<number | undefined>;

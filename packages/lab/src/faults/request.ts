@@ -15,7 +15,7 @@ export interface FaultRequest extends ClientOptions {
   readonly rate?: number;
   /** `resource/namespace/name:path.to.field=value`. */
   readonly field?: string;
-  /** For network faults: affect only traffic from the first target to the second. */
+  /** Makes a network fault affect only the traffic from the first target to the second. */
   readonly oneWay?: boolean;
   /** `400Mi`, or `+100Mi` for that much more than the daemon uses. */
   readonly memory?: string;
@@ -33,9 +33,9 @@ interface FaultDescription {
   readonly takes?: readonly FaultOption[];
   /** What a cluster must be able to do for it, if its targets are daemons or nodes. */
   readonly needs: Capability;
-  /** What its hits count, in the singular. */
+  /** What the fault's hits count, in the singular. */
   readonly hits: string;
-  /** It does its harm at once, so an experiment may give it no duration. */
+  /** The fault does its harm at once, so an experiment may give it no duration. */
   readonly isInstant?: true;
 }
 

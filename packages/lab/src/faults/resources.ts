@@ -94,7 +94,7 @@ function rejectMisspelling(name: string, group: string | undefined, known: reado
   }
 }
 
-/** Whether it can be the group of a CustomResourceDefinition, which needs a dot. */
+/** Whether `group` can be the group of a CustomResourceDefinition, which needs a dot. */
 export const isCustomGroup = (group: string): boolean =>
   group.includes('.') && !resourceTable.some((each) => each.group === group);
 

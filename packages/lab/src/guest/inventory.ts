@@ -1,4 +1,4 @@
-// All objects of a cluster, since any of them can have an owner, and be in a namespace that is about to be deleted.
+// Lists all objects of a cluster, since any of them can have an owner, or be in a namespace about to be deleted.
 import { type APIGroupList, type APIResourceList, type ApiList, type ApiObject, statusErrorOf } from '@wherry/api';
 import { type ApiClient, type ApiRequest, readBody, withTimeout } from '@wherry/client';
 import type { Clock } from '@wherry/daemon';
@@ -9,7 +9,7 @@ const LIST_MS_MAX = 60_000;
 /** Requests that follow each other closely share one inventory. */
 const SHARED_MS = 1_000;
 const METADATA = 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1,application/json';
-/** Their specs tell who uses a volume. */
+/** These resources are listed with their specs, which tell who uses a volume. */
 const listedWhole = ['pods', 'persistentvolumeclaims', 'persistentvolumes', 'statefulsets.apps'];
 /** These answers would not change if the list were repeated. A conversion webhook that is down gives a 500. */
 const lastingCodes = [403, 404, 405, 500];

@@ -20,7 +20,7 @@ export interface Intent {
   readonly kind: 'intent';
   readonly id: string;
   readonly act: 'create' | 'change' | 'delete';
-  /** Of the object, without a subresource. With `generateName` it ends before the name. */
+  /** The object's path, without a subresource. With `generateName` it ends before the name. */
   readonly path: string;
   /** The version on which the write is conditional. Absent for `create`. */
   readonly before?: ApiObject;
@@ -31,7 +31,7 @@ export interface Outcome {
   readonly kind: 'outcome';
   readonly id: string;
   readonly isRefused?: true;
-  /** Of the object that was created. */
+  /** The UID of the object that was created. */
   readonly uid?: string;
   readonly path?: string;
   /** What a change has made of the object. */
@@ -88,7 +88,7 @@ export function withJournal(inner: Transport, journal: Journal, clock: Clock): T
   return { request: (request) => writer.request(request), close: () => inner.close() };
 }
 
-/** By UID, the paths of the objects that the run has made. */
+/** Maps the UID of each object that the run has made to its path. */
 export function madeIn(entries: readonly JournalEntry[]): ReadonlyMap<string, string> {
   const made = new Map<string, string>();
   for (const entry of entries) {
@@ -100,7 +100,7 @@ export function madeIn(entries: readonly JournalEntry[]): ReadonlyMap<string, st
   return made;
 }
 
-/** For an object that the control plane has made for the run, and that is about to lose the sign of that. */
+/** Records an object that the control plane has made for the run, before the object loses the sign of that origin. */
 export function noteAsMade(journal: Journal, path: string, { metadata }: ApiObject): void {
   journal.add({ kind: 'outcome', id: journal.newId(), path, uid: metadata?.uid ?? '' });
 }

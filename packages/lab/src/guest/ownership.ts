@@ -23,7 +23,7 @@ import { NAMESPACE } from '../run/invariant-checker.ts';
 import { labelOf } from '../steps/workload-of.ts';
 
 export interface Item extends ApiObject {
-  /** With its group, as the name of a CustomResourceDefinition has it. */
+  /** The resource with its group, in the form of a CustomResourceDefinition's name. */
   readonly resource: string;
   readonly path: string;
 }
@@ -227,7 +227,7 @@ export class Ownership {
       case 'Service':
         return selector ? this.#beside(object, 'endpoints').filter((each) => nameOf(each) === nameOf(object)) : [];
       case 'Deployment':
-        // Its ReplicaSets select only pods with the hash of a template.
+        // A Deployment's ReplicaSets select only pods that have a template hash.
         return [...orphans('replicasets.apps'), ...orphans('pods').filter(hasTemplateHash)];
       case 'StatefulSet':
         return [...orphans('controllerrevisions.apps'), ...orphans('pods').filter((pod) => isNumbered(pod, object))];
@@ -268,7 +268,7 @@ export class Ownership {
     return this.#byResource.get(resource) ?? [];
   }
 
-  /** In the namespace of the object. */
+  /** Returns the items of a resource that are in the same namespace as the object. */
   #beside({ metadata }: ApiObject, resource: string): readonly Item[] {
     return this.#all(resource).filter((item) => item.metadata?.namespace === metadata?.namespace);
   }
@@ -288,7 +288,7 @@ function podSpecOf(object: ApiObject): PodSpec | undefined {
 
 const hasTemplateHash = ({ metadata }: ApiObject): boolean => metadata?.labels?.['pod-template-hash'] !== undefined;
 
-/** Whether its name is that of the StatefulSet with an ordinal. */
+/** Whether the object's name is the StatefulSet's name with an ordinal. */
 const isNumbered = (object: ApiObject, set: ApiObject, prefix = ''): boolean =>
   /^(.*)-\d+$/.exec(nameOf(object))?.[1] === `${prefix}${nameOf(set)}`;
 

@@ -31,14 +31,14 @@ export interface Reach {
   readonly effects: readonly Effect[];
   /** What the experiment takes for its own. That holds only if the cluster has none of these before the run. */
   readonly objects: readonly ObjectName[];
-  /** Those of its objects that could take over another, as far as they are known before the run. */
+  /** The experiment's objects that could take over another object, as far as they are known before the run. */
   readonly manifests: readonly ApiObject[];
 }
 
 export interface ReachOptions {
   /** The files that its steps apply. */
   readonly manifests?: readonly Manifest[];
-  /** That of the kubeconfig's context, which commands use. */
+  /** The namespace of the kubeconfig's context, which commands use. */
   readonly namespace?: string | undefined;
 }
 
@@ -70,7 +70,7 @@ const faultRemains: Partial<Readonly<Record<FaultName, string>>> = {
 };
 const NODE_AGENT = /kubelet|node|docker|containerd|^pods\//;
 
-/** These act on other objects of their namespace. */
+/** Objects of these kinds act on other objects in their namespace. */
 const neighbourlyKinds = [
   'HorizontalPodAutoscaler',
   'LimitRange',

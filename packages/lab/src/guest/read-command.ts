@@ -5,7 +5,7 @@ export type CommandAct =
   | { readonly kind: 'reads' }
   | { readonly kind: 'creates'; readonly object: ObjectName }
   | { readonly kind: 'applies'; readonly paths: readonly string[]; readonly namespace: string }
-  /** Without `objects`, a selector or a saved value chooses them. */
+  /** If `objects` is absent, a selector or a saved value chooses the objects. */
   | { readonly kind: 'changes' | 'deletes' | 'enters'; readonly objects?: readonly ObjectName[] }
   | { readonly kind: 'other' };
 

@@ -25,7 +25,7 @@ interface Place {
   readonly kept: string[];
 }
 
-/** Their entries do not depend on each other, so a missing one counts as empty. */
+/** Matches the paths of maps whose entries do not depend on each other, so that a missing map counts as empty. */
 const MAP = /\.(metadata|labels|annotations|data|binaryData|nodeSelector|limits|requests)$/;
 /** The first of these that the items of a list have tells them apart. */
 const itemKeys = [['uid'], ['mountPath'], ['name'], ['key', 'effect'], ['containerPort'], ['port']] as const;
@@ -52,7 +52,7 @@ export function withoutChanges(
 
 const writableMetadata = ['labels', 'annotations', 'finalizers', 'ownerReferences'] as const;
 
-/** Without what the API server and the controllers keep up to date. */
+/** Returns the object without the fields that the API server and the controllers keep up to date. */
 export function writable(object: ApiObject): Fields {
   return { ...omit(object as Fields, 'status'), metadata: pick(object.metadata ?? {}, ...writableMetadata) };
 }

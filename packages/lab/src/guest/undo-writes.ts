@@ -23,7 +23,7 @@ export interface Remains {
   readonly failed: readonly string[];
 }
 
-/** It tries again until `msMax` is over, because one object can be in the way of another, as a webhook is. */
+/** Retries until `msMax` has passed, because one object, such as a webhook, can block the undoing of another. */
 export async function undoWrites(client: ApiClient, journal: Journal, clock: Clock, msMax: number): Promise<Remains> {
   const undoer = new Undoer(new JsonClient(client, clock), journal);
   const endMs = clock.monotonicMs() + msMax;
@@ -37,7 +37,7 @@ export async function undoWrites(client: ApiClient, journal: Journal, clock: Clo
 }
 
 class Undoer {
-  /** By UID. */
+  /** Each value is a sentence that says what was not undone, and why. Its key is usually the object's UID. */
   readonly kept = new Map<string, string>();
   readonly #client: JsonClient;
   readonly #journal: Journal;
@@ -177,7 +177,7 @@ class Undoer {
     if (jsonEqual(wanted, current)) {
       return;
     }
-    // It has the resourceVersion that was read, so a later write makes it fail with a conflict.
+    // `wanted` has the resourceVersion that was read, so the PUT fails with a conflict after a later write.
     await this.#client.send('PUT', path, wanted).catch((error: unknown) => {
       ignoreErrors(isInvalid)(error);
       this.kept.set(current.metadata?.uid ?? '', `${path} keeps the run's changes: ${messageOf(error)}`);

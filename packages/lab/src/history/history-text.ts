@@ -136,7 +136,7 @@ function routineOf(event: TimelineEvent, isRollout: boolean): string | undefined
   return isRollout && actor === 'replicaset-controller' && scaling ? `${actor}: ${scaling}s pods` : undefined;
 }
 
-/** As `describe`, with seconds for milliseconds, and without a ReplicaSet's name at the start of its pods' names. */
+/** Shortens `describe`: long times are in seconds, and the names of a ReplicaSet's pods lack the ReplicaSet's name. */
 function shortly(event: TimelineEvent, about: string): string {
   const text = describe(event, about, false).replace(/\b(\d{4,}) ms\b/, (_, ms) => wholeSeconds(Number(ms)));
   const owner = event.controller === 'replicaset-controller' ? event.key?.split('/').at(-1) : undefined;

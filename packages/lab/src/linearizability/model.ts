@@ -28,7 +28,7 @@ export interface Model<State, Input, Output> {
 
 /** The limits at which a search gives up. */
 export interface Limits {
-  /** Polled periodically. */
+  /** The search calls this function periodically, and gives up when it returns true. */
   readonly isOver: () => boolean;
   /** The most states to memoize, at about 200 bytes each. */
   readonly statesMax: number;

@@ -124,9 +124,9 @@ class Remaining<Input, Output> {
   readonly #operations: readonly Operation<Input, Output>[];
   readonly #answeredCount: number;
   readonly #ranks: readonly number[];
-  /** For each answered operation: the earliest end time of it and all later ones. */
+  /** Holds, for each answered operation, the earliest end time among it and all later ones. */
   readonly #firstEndsMs: Float64Array;
-  /** For each unanswered operation: the previous one with the same input, or -1. */
+  /** Holds, for each unanswered operation, the previous one with the same input, or -1. */
   readonly #twins: readonly number[];
   readonly #isPlaced: Uint8Array;
   /** All answered operations before this index are placed. */

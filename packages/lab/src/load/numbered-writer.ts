@@ -58,7 +58,7 @@ export const SELECTED = 'selected';
 export class NumberedWriter {
   /** How long each acknowledged write took, in the order of `acknowledgedMs`. */
   readonly tookMs: number[] = [];
-  /** The same for `failedMs`. */
+  /** How long each failed write took, in the order of `failedMs`. */
   readonly failedAfterMs: number[] = [];
   readonly #options: Required<WriterOptions>;
   readonly #stop = new AbortController();
@@ -189,7 +189,7 @@ export class NumberedWriter {
     if (!sendsStale || first === undefined || this.#stop.signal.aborted) {
       return;
     }
-    // It must fail, and the history shows if it did not.
+    // This stale write must fail, and the history shows if it did not.
     await this.#send(name, first, numberOf(first) + 1).catch(() => undefined);
   }
 

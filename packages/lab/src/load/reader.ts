@@ -16,7 +16,7 @@ export interface ReaderOptions {
   readonly history: History;
   /** All readers, this one included. They may use different API servers. */
   readonly readers: readonly Pick<Reader, 'revision'>[];
-  /** Its name in the history. */
+  /** The reader's name in the history. */
   readonly name: string;
   /** @default 40 */
   readonly everyMs?: number;

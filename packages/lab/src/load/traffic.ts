@@ -25,7 +25,7 @@ export interface TrafficRequest {
 
 /** Sends requests to an application, by default twenty a second. */
 export class Traffic {
-  /** In order of completion. */
+  /** The requests, in the order in which they completed. */
   readonly visits: TrafficRequest[] = [];
   readonly #clock: Clock;
   readonly #stop = new AbortController();

@@ -1,40 +1,40 @@
 /** What an experiment may need of a cluster, beyond the Kubernetes API. `needs/kinds.ts` says which kind has what. */
 export type Capability =
-  /** It tells its members and leaders, and can kill and pause them. */
+  /** The cluster reports its members and leaders, and can kill and pause them. */
   | 'daemons'
   | 'logs'
   | 'metrics'
-  /** It can switch nodes off, and disconnect them. */
+  /** The cluster can switch nodes off, and disconnect them. */
   | 'nodes'
-  /** It can drop the packets between daemons. */
+  /** The cluster can drop the packets between daemons. */
   | 'links'
-  /** It has the daemons of metrics-server, the ingress controller and the other add-ons beside DNS. */
+  /** The cluster has the daemons of metrics-server, the ingress controller and the other add-ons besides DNS. */
   | 'add-ons'
-  /** Its daemons can break their own disks, clocks, caches and requests. */
+  /** The daemons can break their own disks, clocks, caches and requests. */
   | 'hooks'
-  /** It can limit a daemon's CPU and memory. */
+  /** The cluster can limit a daemon's CPU and memory. */
   | 'limits'
-  /** Also those of a node's daemons. */
+  /** The cluster can also limit the CPU and memory of a node's daemons. */
   | 'node-limits'
-  /** It can pause and disconnect single pods. */
+  /** The cluster can pause and disconnect single pods. */
   | 'pods'
   | 'pod-cpu'
-  /** It can kill the container engine. */
+  /** The cluster can kill the container engine. */
   | 'engine'
-  /** It can cut the connection between a kubelet and its engine. */
+  /** The cluster can cut the connection between a kubelet and its engine. */
   | 'engine-link'
-  /** It can give a member of the store another address. */
+  /** The cluster can give a member of the store another address. */
   | 'addresses'
-  /** Its daemons can lose the data that they have not synced. */
+  /** The daemons can lose the data that they have not synced. */
   | 'power'
   | 'hollow-nodes'
   /** The daemons of its control plane share machines, as kubeadm places them. */
   | 'topology'
-  /** Its daemons get slow under load. */
+  /** The daemons get slow under load. */
   | 'overload'
-  /** Its pods run any program. */
+  /** The pods can run any program. */
   | 'programs'
-  /** It runs on virtual time, and shows each write and each process. */
+  /** The cluster runs on virtual time, and shows each write and each process. */
   | 'simulation';
 
 /** A capability, or a command of `wherry` that a step runs. */

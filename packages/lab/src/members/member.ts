@@ -8,24 +8,24 @@ export interface Member {
   readonly kind: string;
   /** The node that it runs on, for kubelets and proxies. */
   readonly node?: string;
-  /** On kubeadm's machines, real or simulated: the machine that it shares with other daemons. */
+  /** The machine that the member shares with other daemons. It is set on kubeadm's machines, real or simulated. */
   readonly machine?: string;
   /** How many hollow nodes it runs, if it is their daemon. */
   readonly hollowNodes?: number;
   /** `host:port` of each listener. */
   readonly addresses: readonly string[];
   readonly state: 'running' | 'paused' | 'gone';
-  /** Its process on its host. Absent if it is gone, or simulated. */
+  /** The ID of the member's process on its host. It is absent if the member is gone or simulated. */
   readonly pid?: number;
-  /** When its latest process began, in the form of RFC 3339. Absent if that is not known. */
+  /** When the member's latest process began, in the form of RFC 3339. Absent if that is not known. */
   readonly startedAt?: string;
-  /** Whether it is the leader of its kind. False for kinds that elect none. */
+  /** Whether the member is the leader of its kind. False for kinds that elect none. */
   readonly leader: boolean;
   /** How often it was started again after it had exited by itself. Absent if it never exited by itself. */
   readonly restarts?: number;
-  /** Whether it is gone for now, and waits for such a start. */
+  /** Whether the member has exited by itself, and waits to be restarted. */
   readonly backingOff?: boolean;
-  /** Whether it runs with --enable-fault-injection. */
+  /** Whether the member runs with --enable-fault-injection. */
   readonly hasHooks?: boolean;
   /** Set for a kubelet whose pods only report that they run. */
   readonly isHollow?: true;

@@ -16,11 +16,11 @@ export interface Disturbance {
 interface PodRecord {
   readonly pod: Pod;
   readonly writes: readonly Write<Pod>[];
-  /** By the container's name, in the order of their starts. */
+  /** Maps each container's name to its runs, in the order in which they started. */
   readonly runs: ReadonlyMap<string, readonly ContainerRun[]>;
-  /** Whether its node lost power before the pod's end, which ends containers. */
+  /** Whether the pod's node lost power before the pod's end, which ends containers. */
   readonly lostPower: boolean;
-  /** Whether its kubelet was disturbed before then. A new kubelet knows no back-off, and sends SIGTERM again. */
+  /** Whether the pod's kubelet was disturbed before then. A new kubelet knows no back-off, and sends SIGTERM again. */
   readonly wasDisturbed: boolean;
 }
 

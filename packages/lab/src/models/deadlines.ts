@@ -27,11 +27,11 @@ const IDLE_MS_MAX = 2_000;
 
 /** Tells how long each due action has been open, without the time in which its daemon could not do it. */
 export class Deadlines {
-  /** By the due action's text. */
+  /** The keys are the texts of the due actions. */
   #openSinceMs = new Map<string, number>();
-  /** By author. */
+  /** The keys are the authors. */
   readonly #backoffs = new Map<string, { readonly failures: number; readonly untilMs: number }>();
-  /** By author. */
+  /** The keys are the authors. */
   readonly #requests = new Map<string, { open: number; endedMs: number }>();
   #hasHadFault = false;
 

@@ -13,9 +13,9 @@ interface KindRow {
   readonly short: string;
   /** True, or why it lacks the capability, as the end of a sentence. */
   readonly has: Readonly<Record<Capability, true | string>>;
-  /** Why it lacks a command, by the command's name. */
+  /** Maps the name of each command that this kind of cluster lacks to the reason. */
   readonly lacksCommands: Readonly<Record<string, string>>;
-  /** What it has of those commands all the same. */
+  /** The subcommands of those commands that this kind of cluster has nevertheless. */
   readonly hasSubcommands?: readonly string[];
 }
 
@@ -111,7 +111,7 @@ const compose: KindRow = {
 const FROM_OUTSIDE = 'the programs that kubeadm installs are only killed, paused and cut off from outside';
 const BY_KUBEADM = 'kubeadm manages its programs and their files';
 
-/** They leave nothing that would have to be undone. */
+/** These commands leave nothing that would have to be undone. */
 const PASSING_COMMANDS = ['store status', 'store hashkv', 'store move-leader', 'pki expiration'];
 
 const machines: KindRow = {

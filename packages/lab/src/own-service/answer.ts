@@ -10,7 +10,7 @@ export interface SurveyAnswer {
   readonly title: string;
   readonly headings: readonly string[];
   readonly rows: readonly (readonly string[])[];
-  /** Only with a bound: the verdict, and then each workload that has exceeded it. */
+  /** The verdict, and then each workload that has exceeded the bound. There is a verdict only if a bound was given. */
   readonly verdict: readonly string[];
 }
 
@@ -28,7 +28,7 @@ export function answerOfSurvey(survey: Survey): SurveyAnswer {
   };
 }
 
-/** Of several seeds, each workload's worst. */
+/** Combines the surveys of several seeds into one that has each workload's worst results. */
 export function worstSurvey(first: Survey, ...others: readonly Survey[]): Survey {
   const rows = first.rows.map((row) => {
     const same = others.flatMap((survey) => survey.rows.filter(({ workload }) => workload === row.workload));
@@ -48,7 +48,7 @@ export function changesBetween(before: Survey, after: Survey): readonly string[]
   });
   const same = workloads.size - changed.length;
   const others = same === 1 ? 'The other row is the same.' : `The other ${same} rows are the same.`;
-  // Their figures differ by chance.
+  // The figures in the findings differ by chance.
   const formOf = (finding: string) => finding.replace(/\d[\d.hms]*|, here of .*/g, '');
   const onlyIn = (one: Survey, other: Survey) =>
     one.findings.filter((finding) => !other.findings.map(formOf).includes(formOf(finding)));

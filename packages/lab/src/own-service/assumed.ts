@@ -1,4 +1,4 @@
-// All that the answer of `own-service` rests on.
+// Lists the assumptions on which the answer of `own-service` rests.
 import { formatDuration } from '@wherry/formats';
 import type { RunResult } from '../run/result.ts';
 import type { Assumptions } from '../workloads/assumptions.ts';
@@ -11,7 +11,7 @@ import type { OwnService } from './experiments.ts';
 interface Basis {
   readonly own: OwnService;
   readonly plan: LoadPlan;
-  /** Those of reading and planning. */
+  /** The assumptions that were made while reading the manifests and planning the load. */
   readonly notes: Assumptions;
   /** The run that has loaded everything. */
   readonly room: Pick<RunResult, 'assumptions' | 'simulated'>;

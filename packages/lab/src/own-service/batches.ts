@@ -19,7 +19,7 @@ export interface Batch {
 
 /** A node takes 110 pods. */
 const PODS_MAX = 100;
-/** They make one workload's pods depend on the requests of all. The run with all workloads has them. */
+/** These kinds make one workload's pods depend on the requests of all. The run with all workloads has them. */
 const sharedLimits = ['ResourceQuota', 'LimitRange'];
 
 export const labelOfObject = (object: ApiObject): string => labelOf(object.kind, object);

@@ -22,7 +22,7 @@ export type PartResult = Omit<RunResult, 'events' | 'writes' | 'traffic' | 'span
 export interface JudgedRun {
   readonly fault: SurveyFault;
   readonly result: PartResult;
-  /** Of the workloads that have met their worst case in it. */
+  /** The results of the workloads that have met their worst case in this run. */
   readonly results: readonly WorkloadResult[];
 }
 
@@ -109,7 +109,7 @@ function verdictOf(held: boolean, bounds: Bounds): RunResult['verdict'] {
   return hasBound(bounds) ? 'passed' : 'measured';
 }
 
-/** On other clusters the grace period is not known. */
+/** The grace period is known only in a simulation with the upstream profile. */
 const countsGrace = ({ simulated, profile }: PartResult): boolean => simulated === true && profile === 'upstream';
 
 function rowsOf({ own, plan: { objects }, room, runs }: Parts): readonly SurveyRow[] {

@@ -7,7 +7,10 @@ import { HOSTNAME_LABEL } from '../workloads/pod-templates.ts';
 import { type SurveyFault, surveyFaults } from '../workloads/survey.ts';
 import { readSettings, type Settings } from './settings.ts';
 
-/** Its steps and expectations are those of all its experiments. They tell what it does, and only `playOwnService` plays them. */
+/**
+ * The steps and expectations are those of all the experiments of `own-service`. They describe what it does, and only
+ * `playOwnService` plays them.
+ */
 export interface OwnService extends Experiment {
   readonly settings: Settings;
 }
@@ -37,7 +40,10 @@ const LEAVE_ZONE = { run: `label node node-1 ${ZONE_LABEL}-`, name: 'begun' };
 
 export const longestOf = (fault: SurveyFault): string => `${fault}: longest without a pod`;
 
-/** The same time, with the usual wait until a dead node is missed, and rounded up. The bound applies to this one. */
+/**
+ * Names the time of `longestOf` when it has the usual wait until a dead node is noticed, and is rounded up. The bound
+ * applies to this adjusted time.
+ */
 export const adjustedOf = (fault: SurveyFault): string => `${fault}: without a pod, adjusted`;
 
 export const isOwnService = (experiment: Experiment): experiment is OwnService => 'settings' in experiment;
@@ -64,7 +70,7 @@ export function asOwnService(file: Experiment, given: GivenValues): OwnService {
   };
 }
 
-/** So high that the evictions of one workload do not wait for the requests about another's pods. */
+/** This rate is so high that the evictions of one workload do not wait for the requests about another's pods. */
 const DRAIN_QPS = 100_000;
 
 export function experimentFor(part: Part, own: OwnService, variant: Variant, prepared?: PreparedLoad): Experiment {

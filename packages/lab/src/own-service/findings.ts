@@ -57,7 +57,7 @@ export function findingsOfManifests(objects: readonly ApiObject[]): readonly str
     ...shared,
     ...selectingNoPod(objects)
       .filter(isBudget)
-      // Its pods may be those that an operator would make.
+      // The budget may be meant for pods that an operator would create.
       .map(
         (budget) =>
           `${labelOfObject(budget)} selects no pod of any workload in the table, so it protects none of them.`,

@@ -6,7 +6,7 @@ import type { WorkloadResult } from '../workloads/harm.ts';
 import { isLasting, type Setback } from '../workloads/setback.ts';
 import { type Survey, type SurveyRow, surveyFaults } from '../workloads/survey.ts';
 
-/** From the worst on. The findings come before the last. */
+/** The worst severity comes first. The findings are printed before the hazards of the last severity. */
 const severities = [
   'never ready',
   'webhook',
@@ -109,7 +109,7 @@ function hazardsOfRow(row: SurveyRow): readonly Hazard[] {
   ];
 }
 
-/** While nobody serves such a webhook, the outage of one workload is that of all which lose a pod. */
+/** While nobody serves a webhook that fails closed, one workload's outage spreads to all that lose a pod. */
 function hazardsOfWebhooks(row: SurveyRow, nameOf: (workload: string) => string): readonly Hazard[] {
   const faults = surveyFaults.filter((fault) => row[fault].before > 0 && row[fault].fewest === 0);
   const when = new Intl.ListFormat('en', { type: 'disjunction' }).format(faults.map((fault) => events[fault]));

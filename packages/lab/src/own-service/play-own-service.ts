@@ -17,7 +17,7 @@ import { NoAnswer } from './no-answer.ts';
 
 export interface OwnServiceOptions {
   readonly readSource: NonNullable<Cluster['readSource']>;
-  /** Only a simulation has it. There each run has a cluster of its own. */
+  /** Only a simulation has this function. In a simulation each run has a cluster of its own. */
   readonly whatIsNotSimulated?: Cluster['whatIsNotSimulated'];
   /** Set for a cluster that was not made as the parameters say. */
   readonly isGuest?: boolean;
@@ -41,7 +41,7 @@ export async function playOwnService(own: OwnService, options: OwnServiceOptions
     throw new NoAnswer(`"bound" names the workload "${unknown}", and the manifests have ${someOf(workloads)}`);
   }
   const player = new Player(own, plan, options);
-  // It comes first, because it tells what the API server refuses.
+  // This run comes first, because it shows what the API server refuses.
   const room = await player.playRoom();
   const runs = await player.playAll(chooseBatches(plan.objects, own.settings.room));
   return combine({ own, plan, notes, room, runs, isGuest: options.isGuest === true });
@@ -85,7 +85,7 @@ class Player {
     return this.#play('room', { ...this.#plan, workers: WORKERS, judged: [] });
   }
 
-  /** In the order of the batches, whichever ends first. */
+  /** Returns the runs in the order of the batches, regardless of which ends first. */
   async playAll(batches: readonly Batch[]): Promise<readonly JudgedRun[]> {
     const runs: (readonly JudgedRun[])[] = [];
     const queue = batches.entries();

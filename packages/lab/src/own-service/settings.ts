@@ -10,10 +10,10 @@ export interface Settings {
   readonly service: string;
   /** Absent unless the user has set it. */
   readonly namespace?: string;
-  /** Without node-1. */
+  /** The number of nodes, not counting node-1. */
   readonly workers: number;
   readonly zones: number;
-  /** Of each node: `cpu` in millicores, `memory` in bytes. */
+  /** The room on each node, with `cpu` in millicores and `memory` in bytes. */
   readonly room: { readonly cpu: number; readonly memory: number };
   readonly volumes: 'zonal' | 'local';
   readonly rebootMs: number;

@@ -14,13 +14,13 @@ const TOP = 12;
 const RIGHT = PLOT_WIDTH - 24;
 const TIME_STEPS_MIN = 3;
 const LABEL_CHARACTERS_MAX = 30;
-/** As many as there are colours. A study with more combinations shows some, from its first to its last. */
+/** There is one colour for each curve. A study with more combinations shows a selection, from its first to its last. */
 const CURVES_MAX = 8;
 
 type Points = ValueCurve['points'];
 
 interface CurveStyle {
-  /** Empty if it is the only one. */
+  /** The label is empty if there is only one style of curve. */
   readonly label: string;
   readonly colour: number;
   /** The index of its study. */

@@ -6,7 +6,7 @@ import { type ParameterScale, parameterScale, type Tick, type ValueScale, valueS
 export const PLOT_WIDTH = 600;
 export const LEFT = 72;
 const RIGHT = PLOT_WIDTH - 8;
-/** Between the frame and the first and last values. */
+/** The distance between the frame and the first and last values. */
 const INSET = 40;
 const TOP = 8;
 export const VALUES_HEIGHT = 220;
@@ -37,7 +37,9 @@ export interface PlotRequest<T> {
   readonly hasTrend?: boolean;
   /** Absent if the plot has only lanes. */
   readonly yLabel?: string;
-  /** From top to bottom. They lie above the values, and then only if they have a mark. */
+  /**
+   * The lanes, from top to bottom. In a plot with values they lie above those, and are shown only if they have a mark.
+   */
   readonly lanes: readonly string[];
   readonly marks: readonly Mark<T>[];
 }
@@ -62,7 +64,7 @@ export interface DotPlot<T> {
   readonly yAxis?: Band & { readonly ticks: readonly Tick[] };
   readonly lanes: readonly Band[];
   readonly dots: readonly (Position & Pick<Mark<T>, 'series' | 'subject'>)[];
-  /** Through the medians. It breaks where a series has no value. */
+  /** The lines go through the medians. A line breaks where its series has no value. */
   readonly lines: readonly { readonly series: number; readonly points: readonly Position[] }[];
 }
 
@@ -179,7 +181,7 @@ function dotsOfValues<T>(
       clusters.push([dot]);
     }
   }
-  // In the order of their heights, they would look like a trend.
+  // Dots that were ordered by their height would look like a trend.
   return clusters.flatMap((cluster) =>
     cluster
       .sort((a, b) => a.series - b.series || a.order - b.order)

@@ -25,7 +25,7 @@ export interface PlottedRun {
 }
 
 export interface Series {
-  /** Empty if it is the only one. */
+  /** The label is empty if there is only one series. */
   readonly label: string;
   readonly colour: number;
   readonly side: number;
@@ -123,7 +123,7 @@ export function figuresOf(
 
 type Answer = (run: StudyRun) => boolean | undefined;
 
-/** Those of the first study, and then those that only the second has. */
+/** Returns the measurements of the first study, and then those that only the second has. */
 function measurementsIn(studies: readonly Study[]): readonly Measurement[] {
   return studies.flatMap(({ measurements }, side) =>
     measurements.filter((each) => studies.slice(0, side).every((earlier) => indexOfMeasurement(earlier, each) === -1)),

@@ -12,7 +12,7 @@ export interface HeatCell {
   readonly text: string;
   /** What the text leaves out, such as values that never came. */
   readonly note: string;
-  /** From 0 to 1; absent if the cell has no value. */
+  /** The heat is between 0 and 1. It is absent if the cell has no value. */
   readonly heat?: number;
   readonly firstRun: StudyRun;
 }

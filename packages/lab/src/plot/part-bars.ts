@@ -5,14 +5,14 @@ import type { TimePart } from '../run/result.ts';
 import { groupsOf } from '../study/statistics.ts';
 import type { Study } from '../study/study.ts';
 
-/** As many as have colours of their own. The others are added up. */
+/** This many reasons have colours of their own. The others are added up. */
 const REASONS_MAX = 7;
 const BARS_MAX = 40;
 
 export interface PartBars {
-  /** In the order of time. */
+  /** The reasons are in chronological order. */
   readonly reasons: readonly Omit<TimePart, 'ms'>[];
-  /** Each has the mean of every reason over its runs, and the sum of these. */
+  /** Each bar has the mean of every reason over its runs, and the sum of these means. */
   readonly bars: readonly { readonly label: string; readonly partsMs: readonly number[]; readonly totalMs: number }[];
 }
 

@@ -17,7 +17,7 @@ export interface ParameterScale {
   readonly kind: 'linear' | 'logarithmic' | 'even';
   /** Whether the values are amounts, so that a line may connect them. */
   readonly isOrdered: boolean;
-  /** One for each different value, from left to right. */
+  /** There is one tick for each distinct value, from left to right. */
   readonly ticks: readonly Tick[];
   readonly positionOf: (value: ParameterValue) => number;
 }
@@ -60,7 +60,7 @@ export interface ValueScale {
   readonly positionOf: (value: number) => number;
 }
 
-/** It includes zero, so that small differences look small. */
+/** The scale includes zero, so that small differences look small. */
 export function valueScale(values: readonly number[]): ValueScale {
   const least = values.reduce((a, b) => Math.min(a, b), 0);
   const most = values.reduce((a, b) => Math.max(a, b), 0);

@@ -5,7 +5,7 @@ import type { DaemonLog, LogLines } from '../record/daemon-log.ts';
 
 /** At most this much is read from the end of a log. */
 const LOG_BYTES_MAX = 64 << 20;
-/** Of the rotated files of one log, the latest so many are read. */
+/** At most this many of the latest rotated files of one log are read. */
 const OLDER_FILES_MAX = 4;
 /** How far back `tail` looks. */
 const TAIL_BYTES_MAX = 8 << 20;
@@ -34,7 +34,7 @@ function rotatedMs(file: LogFile): number | undefined {
 
 /** Reads logs that are files of this computer. Their cursors are byte offsets. */
 export class LogFiles {
-  /** By path: the time of the latest rotation when the log was last looked at. */
+  /** Maps the path of each log to the time of its latest rotation, as of when the log was last looked at. */
   readonly #rotatedMs = new Map<string, number | undefined>();
 
   open(file: LogFile): DaemonLog {

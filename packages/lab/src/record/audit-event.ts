@@ -68,7 +68,7 @@ export function parseAuditEvent(lane: string, entry: AuditEvent): TimelineEvent 
   const code = responseStatus?.code ?? 0;
   const revision = annotations?.[REVISION];
   const user = entry.impersonatedUser?.username ?? entry.user?.username ?? 'unknown user';
-  // "kubectl/v1.32.0 (linux/amd64) …"
+  // A user agent looks like "kubectl/v1.32.0 (linux/amd64) …".
   const [program = ''] = (entry.userAgent ?? '').split(/[/ ]/);
   const { resource, subresource, namespace, name } = objectRef;
   const object = [resource, namespace, name, subresource].filter((part) => part !== undefined).join('/');

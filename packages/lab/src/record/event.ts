@@ -65,7 +65,7 @@ export interface AuditedRequest {
   readonly isRefused?: true;
   /** The status code of a refusal. */
   readonly code?: number;
-  /** Set if its answer names who has refused it. */
+  /** Set if the response names who has refused the request. */
   readonly refusal?: Refusal;
   /** The answer to the creation of a pod that something else has refused. */
   readonly message?: string;
@@ -73,7 +73,7 @@ export interface AuditedRequest {
   readonly budget?: string;
 }
 
-/** Whether it is a request of a person or of a step, and not of a daemon or a ServiceAccount. */
+/** Whether the event is a request of a person or of a step, and not of a daemon or a ServiceAccount. */
 export const isOfUser = ({ request }: TimelineEvent): boolean => request?.user.startsWith('system:') === false;
 
 /** False for minor log records, and for daemons' own requests, which their plans describe better. */

@@ -9,7 +9,7 @@ export interface FollowOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
   /**
-   * It begins this many lines before the end of each log.
+   * Reading begins this many lines before the end of each log.
    * @default 0
    */
   readonly backLines?: number;

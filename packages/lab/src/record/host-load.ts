@@ -15,7 +15,9 @@ export interface HostLoad {
   readonly overloaded: boolean;
 }
 
-/** Above this, a thread waits for a core longer than it runs, so times say more about the host than the cluster. */
+/**
+ * Above this load, a thread waits for a core longer than it runs, so times say more about the host than the cluster.
+ */
 const LOAD_PER_CORE_MAX = 2;
 const SAMPLE_MS = 250;
 

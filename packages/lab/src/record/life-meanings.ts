@@ -7,7 +7,7 @@ export type LifeMeaning =
   /** `isAsked` by SIGTERM. */
   | { readonly kind: 'stopping'; readonly isAsked: boolean }
   | { readonly kind: 'stopped' }
-  /** These two are the lines of whatever restarts the daemon. */
+  /** `exited` and `restarting` are logged by whatever restarts the daemon. */
   | { readonly kind: 'exited'; readonly isOutOfMemory: boolean }
   | { readonly kind: 'restarting' }
   | { readonly kind: 'uncaught-error' }

@@ -59,7 +59,7 @@ export interface LogText {
   readonly lines: readonly string[];
   /** Older lines are gone. */
   readonly isCut?: boolean;
-  /** Why it cannot be read. */
+  /** Why the log cannot be read. */
   readonly problem?: string;
 }
 
@@ -75,7 +75,7 @@ export function parseLogEvent(lane: string, line: string): TimelineEvent | undef
   return entry && eventOf(lane, entry);
 }
 
-/** For a record that is saved: the event lacks the texts that could quote a Secret. */
+/** Parses a line for a record that is saved, so the event lacks the texts that could quote a Secret. */
 export function parseRecordedEvent(lane: string, line: string): TimelineEvent | undefined {
   const entry = parseLine(line);
   const isAudit = entry?.['apiVersion'] !== undefined && entry.time === undefined && !('ts' in entry);

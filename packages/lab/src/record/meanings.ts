@@ -47,7 +47,7 @@ export type MeaningOf<Kind extends Meaning['kind']> = Extract<Meaning, { kind: K
 type Read = (groups: readonly string[], event: TimelineEvent) => Meaning | undefined;
 type Reader = readonly [RegExp, Read];
 
-/** For the reason of a plan. */
+/** These readers interpret the reason of a plan. The keys are the names of the controllers. */
 const ofPlans: Readonly<Record<string, readonly Reader[]>> = {
   'node-lifecycle-controller': [
     [

@@ -10,7 +10,7 @@ const LAST_WORDS = /^(command failed|uncaught )/;
 const VERBOSITY_OF_REQUESTS = 6;
 
 const structuredFields = new Set(['plan', 'wait', 'event']);
-/** They hold a name, an address or a word of the daemon's own. */
+/** These fields hold a name, an address or a word that the daemon itself has chosen. */
 const namingFields = new Set(
   `time ts level msg caller component logger controller key kind resource resourceVersion revision namespace name node
   pod pods podUid podUID container containerName containerId image volumeName probeType verdict reason signal lease lock

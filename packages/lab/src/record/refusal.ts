@@ -3,7 +3,9 @@
 export interface Refusal {
   /** `webhook` has denied the request, and `failed-webhook` could not be called. */
   readonly by: 'webhook' | 'failed-webhook' | 'quota' | 'policy' | 'pod-security' | 'full-store';
-  /** Of the webhook, the quota or the policy; for `pod-security` the level. Empty for `full-store`. */
+  /**
+   * The name of the webhook, the quota or the policy, or the level for `pod-security`. It is empty for `full-store`.
+   */
   readonly name: string;
   /** The rest of the message. */
   readonly why: string;

@@ -7,14 +7,14 @@ export interface RecordedWait extends Omit<Wait, 'id' | 'ms' | 'leftMs' | 'isCan
   readonly id?: string;
   readonly lane: string;
   readonly fromMs: number;
-  /** Its deadline, also if it was cancelled before. */
+  /** The wait's deadline, even if the wait was cancelled earlier. */
   readonly toMs: number;
   readonly cancelledMs?: number;
-  /** When its daemon last logged it. */
+  /** When the daemon last logged the wait. */
   readonly loggedMs?: number;
   /** The objects whose last write started it, where no revision tells. */
   readonly objects?: readonly string[];
-  /** What it is about, as `resource/namespace/name`, if that is not its key. */
+  /** The object that the wait is about, as `resource/namespace/name`, if that is not the wait's key. */
   readonly object?: string | undefined;
   /** When what it held up happened, if that is known and was later than its end. */
   readonly followedMs?: number;

@@ -27,14 +27,14 @@ export interface Comparison {
     readonly verdict: RunResult['verdict'];
     readonly official: NonNullable<RunResult['official']>;
     readonly bugs: readonly string[];
-    /** What its record lacks, as sentences. */
+    /** What the run's record lacks, as sentences. */
     readonly notKnown: readonly string[];
     /** The programs and settings in a few words, with the experiment and the seed if the runs differ in them. */
     readonly controlPlane: string;
     /** The zero of the common time axis: the run's first fault, or without one its start. */
     readonly originMs: number;
   })[];
-  /** In the order of time. The other members of a row are views of its figures. */
+  /** The rows are in chronological order. The other fields of a row are derived from its figures. */
   readonly expectations: readonly {
     readonly what: string;
     readonly figures: readonly (Figure | null)[];
@@ -43,7 +43,7 @@ export interface Comparison {
     readonly observedMs: readonly (number | null)[];
     /** Any measure as text, with its unit. */
     readonly observed: readonly (string | null)[];
-    /** Null also for a run that has no bound. */
+    /** The entry is also null for a run that has no bound. */
     readonly held: readonly (boolean | null)[];
   }[];
   readonly invariants: readonly (Pick<InvariantResult, 'id' | 'what'> & {
@@ -53,7 +53,7 @@ export interface Comparison {
   /** The statements of both stories in the order of time. `side` is the index of the run. */
   readonly timeline: readonly (Pick<Statement, 'phase' | 'lane' | 'text'> & {
     readonly side: number;
-    /** As in that run's report. */
+    /** The statement's number in the report of its run. */
     readonly number: number;
     readonly sinceOriginMs: number;
   })[];
@@ -168,7 +168,7 @@ const isGuest = ({ command }: RunResult): boolean => command.includes(' --kubeco
 /** Such as `1.37`. Runs of different releases of Wherry can differ in it. */
 const minorOf = ({ server }: RunResult): string => /\d+\.\d+/.exec(server)?.[0] ?? 'of an unknown version';
 
-/** For each value of the key in either run: its first entry, and each run's. */
+/** Returns a row for each value of the key in either run, with the first entry that has it and each run's entry. */
 function rows<T>(runs: readonly (readonly T[])[], key: keyof T) {
   const all = runs.flat();
   return all

@@ -1,7 +1,7 @@
 /** The stylesheet and scripts from packages/lab/page. */
 export interface PageAssets {
   readonly css: string;
-  /** In load order. */
+  /** The scripts, in the order in which they are loaded. */
   readonly scripts: readonly string[];
 }
 
@@ -24,6 +24,6 @@ ${scripts.map((script) => `<script>\n${script}</script>`).join('\n')}
 `;
 }
 
-/** For text, and for the value of an attribute in double quotes. */
+/** Escapes text for the content of an element, or for the value of an attribute in double quotes. */
 export const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('"', '&quot;');

@@ -11,7 +11,7 @@ import { formatFigure } from '../run/figure.ts';
 import { hasHeld, type StudyRun } from '../study/study.ts';
 import { escapeHtml } from './html-page.ts';
 
-/** As many as the stylesheet has. */
+/** The stylesheet defines this many colours. */
 const COLOURS = 8;
 const LEGEND_SERIES_MAX = 16;
 
@@ -63,7 +63,7 @@ ${[...axes(plot), ...lines, ...dots].join('\n')}
 </svg>`;
 }
 
-/** Empty if there are none. */
+/** Returns an empty text if there are no figures. */
 export function curvesHtml(figures: readonly CurveFigure[]): string {
   const drawn = figures.map(({ title, series, plot }) => {
     const lines = plot.lines.map((each) => line(`curve ${seriesClass(series[each.series])}`, each.points));

@@ -26,7 +26,7 @@ export interface ActivityOptions {
   readonly clock: Clock;
   /** The name under which its faults are listed. */
   readonly owner?: string;
-  /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
+  /** On virtual time, this makes the background load rarer while a step lasts, and polls rarer than in real time. */
   readonly slowsDown?: boolean;
   /** Takes the error codes that `clients` steps get. */
   readonly observations?: Observations;
@@ -38,21 +38,21 @@ export interface ActivityOptions {
 
 /** The faults, clients and traffic that steps have started. Each goes on until it is stopped. */
 export class Activities {
-  /** By step name. Those that were stopped stay, because their requests are evaluated at the end. */
+  /** The keys are step names. Stopped clients stay, because their requests are evaluated at the end. */
   readonly clients = new Map<string, ApiLoad>();
   readonly traffic = new Map<string, Traffic>();
   readonly faultLog: FaultLog;
-  /** By fault ID. A `stop` step shortens the outage. */
+  /** The keys are fault IDs. A `stop` step shortens the outage. */
   readonly outages: ReadonlyMap<string, Outage>;
   /** The daemons when the latest fault began. */
   members: readonly Member[] | undefined;
   /** Why a `traffic` step sends no requests, by its name. */
   readonly noTraffic = new Map<string, string>();
-  /** By the kind of daemon, its leader when the latest fault began. */
+  /** Maps each kind of daemon to its leader at the time when the latest fault began. */
   readonly ledBefore = new Map<string, string>();
   readonly #options: ActivityOptions;
   readonly #loader: Loader;
-  /** By a command, and not by a fault. */
+  /** The nodes that a command has killed, as opposed to a fault. */
   readonly #killedNodes = new Set<string>();
   /** How to stop what is active, by step name or fault ID. A fault returns the time of its end. */
   readonly #active = new Map<string, () => Promise<number> | Promise<void>>();
@@ -157,7 +157,7 @@ export class Activities {
     return new Set([...this.outages.values()].flatMap(({ nodes = [], toMs }) => (toMs > nowMs ? nodes : [])));
   }
 
-  /** For a step that has nothing to start, so that its `stop` step succeeds. */
+  /** Registers a step that has nothing to start, so that its `stop` step succeeds. */
   startNothing(name: string): void {
     this.#active.set(name, async () => undefined);
   }

@@ -6,7 +6,7 @@ import type { Finding } from '../checks/invariants.ts';
 import { type History, OPERATIONS_MAX, versionOf } from '../load/history.ts';
 
 const SEARCH_MS_MAX = 10_000;
-/** For one object: about 40 MB. */
+/** The check of one object may visit this many states, which take about 40 MB. */
 const STATES_MAX = 200_000;
 
 export interface HistoryCheck {

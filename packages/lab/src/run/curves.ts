@@ -6,12 +6,12 @@ import type { DaemonState } from '../members/member.ts';
 import type { Curve } from './result.ts';
 
 const SAMPLE_EVERY_MS = 1_000;
-/** Of each curve; the rest of a longer run is left out. */
+/** Each curve has at most this many points. The rest of a longer run is left out. */
 const POINTS_MAX = 10_000;
 
 interface Sources {
   readonly clock: Clock;
-  /** By the name of their step. */
+  /** The keys are the names of the clients' steps. */
   readonly clients: ReadonlyMap<string, Pick<ApiLoad, 'tally' | 'isStopped'>>;
   /** The daemons whose memory is of interest. */
   readonly daemons: () => Promise<readonly DaemonState[]>;
@@ -32,7 +32,7 @@ export class CurveSampler {
     this.#lastMs = sources.clock.now();
   }
 
-  /** Without those that are zero throughout. */
+  /** Returns the curves, without those that are zero throughout. */
   get curves(): readonly Curve[] {
     return [...this.#curves.values()].filter(({ points }) => points.some(([, value]) => (value ?? 0) > 0));
   }

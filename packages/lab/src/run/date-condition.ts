@@ -12,7 +12,7 @@ import { leaderSpans } from './spans.ts';
 
 /** What a run has recorded so far. */
 export interface RunRecord {
-  /** In the order of time. */
+  /** Returns the events in chronological order. */
   events(): Promise<readonly TimelineEvent[]>;
   outages(): readonly Outage[];
   readonly changes: Pick<ObjectChanges, 'of' | 'completeFromMs' | 'hasChanged'>;

@@ -20,7 +20,7 @@ export const NOT_MEASURED = 'not measured';
 /** What was observed during a run. */
 export interface Observations {
   readonly steps?: readonly StepResult[];
-  /** By step name, the first time that counts as after the step. */
+  /** Maps each step's name to the first time that counts as after the step. */
   readonly afterMs?: ReadonlyMap<string, number>;
   readonly longestPauseMs: (fromMs: number, toMs: number) => number;
   /** The requests of a named step, or the background writes. */
@@ -60,7 +60,7 @@ function withExpectedViolations(
   );
 }
 
-/** Whether it is violated exactly if the experiment expects that. */
+/** Whether the invariant is violated exactly if the experiment expects that. */
 export function isAsExpected({ problems, isViolationExpected }: InvariantResult): boolean {
   return isViolationExpected === true ? problems.length > 0 : problems.length === 0;
 }
@@ -140,7 +140,7 @@ function checkExpectation(
   }
 }
 
-/** For an expectation of which one step has no moment. */
+/** Says why an expectation has no value when one of its steps has no moment. */
 export function absenceOf(
   { to, from = to, measure }: Expectation,
   moments: ReadonlyMap<string, number>,
@@ -253,7 +253,7 @@ export function periodOf(
 /** Whether the expectation has no bound. */
 export const isMeasurement = ({ wanted }: Pick<ExpectationResult, 'wanted'>): boolean => wanted === '';
 
-/** Whether it has a value, or a time that its value is known to exceed. */
+/** Whether the expectation has a value, or a time that its value is known to exceed. */
 export const hasValue = ({ observedMs, observed, absence }: ExpectationResult): boolean =>
   (observedMs ?? observed) !== undefined || absence?.kind === 'not-within';
 

@@ -48,7 +48,7 @@ export function crashes(
   const hit = (isCause: (outage: Outage) => boolean) => outages.filter(isCause).flatMap(({ members }) => members);
   const broken = hit(({ kind }) => /^(full|failing|corrupt)-disk|torn-write|limit-memory/.test(kind));
   const stopped = hit(({ what }) => what.startsWith('wherry '));
-  // One that cannot start after a fault has killed it was never seen to run again, so it is not among the exits.
+  // A daemon that cannot start after a fault has killed it was never seen to run again, so it is not among the exits.
   const missing = membersAtEnd
     .filter(({ name, state }) => state === 'gone' && !stopped.includes(name))
     .map(({ name }) => ({ daemon: name, atMs: Number.POSITIVE_INFINITY }));

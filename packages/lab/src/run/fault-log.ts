@@ -5,10 +5,10 @@ import type { FaultResult, Outage, StepResult } from './result.ts';
 
 /** The faults that were in force during a run, whoever began them. It follows the cluster's record. */
 export class FaultLog {
-  /** By fault ID. */
+  /** The keys are fault IDs. */
   readonly outages = new Map<string, Outage>();
   readonly #records = new Map<string, FaultRecord>();
-  /** Those that must hit something, since a step that is not optional has begun them. */
+  /** The faults that must hit something, since a step that is not optional has begun them. */
   readonly #required = new Set<string>();
   readonly #faults: Faults;
   readonly #sinceMs: number;
@@ -82,7 +82,7 @@ export class FaultLog {
   }
 }
 
-/** For a run that cannot make faults. */
+/** Returns the `Faults` of a run that cannot make faults. */
 export function withoutFaults(reason: string): Faults {
   return {
     begin: () => Promise.reject(new Error(reason)),

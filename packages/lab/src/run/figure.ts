@@ -10,10 +10,10 @@ export type Unit = 's' | '%' | '';
 
 export interface Figure {
   readonly name: string;
-  /** Null if its last step was never played, or if the record does not have it. */
+  /** The period is null if its last step was never played, or if the record does not have it. */
   readonly period: FigurePeriod | null;
   readonly unit: Unit;
-  /** In its unit. Null if it never came, and `text` then says why. */
+  /** The value is in `unit`. It is null if it never came, and `text` then says why. */
   readonly value: number | null;
   readonly text: string;
   /** Such as `at most 2s`. */
@@ -58,7 +58,7 @@ export function formatFigure(value: number, unit: Unit): string {
   return `${Math.abs(value) < 100 ? Number(value.toPrecision(3)) : Math.round(value)}${unit}`;
 }
 
-/** With all its digits, as a bound has them. */
+/** Formats the value with all its digits, as a bound has them. */
 export function formatExactly(value: number, unit: Unit): string {
   const digitsOf = (number: number) => Number(number.toPrecision(12));
   return unit === 's' ? formatDuration(digitsOf(1000 * value)) : `${digitsOf(value)}${unit}`;
@@ -78,7 +78,7 @@ export function describeAbsence(absence: Absence | undefined): string {
   }
 }
 
-/** In the order in which their periods end. Those without an end come last, and a tie keeps the order of the file. */
+/** Sorts items by the end of their periods. Those without an end come last, and a tie keeps the order of the file. */
 export function inOrderOfTime<T>(items: readonly T[], periodOf: (item: T) => FigurePeriod | null | undefined): T[] {
   const endMs = (item: T) => periodOf(item)?.toMs ?? Number.MAX_VALUE;
   return items.toSorted((a, b) => endMs(a) - endMs(b));

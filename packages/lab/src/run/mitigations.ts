@@ -2,10 +2,13 @@
 import { isMitigated, mitigationNames } from '@wherry/daemon';
 import type { ClusterFailures } from '../experiments/experiment.ts';
 
-/** As `wherry store snapshot restore` does by default. */
+/** `wherry store snapshot restore` bumps the revision by this much by default. */
 const MITIGATED_BUMP_REVISIONS = 1_000_000_000;
 
-/** Each removes one cause of 410 for a watcher that reads its events: a restart, a lost quorum, a short history. */
+/**
+ * Each of these mitigations removes one cause of 410 for a watcher that reads its events: a restart, a lost quorum, a
+ * short history.
+ */
 const historyMitigations = ['history-at-start', 'cache-without-quorum', 'patient-watchers'] as const;
 
 export interface RunRules {

@@ -13,7 +13,7 @@ type Sources = Pick<InvariantChecker, 'models' | 'watchers'>;
 
 /** A run tells what happened to the user's objects of these resources, and to pods and ReplicaSets. */
 const resourcesWithEffects = ['deployments', 'statefulsets', 'daemonsets', 'jobs', 'endpointslices', 'namespaces'];
-/** Without such a step, a run has no objects of the user's. */
+/** A run without a step of these kinds has no objects of the user's. */
 const writingKinds: readonly Step['kind'][] = ['apply', 'load', 'run', 'delete', 'drain'];
 
 /** When objects changed: by the store's writes in a simulation, and elsewhere by the events of the lab's watches. */
@@ -21,11 +21,11 @@ export class ObjectChanges {
   readonly #sources: Sources;
   readonly #client: ApiClient;
   readonly #clock: Clock;
-  /** By plural. */
+  /** The keys are the plural names of the resources. */
   readonly #watches: Map<string, WatchHistory<ApiObject>>;
   /** The watches that no invariant needs. */
   readonly #own: WatchHistory<ApiObject>[] = [];
-  /** Before this time, a change may only stand for an object that existed. */
+  /** A change before this time may only stand for an object that already existed. */
   #completeFromMs = 0;
 
   constructor(sources: Sources, client: ApiClient, clock: Clock) {
@@ -79,7 +79,7 @@ export class ObjectChanges {
     return all.flat().sort((a, b) => a.atMs - b.atMs);
   }
 
-  /** In a simulation, whether an object has changed, other than a Lease or one of the background load. */
+  /** In a simulation, tells whether an object has changed, other than a Lease or an object of the background load. */
   get hasChanged(): ((sinceMs: number) => boolean) | undefined {
     const { models } = this.#sources;
     return (

@@ -6,15 +6,15 @@ import type { RunResult, StepResult } from './result.ts';
 
 /** All that a run has recorded. Its causes are worked out from this, after the run. */
 export interface PlayedRun {
-  /** Without the causes of events, the parts of times, and the timers. */
+  /** The result still lacks the causes of events, the parts of times, and the timers. */
   readonly result: RunResult;
-  /** In the order in which they ended, and without the steps of an outside script. */
+  /** The steps, in the order in which they ended. The steps of an outside script are left out. */
   readonly steps: readonly PlayedStep[];
-  /** For each expectation, if it has measured a time or a gap between writes. */
+  /** Holds the period of each expectation that has measured a time or a gap between writes. */
   readonly periods: readonly (MeasuredPeriod | undefined)[];
-  /** In the order of time; none for a resource that was not observed. */
+  /** Returns the changes in chronological order, or none for a resource that was not observed. */
   changesOf(resource: string): readonly ObjectChange[];
-  /** Those of the clients of `clients` steps. */
+  /** The waits of the clients of `clients` steps. */
   readonly clientWaits: readonly RecordedWait[];
   /** The requests of each `clients` step, by its name. */
   readonly clientOutcomes: ReadonlyMap<string, readonly RequestOutcome[]>;

@@ -32,11 +32,11 @@ const UNREAD: Progress = { next: 0, events: [] };
 export class Recorder {
   readonly #cluster: Pick<Cluster, 'logs' | 'members'>;
   readonly #eventsMax: number;
-  /** By the log's name. */
+  /** The keys are the names of the logs. */
   readonly #read = new Map<string, Progress>();
   /** The leaders at the start. */
   readonly #leaders: TimelineEvent[] = [];
-  /** By their text. */
+  /** The keys are the texts of the gaps. */
   readonly #gaps = new Map<string, Gap>();
   /** The requests of the background load show whether there is an audit log. */
   #isAudited = false;

@@ -43,7 +43,7 @@ export interface RunResult extends ClusterFailures {
   readonly steps: readonly StepResult[];
   readonly expectations: readonly ExpectationResult[];
   readonly invariants: readonly InvariantResult[];
-  /** What it did to the user's objects and clients, the gravest first. */
+  /** What the run did to the user's objects and clients, the gravest first. */
   readonly effects: readonly Effect[];
   readonly writes: Outcomes;
   /** Requests to an application, if the experiment has a `traffic` step. */
@@ -132,19 +132,24 @@ export interface StepResult {
   readonly phase?: StepPhase;
   readonly startedMs: number;
   readonly endedMs: number;
-  /** When it counts, if not at its end: the start of a fault, its end for `stop`, and for `until` the time of the event. */
+  /**
+   * The step's moment, if not its end: the start of a fault, the fault's end for `stop`, the event's time for `until`.
+   */
   readonly momentMs?: number;
   /** Why the step failed. */
   readonly problem?: string;
   /** Why an optional step failed. It then has no `problem`. */
   readonly ignoredProblem?: string;
-  /** It waits for something that this cluster cannot show, so it has neither passed nor failed. `ignoredProblem` says why. */
+  /**
+   * The step waits for something that this cluster cannot show, so it has neither passed nor failed. `ignoredProblem`
+   * says why.
+   */
   readonly isNotKnown?: true;
-  /** Who was not ready when it gave up waiting, and why. Its problem names the first of them. */
+  /** Who was not ready when the step gave up waiting, and why. `problem` names the first of them. */
   readonly obstacles?: readonly Obstacle[];
   /** The end of what the step's last command printed, if that is known to hold no Secret. Otherwise a note. */
   readonly output?: string;
-  /** It changes objects or adds load. */
+  /** The step changes objects or adds load. */
   readonly isChange?: true;
   /** Set on the step from which the first expectation is measured. */
   readonly isOrigin?: true;
@@ -154,12 +159,12 @@ export interface StepResult {
 
 /** A step as it is told while the run goes on. */
 export interface LiveStep extends StepResult {
-  /** What it has printed or been told that could hold a Secret. No result has it. */
+  /** What the step has printed or been told that could hold a Secret. No result includes it. */
   readonly unrecorded?: string;
 }
 
 export interface FaultResult extends Pick<Outage, 'what' | 'fromMs' | 'toMs'> {
-  /** Absent if it is not known. */
+  /** The number of hits is absent if it is not known. */
   readonly hits?: number;
   /** What `hits` counts, in the singular: `request`, `packet`, `daemon`. */
   readonly unit: string;
@@ -184,7 +189,7 @@ export const effectKinds = [
 
 export interface Effect {
   readonly kind: (typeof effectKinds)[number];
-  /** A sentence. */
+  /** The text is a whole sentence. */
   readonly text: string;
   readonly fromMs: number;
   readonly toMs: number;
@@ -197,18 +202,20 @@ export interface Outage {
   readonly what: string;
   /** The name of a fault, `stop` for `wherry down`, `down` for an end whose cause is unknown, or `unknown`. */
   readonly kind: string;
-  /** Names of daemons. */
+  /** The names of the affected daemons. */
   readonly members: readonly string[];
   /** The nodes that have lost their power or their network. */
   readonly nodes?: readonly string[];
-  /** For a network fault, the daemons at each end. With `oneWay`, only traffic from the first to the second suffers. */
+  /**
+   * The daemons at each end of a network fault. With `oneWay`, only traffic from the first to the second is affected.
+   */
   readonly sides?: readonly [readonly string[], readonly string[]];
   readonly oneWay?: true;
-  /** For a fault that hits some clients of the API, its target. */
+  /** The target of a fault that hits some clients of the API. */
   readonly clients?: string;
-  /** For a fault that delays. */
+  /** Only a fault that delays has this field. */
   readonly delayMs?: number;
-  /** For `limit-memory`: the limit of each member, in bytes. */
+  /** The limit in bytes that `limit-memory` sets for each member. */
   readonly memoryBytes?: Readonly<Record<string, number>>;
   readonly fromMs: number;
   readonly toMs: number;
@@ -231,12 +238,12 @@ export interface Timer {
   readonly setting?: string;
   /** The object, node, resource or `clients` step that it is about. */
   readonly subject?: string;
-  /** Within its daemon, the controller, or the resource of the watch. */
+  /** The controller within the timer's daemon, or the resource of the watch. */
   readonly controller?: string;
   readonly watches?: string;
   readonly fromMs: number;
   readonly toMs: number;
-  /** When it was reset or given up, if it did not run out. */
+  /** When the timer was reset or given up, if it did not run out. */
   readonly cancelledMs?: number;
   /** Something that the run measures or tells had to wait for it. */
   readonly hasDecided?: true;
@@ -252,18 +259,18 @@ export interface TimePart {
   readonly setting?: string;
   /** The one object that it is about, as `resource/namespace/name`, or the fault. */
   readonly object?: string;
-  /** For a wait of one of a pod's containers, its name. */
+  /** The container's name, if the wait concerns one container of a pod. */
   readonly container?: string;
   /** Who waited. Absent for the waits of the experiment and its clients. */
   readonly daemon?: string;
-  /** Within that daemon, the controller, or the resource of the watch. */
+  /** The controller within that daemon, or the resource of the watch. */
   readonly controller?: string;
   readonly watches?: string;
 }
 
 /** Why a value never came. */
 export type Absence =
-  /** Its step waited, and gave up this long after the step from which it is measured. */
+  /** The expectation's step waited, and gave up this long after the step from which the time is measured. */
   | { readonly kind: 'not-within'; readonly ms: number }
   /** The run ended, or an optional step failed, before there was anything to measure. */
   | { readonly kind: 'not-reached' }
@@ -282,7 +289,7 @@ export interface FigurePeriod {
 export interface ExpectationResult {
   readonly name: string;
   readonly measure: Expectation['measure'];
-  /** Absent if its last step was never played. */
+  /** The period is absent if its last step was never played. */
   readonly period?: FigurePeriod;
   /** A time or a latency. Absent if one of the two steps never completed. */
   readonly observedMs?: number;
@@ -294,7 +301,7 @@ export interface ExpectationResult {
   readonly observed?: number;
   /** A count between two steps, or a metric that was read between them. */
   readonly curve?: ValueCurve;
-  /** For the measure `workloads`: what the period did to each. */
+  /** What the period did to each workload. Only the measure `workloads` has this field. */
   readonly workloads?: readonly WorkloadResult[];
   /** Set if there is no value. */
   readonly absence?: Absence;
@@ -302,7 +309,7 @@ export interface ExpectationResult {
   readonly problem?: string;
   /** The bounds for the run's profile, as text: `at most 2 s`. Empty for a measurement, which always holds. */
   readonly wanted: string;
-  /** Empty if the experiment gives none, like `source`. */
+  /** This text and `source` are empty if the experiment does not give them. */
   readonly upstream: string;
   readonly source: string;
   /** What a run on upstream's programs took. `upstream` is only quoted from `source`. */

@@ -87,7 +87,7 @@ export interface OutsideScript {
 export interface RunOptions
   extends Omit<StepOptions, OwnOptions | 'containers' | 'models' | 'revisionBump'>,
     ClusterFailures {
-  /** Without it the host's load is not measured, and the result has no `host`. */
+  /** If this is absent, the host's load is not measured, and the result has no `host`. */
   readonly cpus?: Cpus;
   /** Whether the cluster has any of upstream's programs. */
   readonly isOfficial?: boolean;
@@ -125,7 +125,7 @@ class Run {
   #members: readonly Member[] = [];
   readonly #gauges: Gauges;
   readonly #steps: StepResult[] = [];
-  /** Without the steps of an outside script. */
+  /** The steps of an outside script are left out. */
   readonly #played: PlayedStep[] = [];
   #startedMs = Number.POSITIVE_INFINITY;
   #endsBroken = false;

@@ -33,14 +33,14 @@ import { NAMESPACE } from './invariant-checker.ts';
 import { needsApi, RestartedDaemons } from './restarted-daemons.ts';
 import type { LiveStep } from './result.ts';
 
-/** For a rolling drain without a name. */
+/** A rolling drain whose step has no name gets this one. */
 const DRAIN_NAME = 'rolling drain';
 const LIST_MS_MAX = 10_000;
 /** The longest name of an object. */
 const TOLD_VALUE_CHARACTERS_MAX = 253;
 
 export interface StepOptions extends Observers, ActivityOptions, WaitOptions {
-  /** Without it, a condition is dated by the poll that saw it. */
+  /** Without a record, a condition is dated by the poll that saw it. */
   readonly record?: RunRecord;
   readonly pace?: Pace;
   /** `{{etcdbump}}` in commands; 0 if absent. */
@@ -59,7 +59,7 @@ export interface StepOptions extends Observers, ActivityOptions, WaitOptions {
 export class StepRunner {
   /** When each named step completed. A fault has its start, `stop` the fault's end, and `until` the time of its event. */
   readonly moments = new Map<string, number>();
-  /** By step name, the first time that counts as after the step. Unlike moments, these times keep the order of the steps. */
+  /** Maps each step's name to the first time that counts as after it. Unlike moments, these keep the steps' order. */
   readonly afterMs = new Map<string, number>();
   /** What `{{name}}` stands for in steps. */
   readonly variables: Map<string, string>;

@@ -75,7 +75,7 @@ export async function runCommand(
   const end = result.output.trimEnd().slice(-OUTPUT_CHARACTERS_MAX) || undefined;
   const isRecorded =
     end === undefined || (!attempt.usesSecret && (await isRecordedOutput(words, result, cluster.readSource)));
-  // Of a command that has succeeded, even a known phrase would be a part of the data that it has printed.
+  // If the command has succeeded, even a known phrase would be a part of the data that it has printed.
   attempt.output = isRecorded ? end : knownWordsOf(result.code === 0 ? '' : excerptOf(result.output));
   attempt.unrecorded = isRecorded ? undefined : end;
   return result;

@@ -5,7 +5,7 @@ import { type PollOptions, pollMs } from './polling.ts';
 
 /** Longer than a request that began during a fault can hang. */
 const RECOVERY_MS_MAX = 90_000;
-/** By then a daemon that has exited by itself is known to wait for its restart. */
+/** After this time, a daemon that has exited by itself is known to wait for its restart. */
 const SETTLED_MS = 5_000;
 
 /** @returns whether a write came */

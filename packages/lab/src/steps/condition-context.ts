@@ -31,7 +31,7 @@ export interface ConditionContext extends Observers {
   readonly clock: Clock;
   /** When the step before was over. */
   readonly sinceMs: number;
-  /** By step name, the first time that counts as after the step. */
+  /** Maps each step's name to the first time that counts as after the step. */
   readonly afterMs: ReadonlyMap<string, number>;
   /** The leader of each kind when the latest fault began. */
   readonly ledBefore: ReadonlyMap<string, string>;

@@ -47,18 +47,18 @@ const REAL_COMMAND_PAUSE_MS = 500;
 type Answer = true | string;
 
 interface Row<Own> {
-  /** Its words in the terminal and the report. */
+  /** Describes the condition for the terminal and the report. */
   text(condition: Own): string;
   needs(condition: Own): readonly Need[];
   /** @throws NeverHolds if waiting longer cannot help */
   check(condition: Own, context: ConditionContext, signal: AbortSignal): Answer | Promise<Answer>;
-  /** For a condition on objects: the same check as a function of them, by which their changes date it. */
+  /** Gives the check of a condition on objects as a function of them, so that their changes can date the condition. */
   objects?(condition: Own): ObjectQuery;
-  /** For a condition that depends on pods: whether this pod or set may explain why it does not hold. */
+  /** Tells whether this pod or set may explain why a condition that depends on pods does not hold. */
   dependsOn?(object: ApiObject, condition: Own, labNamespace: string): boolean;
-  /** For a costly check: the shortest pause between two polls. */
+  /** Returns the shortest pause between two polls of a costly check. */
   pauseMsMin?(options: Pick<PollOptions, 'slowsDown'>): number;
-  /** It reads what only an experiment observes, so a challenge cannot have it. */
+  /** The condition reads what only an experiment observes, so a challenge cannot have it. */
   readonly needsExperiment?: true;
 }
 
@@ -147,7 +147,7 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
       holds: (objects) => unmetSpecsOf(objects).length === 0,
     }),
     dependsOn: ({ metadata }, { settled }) => metadata?.namespace === settled,
-    // It lists a dozen resources.
+    // The check lists a dozen resources.
     pauseMsMin: () => POLL_MS_MAX,
   },
   workloads: {
@@ -159,7 +159,7 @@ const rows: { readonly [Kind in ConditionKind]: Row<Condition<Kind>> } = {
       }
       return checkWorkloads(workloads, signal);
     },
-    // It also depends on the faults, so `recoveredMs` dates it.
+    // This condition also depends on the faults, so `recoveredMs` dates it.
     objects: () => ({ resources: ['pods'], selects: () => true, holds: () => false }),
     dependsOn({ metadata }, _, labNamespace) {
       // Only a StatefulSet waits for a pod to go before it makes the next.

@@ -9,7 +9,7 @@ export const ZONE_LABEL = 'topology.kubernetes.io/zone';
 export const nameOfNode = ({ metadata }: Node): string => metadata?.name ?? '';
 
 /**
- * In the order of their numbers.
+ * Returns the matching nodes in the order of their numbers.
  * @throws Error if there is none
  */
 export async function nodesMatching(client: ApiClient, selector = '', signal?: AbortSignal): Promise<readonly Node[]> {

@@ -6,7 +6,7 @@ export interface ObjectChange {
   readonly atMs: number;
   readonly before: ApiObject | undefined;
   readonly after: ApiObject | undefined;
-  /** That of the write, also if it has removed the object. */
+  /** The revision of the write, even if the write has removed the object. */
   readonly revision?: bigint | number;
 }
 

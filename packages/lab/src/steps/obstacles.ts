@@ -88,7 +88,7 @@ export function describeObstacles(obstacles: readonly Obstacle[]): string {
   return [...shown, ...(more === 0 ? [] : [`and ${more} more`])].join('\n');
 }
 
-/** Without what the scheduler adds to each message about preemption and claims. */
+/** Returns the scheduler's message, without what it adds to each message about preemption and claims. */
 export function unschedulableReason({ spec, status }: Pod): string | undefined {
   // A scheduler whose Binding came second sets the condition on a pod that has a node.
   if (spec?.nodeName !== undefined) {
@@ -145,7 +145,7 @@ function podState(pod: Pod, objects: Objects, onUnrecorded: OnUnrecorded): strin
   return `is ${status?.phase === 'Running' ? 'not ready' : 'Pending'}${reason ? `: ${shortened(reason)}` : ''}`;
 }
 
-/** In the words of the cause that the API server gives for a refused eviction. */
+/** Says what blocks the pod's eviction, in the words of the cause that the API server gives when it refuses one. */
 function blockedEviction(pod: Pod, { nodes, budgets }: Objects): string | undefined {
   const { metadata = {}, spec } = pod;
   const isDrained = nodes.get(spec?.nodeName ?? '')?.spec?.unschedulable === true;

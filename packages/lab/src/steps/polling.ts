@@ -19,7 +19,7 @@ export class NotKnown extends NeverHolds {}
 export interface PollOptions {
   readonly clock: Clock;
   readonly signal: AbortSignal;
-  /** For virtual time: the background load becomes rarer while a step lasts, and polls more so than in real time. */
+  /** On virtual time, this makes the background load rarer while a step lasts, and polls rarer than in real time. */
   readonly slowsDown?: boolean;
   /** Ends a pause early, within `POLL_MS` of a change. */
   readonly hasChanged?: ((sinceMs: number) => boolean) | undefined;

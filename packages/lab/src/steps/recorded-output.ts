@@ -5,7 +5,7 @@ import { NAMES_SECRETS } from '../experiments/redact.ts';
 
 const startsWith = (...commands: readonly string[]): RegExp => new RegExp(`^(${commands.join('|')})( |$)`);
 
-/** They say what they have done. An error or a warning can quote the object. */
+/** These commands print what they have done. An error or a warning can quote the object. */
 const ON_OBJECTS = startsWith(
   'apply(?!.* [a-z]+-last-applied)|create(?!.* token( |$))|replace|patch|label|annotate|set|expose|run|scale|autoscale|delete|wait',
   'cordon|uncordon|drain|taint|rollout (status|undo|restart|pause|resume)|certificate',

@@ -21,7 +21,7 @@ export interface Answer {
   readonly broke: readonly string[];
   /** Why the run did not pass. */
   readonly failed: readonly string[];
-  /** The gravest first. */
+  /** The gravest consequence comes first. */
   readonly followed: readonly string[];
   readonly figures: readonly Figure[];
   /** The zero of the story's times and of the figures' periods: the first fault, or else the run's start. */
@@ -98,7 +98,7 @@ function failureOf(run: RunResult): readonly string[] {
   // A `parallel` step fails with its branch, and after it.
   const failed = steps.filter(({ problem }) => problem !== undefined);
   const [first] = failed;
-  // Behind a failed step, a value that never came is no news.
+  // After a failed step, a value that never came is not worth reporting.
   const missed = expectations
     .map(figureOf)
     .filter(({ verdict, value }) => verdict === 'missed' && (first === undefined || value !== null));
@@ -113,7 +113,7 @@ function failureOf(run: RunResult): readonly string[] {
   return sentences.map((text) => (/[.…]$/.test(text) ? text : `${text}.`));
 }
 
-/** Of a command's output it has the error, and of the pods that were not ready the first. */
+/** The description has only the error from a command's output, and only the first of the pods that were not ready. */
 function describeFailedStep({ what, problem = '', output = '', obstacles: [obstacle] = [] }: StepResult): string {
   const [error] = (what.startsWith('wherry ') && /^error: .*/im.exec(output)) || [];
   const own =

@@ -1,7 +1,7 @@
 import { isLimit } from '../faults/limits.ts';
 import type { RunResult } from '../run/result.ts';
 
-/** So many requests at once are an overload also without a limit. */
+/** This many concurrent requests count as an overload even without a limit. */
 const FLOOD_REQUESTS = 100;
 
 /** What a run on Wherry's own processes says about overload. Undefined for any other run. */

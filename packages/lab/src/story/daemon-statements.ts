@@ -73,7 +73,7 @@ export function daemonStatements(
     (plan) => plan !== firstPlan && causesIn(run.events, plan, period).some((each) => causes.has(each)),
   );
   const byController = Map.groupBy(caused, ({ controller }) => controller);
-  // It repeats what the EndpointSlice controller does.
+  // The Endpoints controller repeats what the EndpointSlice controller does.
   byController.delete('endpoints-controller');
   for (const plan of onePlanOfEach([...byController.values()].slice(0, FOLLOWERS_MAX))) {
     statements.push(statement('reaction', plan, describePlan(plan)));
@@ -92,7 +92,10 @@ function entriesOf(rule: Rule, scene: Scene): readonly Entry<unknown>[] {
   return found;
 }
 
-/** Each controller's first plan, or its plan for the pod whose creation has been told, so that the story follows one pod. */
+/**
+ * Picks each controller's plan for the pod whose creation has been told, or else its first plan, so that the story
+ * follows one pod.
+ */
 function onePlanOfEach(byController: readonly (readonly TimelineEvent[])[]): readonly TimelineEvent[] {
   // A controller logs its plan when all its writes are done, which can be after the scheduler's plan for the first pod.
   const creation = byController

@@ -4,7 +4,7 @@ import { meaningOf } from '../record/meanings.ts';
 /** A member's vote in an election of the store. A candidate votes for itself. */
 export interface Vote {
   readonly atMs: number;
-  /** Lanes. */
+  /** `voter` and `candidate` are the names of lanes. */
   readonly voter: string;
   readonly candidate: string;
 }

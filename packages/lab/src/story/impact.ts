@@ -32,7 +32,7 @@ export function writeStatements(
   // The writers stop at the first acknowledgement after the last step. Waiting for their last answers is no outage.
   const lastMs = acknowledgedMs.at(-1) ?? 0;
   const stoppedMs = lastMs > (steps.at(-1)?.endedMs ?? endedMs) ? lastMs : endedMs;
-  // As the measure `writeGap` does, a gap counts from the last write before it.
+  // As in the measure `writeGap`, a gap counts from the last write before it.
   const beforeMs = acknowledgedMs.findLast((atMs) => atMs <= period.fromMs && atMs > period.fromMs - PAUSE_MS / 2);
   const times = [
     beforeMs ?? period.fromMs,

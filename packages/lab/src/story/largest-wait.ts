@@ -76,7 +76,9 @@ function uncoveredMs({ ms, fromMs }: PlacedPart, explained: readonly PlacedPart[
   return leftMs;
 }
 
-/** Those within the gravest effect, if there is one. Others belong to something that has gone well. */
+/**
+ * Returns the deciding timers within the gravest effect, if there is one. Others belong to something that went well.
+ */
 function decidingTimers(run: RunResult): readonly Candidate[] {
   const { fromMs: sinceMs, toMs: untilMs } =
     run.effects.find(({ kind, fromMs, toMs }) => kind !== 'none' && kind !== 'refusal' && toMs > fromMs) ??

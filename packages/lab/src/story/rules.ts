@@ -97,7 +97,9 @@ function follows(
   );
 }
 
-/** For upstream's programs. They name no revisions, so each event counts by what it follows in time. */
+/**
+ * These rules are for upstream's programs, which name no revisions, so each event counts by what it follows in time.
+ */
 const officialRules: readonly Rule[] = [
   rule(meaning('taint-queued'), {
     phase: 'reaction',

@@ -26,7 +26,7 @@ export interface Statement {
   /** The lane of the timeline: a daemon, `node a`, `pod a`, `writes`, `traffic` or `lab`. */
   readonly lane: string;
   readonly text: string;
-  /** It is about the whole episode, and has no moment of its own. */
+  /** The statement is about the whole episode, and has no moment of its own. */
   readonly isOverall?: true;
   /** A word or two for the timeline. */
   readonly label?: string;
@@ -41,7 +41,7 @@ export function sentenceOf({ phase, lane, text }: Statement): string {
   return hasSubject ? text : `${lane} ${text.charAt(0).toLowerCase()}${text.slice(1)}`;
 }
 
-/** From a fault until the next one that does not overlap it, or the end of the run. */
+/** A period lasts from a fault until the next fault that does not overlap it, or until the end of the run. */
 export interface Period {
   readonly fromMs: number;
   readonly toMs: number;

@@ -38,7 +38,7 @@ import { causingSteps } from './what-broke.ts';
 
 /** Faults that overlap, and what followed until the next fault. */
 export interface Episode extends Period {
-  /** In the order of time. Those about the whole episode come last. */
+  /** The statements are in chronological order. Those about the whole episode come last. */
   readonly statements: readonly Statement[];
   /** Index of the event at the end of the longest chain of causes within the episode. */
   readonly chainEnd?: number;
@@ -136,7 +136,7 @@ function markedEpisode(run: StoryRecord, main: Period): Episode | undefined {
     return undefined;
   }
   const fromMs = Math.min(...faults.map(({ startedMs }) => startedMs));
-  // Unless the experiment marks its clean-up, that is what follows the last marked step of a repaired cluster.
+  // Unless the experiment marks its clean-up, the clean-up is what follows the last marked step of a repaired cluster.
   const next = run.steps[run.steps.findLastIndex(({ phase }) => phase !== undefined) + 1];
   const isRepaired = steps.some(({ phase }) => phase === 'recovery');
   const toMs = isRepaired && next !== undefined ? Math.min(main.toMs, next.startedMs + 1) : main.toMs;

@@ -18,7 +18,7 @@ export function parseAmount(given: ParameterValue): Amount | undefined {
   return digits === undefined ? undefined : { value: Number(digits), unit };
 }
 
-/** As a file takes it: `1m30s`, `2m`, `25%`. */
+/** Formats an amount as it is written in a file: `1m30s`, `2m`, `25%`. */
 export function formatAmount({ value, unit }: Amount): string {
   if (unit !== 's') {
     return `${Number(value.toPrecision(12))}${unit}`;
@@ -92,7 +92,7 @@ export function roundStep(most: number): number {
 
 const LARGE_STEPS_SECONDS = [3600, 1800, 600, 300, 120, 60, 30, 15];
 
-/** As `roundStep`, but with the steps of a clock. */
+/** Works like `roundStep`, but with the steps of a clock. */
 export function roundDurationStep(mostSeconds: number): number {
   if (mostSeconds > 3600) {
     return 3600 * roundStep(mostSeconds / 3600);

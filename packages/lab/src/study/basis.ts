@@ -38,7 +38,7 @@ const ownStandings: ReadonlyMap<string | undefined, Standing> = new Map([
 /** What one measured time has met, in one run or in all of a study. */
 type Met = Pick<ExpectationResult, 'parts' | 'differences'>;
 
-/** One paragraph; none for a study without a basis. */
+/** Returns one paragraph, or none for a study without a basis. */
 export function basisOf(study: Study, waits: readonly UpstreamWait[] = upstreamWaits): readonly string[] {
   const { basis } = study;
   switch (basis?.kind) {

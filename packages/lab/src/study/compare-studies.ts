@@ -29,13 +29,13 @@ export interface StudyComparison {
   readonly opening: readonly string[];
   /** The parameters by which runs are matched: those that either study varies. */
   readonly matchedBy: readonly string[];
-  /** For each combination that both have: the verdicts, each measurement of both, and each fact. */
+  /** Each combination that both studies have gets rows for the verdicts, each common measurement, and each fact. */
   readonly rows: readonly ComparedRow[];
-  /** For each study, the combinations that only it has. */
+  /** Lists, for each study, the combinations that only it has. */
   readonly unmatched: readonly (readonly ParameterValues[])[];
-  /** For each study, the measurements that only it has. */
+  /** Lists, for each study, the measurements that only it has. */
   readonly unmatchedMeasurements: readonly (readonly string[])[];
-  /** For each study, the fixed parameters whose values differ in the other. */
+  /** Holds, for each study, the fixed parameters whose values differ in the other. */
   readonly differingValues: readonly ParameterValues[];
   /** Why a difference may not be one between the clusters. */
   readonly warnings: readonly string[];
@@ -51,7 +51,7 @@ interface Row {
 type AskedRow = Row & { readonly question: Question };
 type ComparedRow = Row & Verdict;
 
-/** For what no number of runs would settle. */
+/** This question stands for whatever no number of runs would settle. */
 const OPEN_QUESTION: Question = { tests: 0, answer: () => 'unclear' };
 
 export function compareStudies(a: Study, b: Study): StudyComparison {

@@ -10,12 +10,12 @@ const MORE_RUNS_MAX = 200;
 
 export const COMPARISON_RULE = `A row agrees if the studies are shown to be closer than a margin, and disagrees if they are shown to be further apart. Otherwise there are too few runs to say. The margin of a measurement's mean is ${100 * MARGIN_SHARE}%, and for a time at least ${MARGIN_SECONDS}s; that of how often something happened is a third. The rows share one level of ${100 * LEVEL}%, so the more there are, the more runs a disagreement needs.`;
 
-/** For A and B. */
+/** The first element belongs to study A, and the second to study B. */
 export type Pair<T> = readonly [T, T];
 
 export interface Verdict {
   readonly agreement: Agreement;
-  /** For an unclear row: about how many more runs of each study would settle it, if they went as those so far. */
+  /** About how many more runs of each study would settle an unclear row, if they went like the runs so far. */
   readonly moreRuns?: Pair<number>;
 }
 

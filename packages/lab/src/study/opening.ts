@@ -12,7 +12,7 @@ export function openingOf(study: Study): readonly string[] {
   return [...faultSentences(study), sidesSentence(study), ...factSentences(study)];
 }
 
-/** None if the runs had no fault, or if their faults are not known. */
+/** Returns no sentence if the runs had no fault, or if their faults are not known. */
 export function faultSentences({ runs, varied }: Pick<Study, 'runs' | 'varied'>): readonly string[] {
   const groups = groupsOf(runs, varied).filter((group) => faultsOf(group.runs).length > 0);
   const alike = [...Map.groupBy(groups, (group) => describeFaults(faultsOf(group.runs)))];
@@ -50,7 +50,7 @@ function sidesSentence({ runs, varied, seeds }: Study): string {
 }
 
 function factSentences({ runs, varied }: Study): readonly string[] {
-  // That a daemon has exited is the graver news.
+  // The exits of daemons come first, because they are graver than the other facts.
   const facts = factsIn(runs).toSorted((a, b) => Number(sourceOf(b) === 'exits') - Number(sourceOf(a) === 'exits'));
   const { always = [], sometimes = [] } = Object.groupBy(facts, (fact) => {
     const { count, of } = factShare(runs, fact);

@@ -31,7 +31,7 @@ export interface StudyPlan {
   readonly varied: readonly string[];
   readonly range?: Range;
   readonly seeds: readonly number[];
-  /** All that is run, unless there is a range: then the first round of the search. */
+  /** All combinations that are run. If there is a range, these are only the first round of the search. */
   readonly combinations: readonly GivenValues[];
 }
 
@@ -110,7 +110,7 @@ export function nextRound({ settings, varied, range }: StudyPlan, runs: readonly
   });
 }
 
-/** By the values as they were listed, along a range in ascending order, and then by the seed. */
+/** Sorts the runs by the values as they were listed, along a range in ascending order, and then by the seed. */
 export function sortRuns({ settings, varied, range }: StudyPlan, runs: readonly StudyRun[]): readonly StudyRun[] {
   const [first, ...others] = varied;
   const order = range === undefined || first === undefined ? varied : [...others, first];

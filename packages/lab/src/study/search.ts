@@ -7,7 +7,7 @@ import type { StudyRun } from './study.ts';
 /** A search begins with this many values across its range. Its ends alone would hide answers that are not in order. */
 const FIRST_VALUES = 5;
 export const SEARCH_VALUES_MAX = 25;
-/** For the estimate of a search's time. */
+/** The estimate of a search's time assumes that the search tries this many values. */
 export const SEARCH_VALUES_USUAL = 12;
 /** Two values are close enough when they differ by this share of the larger one, or by the next share of the range. */
 const CLOSE_SHARE = 0.05;
@@ -22,7 +22,7 @@ export interface Point extends Share {
   readonly value: number;
 }
 
-/** In ascending order. The parameter's values must be amounts. */
+/** Returns the points in ascending order. The parameter's values must be amounts. */
 export function pointsOf(runs: readonly StudyRun[], parameter: string, isCpu = false): readonly Point[] {
   const groups = groupsOf(runs, [parameter]);
   const amounts = amountsOf(
@@ -51,10 +51,10 @@ const rankOf = (point: Point): number => ranks[frequencyOf(point)];
 
 /** The points that can tell, in three parts. If all have the same answer, they are all in `low`. */
 export interface Finding {
-  /** From the lowest value on, as long as the answer is `never`, or else `always`. It may be empty. */
+  /** The points from the lowest value on, as long as the answer is `never`, or else `always`. There may be none. */
   readonly low: readonly Point[];
   readonly between: readonly Point[];
-  /** Up to the highest value, with the opposite answer. It may be empty. */
+  /** The points up to the highest value that have the opposite answer. There may be none. */
   readonly high: readonly Point[];
   /** Whether higher values make it rarer. */
   readonly isFalling: boolean;

@@ -10,7 +10,7 @@ export class BadStudy extends Error {
   override readonly name = 'BadStudy';
 }
 
-/** One `--set`. */
+/** What one `--set` flag gives. */
 export interface Setting {
   readonly name: string;
   readonly values: readonly string[];
@@ -21,7 +21,7 @@ export interface Setting {
 export interface Range {
   readonly from: Amount;
   readonly to: Amount;
-  /** Both ends are plain whole numbers, so only such are tried. */
+  /** Both ends are plain whole numbers, so only whole numbers are tried. */
   readonly isWhole: boolean;
 }
 

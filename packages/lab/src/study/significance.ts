@@ -15,7 +15,7 @@ const BISECTIONS = 20;
 
 /** How sure one test must be before it says "disagree". */
 export interface Standard {
-  /** Its part of `LEVEL`. */
+  /** This test's share of `LEVEL`. */
   readonly level: number;
   /** The normal distribution is further from zero than this with that probability. */
   readonly z: number;

@@ -21,12 +21,12 @@ export interface Share {
 }
 
 export interface Spread {
-  /** Of the values that came; absent if none did. */
+  /** The range of the values that came. It is absent if none did. */
   readonly range?: { readonly median: number; readonly least: number; readonly most: number };
   readonly values: readonly number[];
   /** The runs that waited for the value in vain, of those that waited for it or got it. */
   readonly never: Share;
-  /** Each reason for which runs have no value, of all runs that did not crash. */
+  /** Each reason for which runs have no value, with its share of all runs that did not crash. */
   readonly absences: readonly (Share & { readonly text: string })[];
 }
 
@@ -70,13 +70,13 @@ export const isAnswered = (runs: readonly StudyRun[], index: number): boolean =>
 
 export const absenceIn = ({ absences }: StudyRun, index: number): Absence | undefined => absences?.[index] ?? undefined;
 
-/** All of these runs have waited at least that long. */
+/** Returns the absence with the shortest wait, since all of these runs have waited at least that long. */
 function shortest(sameKind: readonly (Absence | undefined)[]): Absence | undefined {
   const waitedMs = (absence: Absence | undefined) => (absence?.kind === 'not-within' ? absence.ms : 0);
   return sameKind.toSorted((a, b) => waitedMs(a) - waitedMs(b))[0];
 }
 
-/** Of an even number of values, it is the mean of the middle two. */
+/** The median of an even number of values is the mean of the middle two. */
 export function medianOf(values: readonly number[]): number | undefined {
   const sorted = values.toSorted((a, b) => a - b);
   const lower = sorted[Math.ceil(sorted.length / 2) - 1];

@@ -12,7 +12,7 @@ import type { WorkloadResult } from '../workloads/harm.ts';
 import type { Survey } from '../workloads/survey.ts';
 import type { Sought } from './sought.ts';
 
-/** It is stored as JSON, and every output is made from it alone. */
+/** A study is stored as JSON, and every output is made from that alone. */
 export interface Study {
   readonly experiment: string;
   readonly title: string;
@@ -28,7 +28,7 @@ export interface Study {
   readonly parameters: readonly string[];
   /** The parameters that have several values. A search goes along the first. */
   readonly varied: readonly string[];
-  /** Each combination of values is run with each of them. */
+  /** Each combination of values is run with each of these seeds. */
   readonly seeds: readonly number[];
   readonly measurements: readonly Measurement[];
   readonly sought?: Sought;
@@ -61,28 +61,28 @@ export interface Measurement {
 }
 
 export interface StudyRun {
-  /** Of all parameters. */
+  /** The values of all parameters. */
   readonly values: ParameterValues;
   readonly seed: number;
   /** `crashed`: the run ended without a result. */
   readonly verdict: RunResult['verdict'] | 'crashed';
-  /** Why it crashed, or its first failed check. */
+  /** Why the run crashed, or its first failed check. */
   readonly problem?: string;
-  /** Its faults, and the steps that the experiment calls faults. */
+  /** The run's faults, and the steps that the experiment calls faults. */
   readonly faults?: readonly string[];
-  /** One for each of the study's measurements, in its unit; null if the value never came. */
+  /** The value of each of the study's measurements, in its unit, or null if the value never came. */
   readonly measured: readonly (number | null)[];
   /** The rest of each one's figure. Absent if that is not known, like `faults`. */
   readonly figures?: readonly Omit<Figure, 'name' | 'unit' | 'value'>[];
-  /** For each null among them, why. Absent if that is not known, like `parts`. */
+  /** Says why, for each null in `measured`. Like `parts`, it is absent if that is not known. */
   readonly absences?: readonly (Absence | null)[];
-  /** For each time among them, where it went, with each reason once. */
+  /** Says where each time in `measured` went, with each reason once. */
   readonly parts?: readonly (readonly TimePart[] | null)[];
-  /** For each of them, its `differences`. Absent if none has any. */
+  /** The `differences` of each measurement. The field is absent if no measurement has any. */
   readonly differences?: readonly (readonly string[])[];
-  /** For each of them, its values over time. Absent if none has any. */
+  /** The values of each measurement over time. The field is absent if no measurement has any. */
   readonly curves?: readonly (ValueCurve | null)[];
-  /** For each of them, what it found of each workload. Absent like `curves`. */
+  /** What each measurement found of each workload. The field is absent if no measurement has such results. */
   readonly workloads?: readonly (readonly WorkloadResult[] | null)[];
   readonly assumptions?: readonly string[];
   readonly survey?: Survey;
@@ -91,10 +91,10 @@ export interface StudyRun {
   readonly incomplete?: readonly FactSource[];
   /** See `RunResult`. Such a run does not show that a fact is absent. */
   readonly endedAt?: string;
-  /** Whether it showed what `--find` looks for. Absent if the run did not get far enough to tell. */
+  /** Whether the run showed what `--find` looks for. Absent if the run did not get far enough to tell. */
   readonly found?: boolean;
   readonly trace?: string;
-  /** It ran on real processes, on a host with too little CPU for them. */
+  /** The run used real processes, on a host with too little CPU for them. */
   readonly isOverloaded?: true;
   /** The name under which it was saved with its report. A simulated run is not saved, because its command repeats it. */
   readonly run?: string;
@@ -173,7 +173,7 @@ export function outcomeOf(result: RunSummary): Outcome {
   };
 }
 
-/** One for each of the study's measurements, under its name there. */
+/** Returns a figure for each of the study's measurements, under the name that it has in the study. */
 export function figuresOfRun({ measurements }: Pick<Study, 'measurements'>, run: StudyRun): readonly Figure[] {
   return measurements.map(({ name, unit }, index) => {
     const value = run.measured[index] ?? null;

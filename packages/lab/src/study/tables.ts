@@ -21,9 +21,9 @@ export interface Column {
   readonly cells: readonly string[];
 }
 
-/** It has a row for each combination of values. */
+/** The table has a row for each combination of values. */
 export interface SummaryTable {
-  /** One for each varied parameter. */
+  /** There is one column for each varied parameter. */
   readonly values: readonly Column[];
   readonly results: readonly Column[];
 }
@@ -94,7 +94,7 @@ function cellsOf({ parameters, measurements, sought }: Study, run: StudyRun): re
 /** A spreadsheet would evaluate it, even in quotes. One number with a sign and a unit, such as `-30s`, stays as it is. */
 const FORMULA = /^(?=\s*[=@+-])(?![+-][\d.]+(?:e[+-]?\d+|[\d.a-zA-Zµ]*|%)$)/;
 
-/** As RFC 4180, but with line feeds. A value that never came is an empty field. */
+/** Formats the study as in RFC 4180, but with line feeds. A value that never came is an empty field. */
 export function studyCsv(study: Study): string {
   const field = (cell: Cell) => {
     const text = String(cell ?? '').replace(FORMULA, "'");

@@ -10,10 +10,10 @@ import type { Study, StudyRun } from './study.ts';
 const TABLES_MAX = 10;
 
 export interface WorkloadTable extends HarmTable {
-  /** Only `own-service` has these two. */
+  /** Only `own-service` has `hazards` and `verdict`. */
   readonly hazards?: readonly string[];
   readonly verdict?: readonly string[];
-  /** In a study: the values that it is about, such as `with nodes=4`. */
+  /** The values of a study that the table is about, such as `with nodes=4`. */
   readonly values?: string;
   readonly assumptions: readonly string[];
 }
@@ -24,14 +24,14 @@ export interface WorkloadChanges {
   readonly lines: readonly string[];
 }
 
-/** One if the run has measured workloads, and otherwise none. */
+/** Returns one table if the run has measured workloads, and otherwise none. */
 export function runWorkloadTables({ expectations, assumptions = [], survey }: RunResult): readonly WorkloadTable[] {
   const columns = expectations.map(({ name, workloads }) => ({ name, runs: workloads ? [workloads] : [] }));
   const table = survey === undefined ? harmTable(columns) : surveyTable(survey);
   return table === undefined ? [] : [{ ...table, assumptions }];
 }
 
-/** One for each combination of values. An assumption is told only with the first that has it. */
+/** Returns a table for each combination of values. An assumption is stated only with the first table that has it. */
 export function studyWorkloadTables({ runs, varied, measurements }: Study): readonly WorkloadTable[] {
   const told = new Set<string>();
   return groupsOf(runs, varied)
@@ -59,7 +59,7 @@ export function studyWorkloadTables({ runs, varied, measurements }: Study): read
     });
 }
 
-/** From the first combination of values to each other one. */
+/** Returns the changes from the first combination of values to each other one. */
 export function studyWorkloadChanges({ runs, varied }: Study): readonly WorkloadChanges[] {
   const [first, ...others] = groupsOf(runs, varied).slice(0, TABLES_MAX);
   return others.flatMap((other) =>
@@ -71,7 +71,7 @@ export function studyWorkloadChanges({ runs, varied }: Study): readonly Workload
 }
 
 /**
- * For `bound=first`: what does worse than with the first combination of values.
+ * Lists what does worse than with the first combination of values, in a study with `bound=first`.
  * @returns undefined if the study has no such bound, or nothing to compare with the first
  */
 export function studyRegressions({ runs, varied }: Pick<Study, 'runs' | 'varied'>): readonly string[] | undefined {
@@ -87,7 +87,7 @@ export function studyRegressions({ runs, varied }: Pick<Study, 'runs' | 'varied'
   });
 }
 
-/** None unless both have a survey. */
+/** Returns no changes unless both sides have a survey. */
 export function workloadChanges(
   ...[before, after]: readonly { readonly name: string; readonly survey: Survey | undefined }[]
 ): readonly WorkloadChanges[] {

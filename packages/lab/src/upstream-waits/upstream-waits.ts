@@ -3,7 +3,7 @@ import { declaredWaits } from './generated/declared-waits.ts';
 import { missingWaits } from './missing-waits.ts';
 
 export interface UpstreamWait extends DeclaredWait {
-  /** That of its records in the log, if its declaration has one. */
+  /** The reason that the wait's records have in the log, if its declaration has one. */
   readonly reason?: string;
 }
 

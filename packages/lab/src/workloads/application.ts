@@ -54,9 +54,9 @@ export class Application {
   readonly #standstillMs: number;
   #created: { readonly resource: Resource; readonly object: ApiObject; readonly uid: string }[] = [];
   #standsStillSinceMs: number | undefined;
-  /** Who lacked pods when nothing more was under way. */
+  /** The workloads that lacked pods when nothing more was under way. */
   #obstacles: readonly Obstacle[] = [];
-  /** By the latest choice of nodes. */
+  /** The workloads that the latest choice of nodes has spared. */
   #spared: readonly string[] = [];
 
   private constructor(plan: LoadPlan, notes: Assumptions, options: ApplicationOptions, prepared?: PreparedLoad) {

@@ -4,11 +4,11 @@ import type { WorkloadResult } from './harm.ts';
 
 /** The longest that a workload may be without a pod. */
 export interface Bounds {
-  /** For every workload that has none of its own. Absent if those are not judged. */
+  /** The bound for every workload that has none of its own. It is absent if those workloads are not judged. */
   readonly boundMs?: number;
-  /** By a workload's name, or its `namespace/name`. Null exempts it. */
+  /** Each key is a workload's name or its `namespace/name`. Null exempts the workload. */
   readonly ownBoundsMs?: Readonly<Record<string, number | null>>;
-  /** Only a study judges: no version may do worse than the first. */
+  /** No version may do worse than the first. Only a study can judge this. */
   readonly isRelative?: true;
 }
 
@@ -56,7 +56,7 @@ export function describeBounds({ boundMs, ownBoundsMs = {} }: Bounds): string {
 export const isDaemonSet = ({ workload }: Pick<WorkloadResult, 'workload'>): boolean =>
   workload.startsWith('DaemonSet ');
 
-/** Whether it ends with fewer pods than it had. A DaemonSet needs none on a dead node. */
+/** Whether the workload ends with fewer pods than it had. A DaemonSet needs none on a dead node. */
 export const isShort = (result: WorkloadResult): boolean =>
   result.after < result.before && (result.after === 0 || !isDaemonSet(result));
 

@@ -5,7 +5,7 @@ import { ZONE_LABEL } from '../steps/nodes.ts';
 import { labelOf } from '../steps/workload-of.ts';
 import { HOSTNAME_LABEL, isPretended, templateOf } from './pod-templates.ts';
 
-/** For the first nodes, in their order. The gaps outweigh the scores for free CPU and memory. */
+/** The weights of the first nodes, in their order. The gaps outweigh the scores for free CPU and memory. */
 const weights = [100, 45, 20, 9, 4, 2, 1];
 const WEIGHT_MAX = 100;
 /** Upstream's default for a probe. */

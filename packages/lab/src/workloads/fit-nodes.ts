@@ -47,7 +47,7 @@ class NodeLabels {
   readonly #workers: readonly Node[];
   readonly #notes: Assumptions;
   readonly #subject: string;
-  /** By key, the names of another cluster's nodes or zones, in the order in which they came. */
+  /** Maps a label key to the names of another cluster's nodes or zones, in the order in which they were met. */
   readonly #foreign = new Map<string, string[]>();
 
   constructor(workers: readonly Node[], notes: Assumptions, subject: string) {
@@ -56,7 +56,7 @@ class NodeLabels {
     this.#subject = subject;
   }
 
-  /** Each term also keeps to the workers. */
+  /** Each term of the result is also restricted to the workers. */
   fit({ nodeSelectorTerms }: NodeSelector): NodeSelector {
     const onWorkers = { key: HOSTNAME_LABEL, operator: 'In', values: this.#valuesOf(HOSTNAME_LABEL) } as const;
     return {

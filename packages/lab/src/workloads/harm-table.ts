@@ -15,12 +15,12 @@ export interface HarmTable {
   readonly title: string;
   readonly headings: readonly string[];
   readonly rows: readonly (readonly string[])[];
-  /** Each cause once, with its workloads. */
+  /** Each cause is listed once, with its workloads. */
   readonly causes: readonly string[];
 }
 
 /**
- * Of several runs it shows each workload's worst.
+ * If there are several runs, the table shows each workload's worst result.
  * @returns undefined if nothing was measured
  */
 export function harmTable(all: readonly HarmColumn[]): HarmTable | undefined {

@@ -13,17 +13,19 @@ export interface WorkloadResult {
   /** Such as `Deployment default/web`. */
   readonly workload: string;
   readonly wanted: number;
-  /** Its ready pods: at the start of the period, at their fewest, and at its end. */
+  /** `before`, `fewest` and `after` count the ready pods at the period's start, at their minimum, and at its end. */
   readonly before: number;
   readonly fewest: number;
   readonly after: number;
   /** The longest stretch without a ready pod. */
   readonly withoutAnyMs: number;
-  /** Why it lost all its pods, or a pod could not come back. */
+  /** Why the workload lost all its pods, or a pod could not come back. */
   readonly causes: readonly string[];
-  /** Why it lacks pods at the end, or what it did to a drain. */
+  /** Why the workload lacks pods at the end, or what it did to a drain. */
   readonly setback?: Setback;
-  /** For how long its dead node was not missed: until the taint from which the first of its pods was evicted. */
+  /**
+   * How long the workload's dead node went unnoticed: until the taint that evicted the first of the workload's pods.
+   */
   readonly unnoticedMs?: number;
   /** Set if the loss of other nodes would have taken more of its pods. */
   readonly isSpared?: true;
@@ -35,7 +37,7 @@ export interface Period {
 }
 
 export interface PodRecord {
-  /** Of all pods, in order. */
+  /** The changes of all pods, in order. */
   readonly changes: readonly ObjectChange[];
   readonly outages: readonly (Period & { readonly nodes?: readonly string[] })[];
 }

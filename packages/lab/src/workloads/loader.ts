@@ -7,7 +7,7 @@ type LoadStep = Step & { kind: 'load' };
 
 /** Performs a run's `load` steps and their `stop`. One application is loaded at a time. */
 export class Loader {
-  /** That of the latest `load` step. It stays after its `stop`. */
+  /** The application of the latest `load` step. It stays after that step is stopped. */
   application: Application | undefined;
   readonly #options: ApplicationOptions;
   #latest: LoadStep | undefined;

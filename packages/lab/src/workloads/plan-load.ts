@@ -23,18 +23,18 @@ import { standInsFor } from './stand-ins.ts';
 export const ENTRY_SERVICE = 'wherry-lab-entry';
 
 interface LoadRequest {
-  /** For objects that name none. By default the one that the other objects name. */
+  /** The namespace for objects that name none. By default it is the one that the other objects name. */
   readonly namespace?: string | undefined;
-  /** By default `local`. */
+  /** The default is `local`. */
   readonly volumes?: 'zonal' | 'local';
   /** The Service that is to get requests, as `namespace/name`. */
   readonly expose?: string | undefined;
-  /** Only a simulation has it. */
+  /** Only a simulation has this function. */
   readonly whatIsNotSimulated?: ((container: Container) => string | undefined) | undefined;
 }
 
 export interface LoadPlan {
-  /** In the order of their creation. */
+  /** The objects, in the order in which they are created. */
   readonly objects: readonly ApiObject[];
   /** A NodePort Service for the pods of the exposed one, or why there is none. */
   readonly entry: Service | string;
@@ -43,11 +43,11 @@ export interface LoadPlan {
 /** What a cluster makes by itself, and an export has all the same. */
 const recordKinds = ['Event', 'Node', 'Lease', 'Endpoints', 'EndpointSlice', 'ControllerRevision', 'PodMetrics'];
 const controlledKinds = ['Pod', 'ReplicaSet', 'Job'];
-/** These are of use only to an application whose own code runs. */
+/** These kinds are of use only to an application whose own code runs. */
 const kindsForCode = ['Job', 'CronJob', 'Pod', 'APIService', 'CustomResourceDefinition'];
 const NO_OPERATOR =
   'No operator runs, so these custom resources are left out, and with them any pods that they stand for';
-/** They could refuse the pods that serve them, so they come last. */
+/** Webhooks could refuse the pods that serve them, so they are created last. */
 export const isWebhook = ({ kind = '' }: ApiObject): boolean => kind.endsWith('WebhookConfiguration');
 
 /** @throws Error if there is no workload */
@@ -212,7 +212,7 @@ function serviceSpec({ spec = {} }: Service): object {
   return { ...rest, ports, ...(spec.clusterIP === 'None' && { clusterIP: 'None' }) };
 }
 
-/** As when they are applied in order, the last of two with one name holds. */
+/** If two objects have the same name, the last one wins, as it does when they are applied in order. */
 function distinct(objects: readonly ApiObject[], notes: Assumptions): readonly ApiObject[] {
   const byLabel = Map.groupBy(objects, (object) => labelOf(object.kind, object));
   const repeated = [...byLabel].filter(([, same]) => same.length > 1 && same[0]?.kind !== 'Namespace');
@@ -220,7 +220,7 @@ function distinct(objects: readonly ApiObject[], notes: Assumptions): readonly A
   return [...byLabel.values()].flatMap((same) => same.at(-1) ?? []);
 }
 
-/** Of a HorizontalPodAutoscaler, and of KEDA's ScaledObject, which makes one. */
+/** The scaling fields of a HorizontalPodAutoscaler, and of KEDA's ScaledObject, which creates one. */
 interface Scaling {
   readonly scaleTargetRef?: { readonly kind?: string; readonly name?: string };
   readonly minReplicas?: number;

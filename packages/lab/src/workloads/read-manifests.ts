@@ -99,11 +99,11 @@ async function withBareKustomizations(path: string, read: ReadSource): Promise<F
 
 interface Content {
   readonly objects: readonly ApiObject[];
-  /** Whether it has documents that are no objects. */
+  /** Whether the content has documents that are not objects. */
   readonly hasOthers: boolean;
   /** False for what may be anything, such as a chart's values. */
   readonly isManifest: boolean;
-  /** Why it cannot be parsed. */
+  /** Why the content cannot be parsed. */
   readonly problem?: string;
 }
 

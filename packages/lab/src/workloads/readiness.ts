@@ -10,7 +10,7 @@ import { isLasting, setbacksOf, toleratedSeconds } from './setback.ts';
 export interface ReadinessOptions {
   readonly client: ApiClient;
   readonly clock: Clock;
-  /** In a simulation, it tells whether a list would show anything new. */
+  /** In a simulation, the record tells whether a list would show anything new. */
   readonly record?: { readonly changes: { readonly hasChanged: ((sinceMs: number) => boolean) | undefined } };
 }
 

@@ -10,7 +10,7 @@ import {
 } from '@wherry/api';
 import { templateOf } from './pod-templates.ts';
 
-/** More than any application has on the lab's nodes. */
+/** No application on the lab's nodes has this many ordinals. */
 const ORDINALS_MAX = 1_000;
 
 export const isBudget = (object: ApiObject): object is PodDisruptionBudget => object.kind === 'PodDisruptionBudget';

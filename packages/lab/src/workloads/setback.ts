@@ -15,7 +15,7 @@ export type Setback =
   /** A drain gave up, because no pod could be evicted, or because the evictions took too long. */
   | { readonly kind: 'blocks-drain' | 'slows-drain' }
   | { readonly kind: 'starting' }
-  /** It has too few pods, and none of them tells why. */
+  /** The workload has too few pods, and none of them tells why. */
   | { readonly kind: 'not-created' };
 
 const UNREACHABLE = { key: 'node.kubernetes.io/unreachable', effect: 'NoExecute' } as const;
@@ -26,7 +26,7 @@ export interface Scene {
   readonly lost: ReadonlySet<string>;
 }
 
-/** One for each pod that is missed or hindered, the most telling first. */
+/** Returns a setback for each pod that is missed or hindered, the most telling first. */
 export function setbacksOf(own: readonly Pod[], scene: Scene): readonly Setback[] {
   const alive = own.filter((pod) => !isPodTerminal(pod));
   const dead = alive.filter((pod) => isLost(pod, scene));
@@ -41,7 +41,7 @@ export function isLasting(setback: Setback): boolean {
     : !['starting', 'slows-drain'].includes(setback.kind);
 }
 
-/** For how long the pod stays on a node that is unreachable. Undefined if for ever. Upstream: getMinTolerationTime. */
+/** Returns how long the pod stays on an unreachable node, or undefined if for ever. Upstream: getMinTolerationTime. */
 export function toleratedSeconds({ spec }: Pod): number | undefined {
   const toleration = spec?.tolerations?.find((each) => tolerates(each, UNREACHABLE));
   const seconds = toleration === undefined ? 0 : toleration.tolerationSeconds;
@@ -61,7 +61,7 @@ function ofDeadPod(pod: Pod): readonly Setback[] {
   if (owner === 'DaemonSet') {
     return [];
   }
-  // Its eviction ends in a pod that stays Terminating, unless it has no grace period.
+  // The eviction of a StatefulSet's pod leaves it Terminating, unless it has no grace period.
   if (owner === 'StatefulSet' && pod.spec?.terminationGracePeriodSeconds !== 0) {
     return [{ kind: 'not-replaced' }];
   }

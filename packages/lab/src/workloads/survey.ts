@@ -8,12 +8,12 @@ export type SurveyFault = (typeof surveyFaults)[number];
 /** What keeps a workload's pods on different nodes, or in different zones. */
 export type Separation = 'required' | 'preferred' | 'none';
 
-/** Its times are rounded up to `TIME_STEP_MS`. */
+/** The times in a row are rounded up to `TIME_STEP_MS`. */
 export interface SurveyRow extends Readonly<Record<SurveyFault, WorkloadResult>> {
   readonly workload: string;
   /** Such as `minAvailable 2`, for each budget that covers its pods. */
   readonly budgets: readonly string[];
-  /** Set if it lacks pods without any fault: how it was then. */
+  /** The workload's state before any fault. It is set only if the workload lacked pods then. */
   readonly atFirst?: WorkloadResult;
   /** The webhooks that it serves and that fail closed for new pods, each with the other workloads whose pods need it. */
   readonly webhooks?: readonly { readonly name: string; readonly guarded: readonly string[] }[];

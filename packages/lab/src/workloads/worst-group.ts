@@ -8,8 +8,9 @@ export interface WorstGroup {
 }
 
 /**
- * Of the groups of nodes that share a label's value, the one whose loss does most harm. It is the worst group of an exposed
- * workload, then it takes all pods of the most workloads, and then it is the worst group of the most.
+ * Groups the nodes by a label's value, and returns the group whose loss does most harm. The criteria are, in order:
+ * it is the worst group of an exposed workload, it takes all pods of the most workloads, and it is the worst group
+ * of the most workloads.
  * @param ready the ready pods of each workload
  * @throws Error if no node has the label
  */

@@ -1,7 +1,7 @@
 /** The user of the `hollow-nodes` daemon. It may read nodes and pods, and impersonate each of its nodes. */
 export const HOLLOW_USER = 'wherry:hollow-nodes';
 
-/** With the daemon's default prefix. */
+/** Returns the names of the hollow nodes, with the daemon's default prefix. */
 export const hollowNodeNames = ({
   hollowNodes = 0,
 }: {

@@ -6,7 +6,7 @@ import type { Context } from '../../context/context.ts';
 import type { Host } from '../../lab-host/lab-context.ts';
 import { REQUEST_MS_MAX, withHostClient } from './host-client.ts';
 
-/** Of each kind. An experiment may apply thousands of objects. */
+/** At most this many reasons, and this many effects, are listed. An experiment may apply thousands of objects. */
 const LISTED_MAX = 40;
 
 /** The namespace in which commands act unless they name one. */

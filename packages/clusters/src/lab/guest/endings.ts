@@ -6,7 +6,7 @@ import type { LabContext } from '../../lab-host/lab-context.ts';
 const WATCHER_SCRIPT = 'read -r _ || exec "$@"';
 
 /**
- * For a run on real processes, which must clean up however it ends. A closed terminal or pipe interrupts it as Ctrl-C
+ * A run on real processes must clean up however it ends. A closed terminal or pipe interrupts the run as Ctrl-C
  * does, and if it is killed, a watcher runs `wherry lab tidy` for this run alone.
  */
 export async function withEveryEnding(
@@ -24,7 +24,7 @@ export async function withEveryEnding(
     ['-c', WATCHER_SCRIPT, 'sh', context.node, context.programs.commandLineFile, 'lab', 'tidy', `--of=${context.pid}`],
     {
       detached: true,
-      // It prints to the run's own output, so a reader of that pipe waits until it has ended.
+      // The watcher prints to the run's own stderr, so a reader of that pipe waits until the watcher has ended.
       stdio: ['pipe', 'ignore', 'inherit'],
       env: { ...context.environment, WHERRY_HOME: context.home },
     },

@@ -61,7 +61,7 @@ function entryIn<Entry>(line: string): readonly Entry[] {
   try {
     return line === '' ? [] : [JSON.parse(line)];
   } catch {
-    // Its process was killed while writing it, and so before it sent the request.
+    // The process was killed while it wrote this line, and so before it sent the request.
     return [];
   }
 }

@@ -11,7 +11,7 @@ import { markOf, RUN_LOCK } from '../../state/lab-runs.ts';
 import { type ClusterLayout, clusterLayout, NAME_CHARACTERS_MAX } from '../../state/layout.ts';
 import { Occupied, withPlace } from './place.ts';
 
-/** Of one experiment, running or kept. */
+/** One experiment can have at most this many clusters, running or kept. */
 const CLUSTERS_MAX = 99;
 
 /**

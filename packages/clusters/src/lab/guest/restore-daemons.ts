@@ -21,7 +21,7 @@ interface Daemons {
   readonly extraFlags: ExtraFlags;
 }
 
-/** It is written twice, at first without `after`. */
+/** This entry is written twice, the first time without `after`. */
 interface DaemonsEntry {
   readonly kind: 'daemons';
   readonly id: string;
@@ -32,7 +32,7 @@ interface DaemonsEntry {
 
 async function readDaemons({ clusters }: LabContext, cluster: Cluster, layout: ClusterLayout): Promise<Daemons> {
   const faults = cluster.faults.listed();
-  // One that waits for its restart, or for the end of a fault, will run without anybody's help.
+  // A daemon that waits for its restart, or for the end of a fault, will run again without help.
   const stateOf = (daemon: DaemonState) =>
     daemon.backingOff || holdOn(faults, daemon) !== undefined ? 'running' : daemon.state;
   return {
@@ -93,7 +93,7 @@ export async function restoreDaemons(context: LabContext, visit: Visit): Promise
     verb === 'fault' ? after.faults.filter((id) => !before.faults.includes(id)) : [],
   );
   for (const { id, isDue } of cluster.faults.listed().toReversed()) {
-    // One that ends with its run does not wait for its expiry process, which may have been killed too.
+    // A fault that ends with its run does not wait for its expiry process, which may have been killed too.
     if (added.includes(id) || isDue) {
       await cluster.faults.end(id);
     }

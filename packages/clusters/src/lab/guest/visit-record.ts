@@ -9,13 +9,13 @@ import { journalFileOf } from './journal-file.ts';
 export interface Visit {
   readonly folder: string;
   readonly experiment: string;
-  /** Of the run. Absent in the record of 0.8.0. */
+  /** The process ID of the run. A record written by 0.8.0 lacks it. */
   readonly pid?: number;
   readonly kubeconfig: string;
   /** Selects the cluster, as in `--compose=shop`. Absent if `folder` is its own, or if only its API is reached. */
   readonly flag?: string;
   readonly server: string;
-  /** Of the namespace `default`, which tells the cluster from a later one at its address. */
+  /** The UID of the namespace `default`, which tells this cluster from a later one at the same address. */
   readonly uid: string;
   /** The files that commands name below `{{folder}}`, and that did not exist. */
   readonly files: readonly string[];

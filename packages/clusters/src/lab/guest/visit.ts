@@ -17,7 +17,7 @@ import { inTurnToTidy, withPlace } from './place.ts';
 import { readVisit, type Visit, writeVisit } from './visit-record.ts';
 
 export interface Stay {
-  /** Its commands note their writes in the journal. */
+  /** Commands that run with this context note their writes in the journal. */
   readonly context: LabContext;
   readonly journal: Journal;
   /** What `{{folder}}` stands for. */

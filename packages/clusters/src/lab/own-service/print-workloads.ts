@@ -22,7 +22,7 @@ export function workloadsText(workloads: WorkloadTable, width?: number): string 
   return parts.filter(Boolean).join('\n\n');
 }
 
-/** Empty without items. The manifests' text has no control character in it. */
+/** Returns an empty text if there are no items. Control characters from the manifests become spaces. */
 export function listText(heading: string, items: readonly string[], width: number | undefined): string {
   const lines = items
     .map((item) => item.replace(/\p{Cc}/gu, ' '))

@@ -6,7 +6,7 @@ import { shellWord } from '../../host/shell-quote.ts';
 import type { Clusters } from '../../lab-host/lab-context.ts';
 import type { RunFlags } from '../../lab-host/run-flags.ts';
 
-/** With fewer on each side, a comparison cannot show that two studies agree. */
+/** With fewer seeds on each side, a comparison cannot show that two studies agree. */
 const CHECK_SEEDS = 6;
 
 export interface BasisRequest {
@@ -14,7 +14,7 @@ export interface BasisRequest {
   readonly name: string;
   readonly flags: RunFlags;
   readonly plan: StudyPlan;
-  /** With the study's first values, and the failures of the cluster that it runs on. */
+  /** The experiment has the study's first values, and the failure settings of the cluster that it runs on. */
   readonly experiment: Experiment;
   /** Whether the file itself says `failures: mitigated`. */
   readonly isMitigatedInFile: boolean;

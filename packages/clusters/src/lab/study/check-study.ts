@@ -55,9 +55,9 @@ export interface CheckedStudy {
   readonly file: ExperimentFile;
   readonly flags: RunFlags;
   readonly plan: StudyPlan;
-  /** For the parameters that `--set` leaves alone, and the types of the others. */
+  /** The defaults give the values of the parameters that `--set` leaves alone, and the types of the others. */
   readonly defaults: ParameterValues;
-  /** Without runs. */
+  /** The study has no runs yet. */
   readonly study: Study;
   readonly isMitigated: boolean;
   readonly secretParameters: readonly string[];
@@ -207,7 +207,7 @@ function traitsOf({ title, cluster, expect }: Experiment): Readonly<Record<strin
 }
 
 /**
- * It also fetches missing official programs, because the runs cannot ask the user.
+ * This function also fetches missing official programs, because the runs cannot ask the user.
  * @param experiment undefined if the mode differs between the runs
  */
 async function modeOf(context: LabContext, flags: RunFlags, experiment: Experiment | undefined): Promise<string> {

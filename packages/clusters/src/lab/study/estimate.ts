@@ -9,7 +9,7 @@ import { experimentFor } from '../prepare-run.ts';
 import { TrialPool } from '../trial-pool.ts';
 import type { CheckedStudy } from './check-study.ts';
 
-/** To make and remove a cluster, and to check the invariants. */
+/** It takes about this long to make and remove a cluster, and to check the invariants. */
 const CLUSTER_MS = 10_000;
 const NODES_MS = 15_000;
 /** A simulation that takes longer is not worth the wait. */

@@ -18,7 +18,7 @@ import {
 import { shellWord } from '../../host/shell-quote.ts';
 import { listText, workloadsText } from '../own-service/print-workloads.ts';
 
-/** As `table` lays out its columns. */
+/** `table` puts this many spaces between its columns. */
 const COLUMN_GAP = 3;
 const PROBLEMS_SHOWN_MAX = 3;
 

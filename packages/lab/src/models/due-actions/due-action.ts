@@ -7,7 +7,7 @@ import type { State } from '../history/store-history.ts';
 export interface DueAction {
   /** A sentence that says what is amiss. It stays the same for as long as that lasts. */
   readonly text: string;
-  /** As in a `Decision`. A daemon whose requests have failed gets the time of its back-off too. */
+  /** The author is named as in a `Decision`. A daemon whose requests have failed gets the time of its back-off too. */
   readonly author: string;
   readonly withinMs: number;
 }

@@ -58,7 +58,7 @@ export function* collectionDueActions(moment: Moment): Generator<DueAction> {
   }
   for (const namespace of moment.list(resources.namespaces).filter(isBeingDeleted)) {
     const contents = all.filter(({ metadata }) => metadata?.namespace === namespace.metadata?.name);
-    // Its pods go first, and all else waits for them.
+    // The pods of a namespace are deleted first, and all other objects wait for them.
     const pods = contents.filter(({ kind }) => kind === 'Pod');
     const left = (pods.length > 0 ? pods : contents).find((object) => !isBeingDeleted(object));
     if (left !== undefined) {

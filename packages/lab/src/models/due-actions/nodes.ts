@@ -16,7 +16,7 @@ import { type DueAction, dueAction, type Moment, PROMPTLY_MS } from './due-actio
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
 /** The node lifecycle controller looks every 5 s, and an eviction follows its timer at once. */
 const SOON_MS = 10_000;
-/** It taints one node in ten seconds. */
+/** The node lifecycle controller taints one node every ten seconds. */
 const TAINT_EVERY_MS = 10_000;
 /** The pod garbage collector looks every 20 s, and waits 40 s for a node to return. */
 const ORPHANED_POD_MS = 80_000 + PROMPTLY_MS;

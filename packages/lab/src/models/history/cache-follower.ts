@@ -15,7 +15,7 @@ import { countUpTo, kindOf, type StoreHistory, type Write } from './store-histor
 export class CacheFollower {
   readonly kind: string;
   comparisons = 0;
-  /** The first difference. */
+  /** Describes the first problem that was found in the cache. */
   problem: string | undefined;
   readonly #reflected: ReflectedCache;
   readonly #history: StoreHistory;
@@ -57,7 +57,7 @@ export class CacheFollower {
     return this.#progress[countUpTo(this.#progress, 'atMs', atMs) - 1]?.revision;
   }
 
-  /** Whether it lacks its first list, or a write that was made before this time. */
+  /** Whether the cache lacks its first list, or a write that was made before this time. */
   isBehind(beforeMs: number): boolean {
     const { cache } = this.#reflected;
     if (!cache.hasSynced) {

@@ -91,7 +91,7 @@ export function rolloutBounds({ spec }: Deployment): { readonly most: number; re
 
 export const revisionOf = ({ metadata }: ReplicaSet): number =>
   Number(metadata?.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
-/** Of a pod of a StatefulSet or a DaemonSet. */
+/** Returns the revision hash of a pod that belongs to a StatefulSet or a DaemonSet. */
 export const revisionHashOf = ({ metadata }: ApiObject): string | undefined =>
   metadata?.labels?.['controller-revision-hash'];
 

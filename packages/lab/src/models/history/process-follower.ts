@@ -23,7 +23,7 @@ export interface Decision<T extends ApiObject = ApiObject> extends Write<T> {
   readonly idleViews: readonly View[];
 }
 
-/** These carry out their plans with their own clients, so the requests of other controllers do not hold them up. */
+/** These controllers carry out their plans with their own clients, so others' requests do not hold them up. */
 const SELF_CONTAINED = [
   'replicaset-controller',
   'deployment-controller',
@@ -33,7 +33,7 @@ const SELF_CONTAINED = [
   'cronjob-controller',
   'node-controller',
 ];
-/** For each controller. Without the later ones, the rules allow more. */
+/** At most this many idle views are kept for each controller. Without the later ones, the rules allow more. */
 const IDLE_VIEWS_MAX = 2_000;
 /** No rule judges them, and they are most of the requests. */
 const UNJUDGED = /\/(leases|events|tokenreviews|subjectaccessreviews|token)(\/|$)/;
@@ -41,7 +41,7 @@ const UNJUDGED = /\/(leases|events|tokenreviews|subjectaccessreviews|token)(\/|$
 /** Follows the caches and the requests of one process, to tell what it wrote and what it could have known then. */
 export class ProcessFollower {
   readonly caches: CacheFollower[] = [];
-  /** Only the writes that were acknowledged to it. */
+  /** The decisions include only the writes that were acknowledged to the process. */
   readonly decisions: Decision[] = [];
   readonly #process: DaemonProcess;
   readonly #history: StoreHistory;

@@ -21,7 +21,7 @@ export interface Write<T extends ApiObject = ApiObject> {
 export interface State {
   list<T extends ApiObject>(resource: Resource<T>): readonly T[];
   get<T extends ApiObject>(resource: Resource<T>, key: string): T | undefined;
-  /** Of all kinds. */
+  /** Returns the objects of all kinds. */
   all(): readonly ApiObject[];
 }
 
@@ -39,9 +39,9 @@ export function kindOf(named: Pick<Resource, 'group' | 'kind'> | Pick<ApiObject,
 /** Every version of every object, from one revision on. Events are left out, because no decision depends on them. */
 export class StoreHistory {
   readonly firstRevision: number;
-  /** That of the latest write. */
+  /** The revision of the latest write. */
   revision: number;
-  /** In the order of their revisions. They begin with the objects that existed at `firstRevision`. */
+  /** The writes are in revision order. They begin with the objects that existed at `firstRevision`. */
   readonly writes: Write[] = [];
   readonly #kinds = new Map<string, KindHistory>();
   readonly #latest = new Map<string, ApiObject>();

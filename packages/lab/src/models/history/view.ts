@@ -26,7 +26,7 @@ export class View {
     return Math.max(this.history.firstRevision, Math.min(this.#firstRevision(kind), this.lastRevision));
   }
 
-  /** For a decision that may have been made as early as this revision. */
+  /** Returns the view for a decision that may have been made as early as this revision. */
   since(revision: number): View {
     const earlierMs = this.history.between(undefined, revision - 1, revision)[0]?.atMs ?? 0;
     const oldest = this.history.revisionAt(earlierMs - CACHE_AGE_MS_MAX);
@@ -43,7 +43,7 @@ export class View {
     return [this.history.writeAt<T>(kind, key, first)?.after, ...later.map(({ after }) => after)];
   }
 
-  /** As `versions`, without the times at which there was no object. */
+  /** Returns the same as `versions`, without the times at which there was no object. */
   existing<T extends ApiObject>(resource: Resource<T> | string, key: string): readonly T[] {
     return this.versions(resource, key).filter((version) => version !== undefined);
   }

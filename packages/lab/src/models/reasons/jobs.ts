@@ -265,7 +265,7 @@ export const jobStatusRules: readonly Rule[] = [
       if (!view.versions(resources.jobs, key).every(isCounting)) {
         return undefined;
       }
-      // It also stops tracking a running pod that it is about to delete.
+      // The Job controller also stops tracking a running pod that it is about to delete.
       if (!view.existing(resources.pods, keyBeside(pod, pod.metadata?.name)).every(isPodTerminal)) {
         return undefined;
       }

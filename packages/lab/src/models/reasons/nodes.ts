@@ -193,7 +193,7 @@ const nodeRules = [
     resource: resources.pods,
     applies: deletes,
     violation({ key, view, earlier }) {
-      // It marks a pod as Failed before it removes it, which is no reason.
+      // The collector marks a pod as Failed before it removes it, so that phase does not justify the removal.
       const hasEndedIt = earlier.some(
         (each) => each.key === key && each.before !== undefined && !isPodTerminal(each.before),
       );
