@@ -86,7 +86,7 @@ process.stderr.on('error', () => undefined);
 
 try {
   const { words } = context;
-  // Not a commander option, which would also match in the arguments of "exec" and "daemon exec".
+  // This is not a commander option, which would also match in the arguments of "exec" and "daemon exec".
   if (words[0] === '--version') {
     const { describeCommit, releaseVersion } = await import('./bundles/release-version.ts');
     const release = releaseVersion(context.root);

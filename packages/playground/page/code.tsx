@@ -43,7 +43,7 @@ interface CodeProps {
   readonly text: string;
   readonly takesFocus?: boolean;
   readonly onChange: (text: string) => void;
-  /** Ctrl-Enter. */
+  /** This is called on Ctrl-Enter. */
   readonly onSubmit: () => void;
 }
 

@@ -2,7 +2,7 @@ import type { Calls, FromWorker } from '../src/protocol/calls.ts';
 
 export type Notice = Exclude<FromWorker, { readonly id: number }>;
 
-/** One Worker, and so one run. Ending the Worker frees all of a cluster's memory, also if it hangs. */
+/** A connection has one Worker, and so one run. Ending the Worker frees all of a cluster's memory, even if it hangs. */
 export class Connection {
   readonly #worker: Worker;
   readonly #waiting = new Map<number, { resolve(value: unknown): void; reject(error: Error): void }>();

@@ -12,13 +12,15 @@ export interface Playground {
   readonly course: Session['course'];
   /** Replaces the cluster with a new one, and resolves to whether it has. */
   readonly open: (scene: Scene) => Promise<boolean>;
-  /** For a button. It shows the error if it fails, and does nothing while the same action is under way. */
+  /**
+   * Performs a button's action. It shows the error if that fails, and does nothing while the same action is under way.
+   */
   readonly act: (action: Action) => Promise<void>;
   readonly pause: () => void;
   readonly play: () => void;
   /** Shows the terminal, and puts a line at its prompt. */
   readonly type: (line: string) => void;
-  /** For a narrow window, which has room for only one of the two. */
+  /** Chooses the pane in a narrow window, which has room for only one of the two. */
   readonly showPane: (pane: 'Map' | 'Panel') => void;
   /** Shows the report of the last experiment. */
   readonly openReport: () => void;

@@ -65,7 +65,7 @@ const Hints = ({ hints, index }: { hints: readonly Prose[]; index: number }): Co
     </Folded>
   );
 
-/** Its files come into the editor when it is opened. */
+/** The files of this section come into the editor when the section is opened. */
 function Folded(props: { summary: string; files: readonly string[]; isOpen?: boolean; children: ComponentChildren }) {
   const { session } = useLayout();
   return (

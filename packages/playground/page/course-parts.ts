@@ -9,7 +9,7 @@ import { sceneOf } from './site-course.ts';
 export interface Part {
   readonly file: string;
   readonly title: string;
-  /** Its name in the student's progress. */
+  /** The part's name in the student's progress. */
   readonly key: string;
   readonly scene: Scene;
   readonly lesson?: Lesson;

@@ -31,7 +31,7 @@ export function Text({ of }: { of: Prose }): ComponentChildren {
   });
 }
 
-/** It opens in another tab, so that the student's cluster stays. */
+/** The link opens in another tab, so that the student's cluster stays. */
 function PartLink({ file, text }: { file: string | undefined; text: Prose }) {
   const scene = partsOf(usePlayground().course).find((part) => part.file === file)?.scene;
   const fragment = scene && handWritten(scene);

@@ -91,7 +91,7 @@ export class Files {
   }
 
   /**
-   * Never replaces another text.
+   * Adds a file. If the name is taken by another text, the new file gets a numbered name.
    * @returns the name that the file got
    * @throws Error beyond the limits
    */
@@ -219,7 +219,7 @@ export class Files {
 }
 
 /**
- * As kubectl does, it takes UTF-8, and UTF-16 with a byte order mark.
+ * Like kubectl, this function takes UTF-8, and UTF-16 with a byte order mark.
  * @throws Error for anything else
  */
 export async function readText(file: File): Promise<string> {
@@ -234,7 +234,7 @@ export async function readText(file: File): Promise<string> {
   }
 }
 
-/** By the byte order mark. */
+/** Detects the encoding by the byte order mark. */
 function encodingOf([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) {
     return 'utf-16le';

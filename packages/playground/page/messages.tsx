@@ -90,7 +90,7 @@ export function MessageDots() {
       if (points === undefined) {
         continue;
       }
-      // It keeps clear of the cards at the ends of its line.
+      // The message keeps clear of the cards at the ends of its line.
       const share = 0.2 + 0.6 * progress;
       const [x, y] = pointOn(points, share);
       const [nextX, nextY] = pointOn(points, share + 0.01);

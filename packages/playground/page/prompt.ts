@@ -111,7 +111,7 @@ export class Prompt {
     return !this.#isBusy && this.#asked === undefined && this.#pending === '';
   }
 
-  /** As if it were typed. */
+  /** Handles the data as if it were typed. */
   input(data: string): void {
     for (const key of keysOf(data)) {
       if (key === CTRL_C && (this.#isBusy || this.#asked === '')) {

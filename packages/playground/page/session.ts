@@ -61,7 +61,7 @@ export class Session {
   readonly listeners = new Set<() => void>();
   /** Whether a step passes over heartbeats. */
   skipsRoutine = true;
-  /** By the course's ID. */
+  /** The keys are the IDs of courses. */
   readonly #files = new Map<string | undefined, Files>();
   #terminal: Terminal | undefined;
   /** Output from before the terminal's code was loaded. */
@@ -71,7 +71,7 @@ export class Session {
   /** The kept line of the prompt, which waits for the terminal's code and the end of the replay. */
   #untyped = '';
   #current: Connection | undefined;
-  /** Its last status. */
+  /** The last status that the current connection has reported. */
   #reported: RunStatus | undefined;
   #starting: Connection | undefined;
   /** Settles when no cluster is starting. */
@@ -105,7 +105,7 @@ export class Session {
     return this.run?.screen.chapter;
   }
 
-  /** Those of the course. */
+  /** The files of the current course. */
   get files(): Files {
     const host = { warn: (text: string) => this.say(text, 'bad'), onChange: () => this.#notify() };
     const files = this.#files.get(this.course?.id) ?? new Files(host, this.course);

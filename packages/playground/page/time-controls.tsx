@@ -13,7 +13,7 @@ const speeds: readonly (readonly [number, string])[] = [
   [Infinity, 'Fastest'],
 ];
 
-/** Below this share of the chosen speed, the speed that is reached is shown. */
+/** If the speed that is reached is below this share of the chosen speed, the page shows it. */
 const BEHIND_SHARE = 0.8;
 
 /** `1:02:03`, and in slow motion with milliseconds. */

@@ -10,7 +10,7 @@ export const signatureKey = (tokenId: string): string => `jws-kubeconfig-${token
 /** The contents of cluster-info: the API server's URL and the cluster CA. */
 export interface ClusterInfo {
   readonly server: string;
-  /** PEM. */
+  /** The certificate of the CA, in PEM format. */
   readonly authority: string;
 }
 

@@ -99,7 +99,7 @@ async function publishDns(
     return;
   }
   const known = spec?.ports ?? [];
-  // Not applied, because `removeAddon` takes an applied object for the user's.
+  // The port is patched in and not applied, because `removeAddon` takes an applied object for the user's.
   if (!known.some(({ name, port }) => name === METRICS_PORT.name || port === METRICS_PORT.port)) {
     const patch = { spec: { ports: [...known, METRICS_PORT] } };
     await client.patch(resources.services, 'kube-dns', patch, { namespace: NAMESPACE, signal: options.signal });
@@ -119,7 +119,10 @@ export function dnsPorts(spec: DaemonSpec): readonly EndpointPort[] {
 const leaderPorts = (port: number): EndpointPort[] => [{ name: 'https-metrics', port, protocol: 'TCP' }];
 const storePorts = (port: number): EndpointPort[] => [{ name: 'http-metrics', port, protocol: 'TCP' }];
 
-/** Not mirrored: that would merge the subsets of one address into a slice with several ports of one name. */
+/**
+ * These Endpoints are not mirrored, because mirroring would merge the subsets of one address into an EndpointSlice with
+ * several ports of one name.
+ */
 function endpoints(name: string, ip: string, portsOfDaemons: readonly (readonly EndpointPort[])[]): Endpoints {
   return {
     metadata: { name, labels: { 'endpointslice.kubernetes.io/skip-mirror': 'true' } },

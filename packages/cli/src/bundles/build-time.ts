@@ -11,7 +11,7 @@ export const buildTimeModules: Plugin = {
   setup(build) {
     build.onLoad({ filter: /\.build-time\.ts$/ }, ({ path }) => {
       const { text, library, sources = [library] } = createRequire(path)(path);
-      // As text, so that scripts and style sheets do not become part of the bundle.
+      // The sources are imported as text, so that scripts and style sheets do not become part of the bundle.
       const imports = sources.map((source: string) => `import ${JSON.stringify(source)} with { type: 'text' };\n`);
       return { contents: `${imports.join('')}export const text = ${JSON.stringify(text)};` };
     });

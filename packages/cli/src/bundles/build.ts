@@ -37,7 +37,7 @@ export async function buildBundle(root: string, name: string, entry: string): Pr
 
 interface BundleFile {
   readonly path: string;
-  /** ASCII. */
+  /** The text has only ASCII characters. */
   readonly text: string;
 }
 

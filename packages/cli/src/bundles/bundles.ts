@@ -27,7 +27,7 @@ export interface BundleManifest {
   /** Relative to the folder of the manifest. */
   readonly file: string;
   readonly libraries: readonly string[];
-  /** One entry per source file, plus package-lock.json, which stands in for all libraries. */
+  /** There is one entry per source file, and one for package-lock.json, which stands in for all libraries. */
   readonly inputs: readonly (readonly [path: string, modifiedMs: number, sizeBytes: number])[];
 }
 

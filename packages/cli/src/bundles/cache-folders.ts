@@ -1,4 +1,4 @@
-// Not imported, for the reason in bundles.ts.
+// These modules are loaded without `import`, for the reason given in bundles.ts.
 const { accessSync, constants, existsSync } = process.getBuiltinModule('node:fs');
 const { dirname, join } = process.getBuiltinModule('node:path');
 

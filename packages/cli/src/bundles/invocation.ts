@@ -5,7 +5,9 @@ import { findProgram } from '@wherry/daemon';
 
 type Installation = Pick<Context, 'root' | 'environment'>;
 
-/** By the folder in which a package manager keeps a project's packages. npx refuses to work in a project of pnpm. */
+/**
+ * The keys are the folders in which package managers keep a project's packages. npx refuses to work in a pnpm project.
+ */
 const runners: Readonly<Record<string, string>> = {
   '.yarn/unplugged': 'yarn',
   'node_modules/.pnpm': 'pnpm',

@@ -4,8 +4,8 @@ import { loadEsbuild } from './compiler.ts';
 
 const SOURCES = 'packages/cli/src/library';
 /**
- * At the same depth as the sources, so that both resolve the root with the same relative path. Exported by
- * package.json.
+ * This folder is at the same depth as the sources, so that both resolve the root with the same relative path.
+ * package.json exports it.
  */
 const TARGET = 'lib/library/node/cjs';
 

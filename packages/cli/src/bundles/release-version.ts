@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { isCheckout } from './programs.ts';
 
 export interface ReleaseVersion {
-  /** From package.json, for example `0.1.0`. */
+  /** The version in package.json, for example `0.1.0`. */
   readonly version: string;
   /** 40 hex digits. Absent if the sources did not come from git, or git is not installed. */
   readonly commit?: string;
@@ -39,12 +39,12 @@ export function readRelease(root: string): ReleaseRecord {
   return JSON.parse(readFileSync(join(root, RELEASE_FILE), 'utf8'));
 }
 
-/** For example `commit 2d6f076a1b2c`. */
+/** Returns a text such as `commit 2d6f076a1b2c`. */
 export function describeCommit({ commit, isDirty }: ReleaseVersion): string {
   return `commit ${commit?.slice(0, 12) ?? 'unknown'}${isDirty ? '-dirty' : ''}`;
 }
 
-/** For example `0.1.0+2d6f076a1b2c`. A link of the playground names it. */
+/** Returns a version such as `0.1.0+2d6f076a1b2c`. A link of the playground names it. */
 export function versionWithCommit({ version, commit, isDirty }: ReleaseVersion): string {
   return `${version}+${commit?.slice(0, 12) ?? 'unknown'}${isDirty ? '-dirty' : ''}`;
 }

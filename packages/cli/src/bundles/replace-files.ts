@@ -44,7 +44,9 @@ async function keepEach(out: string, paths: readonly string[], say: Say): Promis
   }
 }
 
-/** Without a record, any of thousands of files may have been edited. */
+/**
+ * Copies the files into one new folder. Without a record of what was written, any of thousands may have been edited.
+ */
 async function keepTogether(out: string, paths: readonly string[], say: Say): Promise<void> {
   if (paths.length === 0) {
     return;

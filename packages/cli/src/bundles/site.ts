@@ -9,7 +9,7 @@ import { ensureCached } from './build.ts';
 import { bundleCache } from './cache-folders.ts';
 import { releaseVersion } from './release-version.ts';
 
-/** Not sources: the output of builds and tests, and what docker-compose writes. */
+/** Matches the paths that are not sources: the output of builds and tests, and what docker-compose writes. */
 const ignored = /\/(\.[^/]*|node_modules|deploy\/compose)$|^\/lib$|\.(tgz|log)$/;
 
 /**

@@ -64,7 +64,7 @@ export async function hint(context: Context, name: string | undefined): Promise<
   await showNextHint(context, layout, progress, challenge.hints);
 }
 
-/** After the last hint, prints all of them. */
+/** Prints the next hint. After the last hint, it prints all of them. */
 export async function showNextHint(
   context: Context,
   layout: ClusterLayout,

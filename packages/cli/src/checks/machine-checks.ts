@@ -149,7 +149,7 @@ export function firewallFix(hasUfw: boolean, networks: readonly string[], outer:
   return `accept input from nodes and pods ("${rules.join('; ')}"), or ${inContainer}`;
 }
 
-/** It names no range, since only a cluster that runs is sure to have its own. */
+/** The advice names no address range, since only a running cluster is sure to have its own. */
 export function checkFirewall({ hasUfw, dropsInput }: Firewall, cluster = DEFAULT_CLUSTER): Check {
   if (!hasUfw && dropsInput !== true) {
     return ok('firewall', 'none found that drops what nodes send to this host');
@@ -219,7 +219,7 @@ export interface Disk {
 
 /** Enough for the store's log and one snapshot. */
 const DISK_BYTES_MIN = 100 << 20;
-/** Enough for images too. */
+/** This much disk space is enough for images too. */
 const DISK_BYTES_GOOD = 2 * 2 ** 30;
 /** The kubelet's --eviction-hard threshold in clusters created by `up`. */
 const EVICTION_SHARE = 0.01;

@@ -49,7 +49,7 @@ export function readDisk(folder: string): Disk {
 
 export const hasUfw = (): boolean => /^ENABLED=yes/m.test(readOrEmpty('/etc/ufw/ufw.conf'));
 
-/** Only root can read the rules. */
+/** Only root can read the firewall's rules. */
 export async function readFirewall(context: Context): Promise<Firewall> {
   if (context.userId !== 0) {
     return { hasUfw: hasUfw(), dropsInput: undefined };

@@ -7,7 +7,7 @@ import { KUBELET_PORT } from '../specs/node-specs.ts';
 import { type Check, fail, ok, warn } from './check.ts';
 import { connectArguments } from './connect-script.ts';
 
-/** Each probe is a process. */
+/** The number of peers is limited because each probe is a process. */
 const PEERS_MAX = 10;
 const CONNECT_MS_MAX = 3000;
 
@@ -31,7 +31,10 @@ export async function checkPodNetwork(context: Context, enter: readonly string[]
   return (await checkTunnelSupport(run)) ?? found;
 }
 
-/** Without VXLAN the routes to far nodes are missing, so no probe of a peer shows it. */
+/**
+ * Checks that the kernel supports VXLAN. Without VXLAN the routes to far nodes are missing, so no probe of a peer shows
+ * the problem.
+ */
 export async function checkTunnelSupport(run: RunCommand): Promise<Check | undefined> {
   const isNode = (await run(['ip', 'route', 'show', 'proto', String(ROUTE_PROTOCOL)])).stdout !== '';
   if (!isNode) {

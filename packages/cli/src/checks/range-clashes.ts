@@ -8,7 +8,7 @@ interface OwnRange {
   readonly whose: "nodes'" | "pods'" | "Services'";
 }
 
-/** For a cluster with virtual nodes. */
+/** The address ranges of a cluster with virtual nodes. */
 export function rangesOf(config: ClusterConfig): readonly OwnRange[] {
   const of = (whose: OwnRange['whose'], cidrs: readonly string[]) => cidrs.map((cidr) => ({ cidr, whose }));
   return [

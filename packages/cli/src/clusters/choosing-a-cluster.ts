@@ -8,7 +8,7 @@ export function takesClusterName(command: Command): boolean {
   return command.options.some(({ flags }) => flags === '--name <cluster>');
 }
 
-/** With one of these, a command works on something other than a cluster of this computer. */
+/** With one of these flags, a command works on something other than a cluster of this computer. */
 const otherTargets = ['out', 'endpoints', 'dataDir', 'compose', 'host', 'hosts', 'vagrant'];
 
 /** The commands that make or remove a cluster or a node. */

@@ -126,7 +126,7 @@ async function hostOf(context: Context, flags: RunFlags): Promise<Host | undefin
   const layout = clusterLayout(context.home, cluster);
   rejectDisplaced(layout);
   if (!existsSync(layout.kubeconfig)) {
-    // It says that there is no such cluster.
+    // This call reports that there is no such cluster.
     requireConfig(layout);
   }
   const own = kindOf(context, flags) === 'processes' ? { own: { layout, size: readConfig(layout) } } : {};
@@ -136,7 +136,7 @@ async function hostOf(context: Context, flags: RunFlags): Promise<Host | undefin
 async function open(context: Context, flags: Omit<RunFlags, 'profile'>, folder: string): Promise<Cluster> {
   if (flags.kubeconfig !== undefined) {
     const kubeconfig = resolve(flags.kubeconfig);
-    // It is read once, because the user may choose another context during the run.
+    // The kubeconfig is read once, because the user may choose another context during the run.
     const connection = readConnection(kubeconfig);
     return apiCluster(context, { name: kubeconfig, folder, kubeconfig, connection: () => connection });
   }

@@ -38,7 +38,7 @@ export const onHost = ({ context, name, layout }: Target): Provider => ({
   makeSamples: async () => (await images()).makeSamples(context, name),
   enter: async () => undefined,
   async cluster() {
-    // Its daemons can be stopped, and its faults ended, also if its configuration is damaged.
+    // A cluster's daemons can be stopped, and its faults ended, even if its configuration is damaged.
     if (namesIn(layout.run).length === 0) {
       (await import('../specs/joined-node.ts')).requireKnown(layout);
     }

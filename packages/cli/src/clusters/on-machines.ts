@@ -5,7 +5,7 @@ import type { Provider, Target } from './provider.ts';
 
 const images = () => import('../machines/images.ts');
 
-/** For the advice of commands. */
+/** The folder of a machine's static pods. Commands name it in their advice. */
 export const MANIFESTS = '/etc/kubernetes/manifests';
 export const USE_USUAL_TOOLS = 'use kubectl, kubeadm and systemctl';
 

@@ -84,7 +84,10 @@ export function providerOf(target: Target): Provider {
   return hasRecord(target.layout, 'machines') ? onMachines(target) : onHost(target);
 }
 
-/** For operations that a container shares with the host, and that must work without its record, such as `down`. */
+/**
+ * Returns the provider for operations that a container shares with the host, and that must work without the container's
+ * record, such as `down`.
+ */
 export function providerEvenIfDamaged(target: Target): Provider {
   if (hasRecord(target.layout, 'machines')) {
     return onMachines(target);

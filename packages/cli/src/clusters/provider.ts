@@ -11,7 +11,7 @@ import type { RotatedCluster } from '../pki/rotate.ts';
 
 /** A cluster as the user's host sees it. */
 export interface Provider {
-  /** Its row in the lab's table of what each kind can do. */
+  /** The kind selects the cluster's row in the lab's table of what each kind can do. */
   readonly kind: ClusterKind;
   /** Why no host can join a cluster of this kind. */
   readonly joinObstacle?: string;
@@ -24,13 +24,13 @@ export interface Provider {
   makeSamples(): Promise<void>;
   copyLogs(folder: string): Promise<void>;
   /**
-   * For a command that needs the daemons and files that `wherry up` manages.
+   * A command calls this if it needs the daemons and files that `wherry up` manages.
    * @param instead what to do on a machine, where kubeadm manages them
    * @throws Failure with that advice
    */
   requireOwnDaemons(command: Command, instead: string): Promise<void>;
   /**
-   * For a command that must run on the host of the nodes.
+   * A command calls this if it must run on the host of the nodes.
    * @throws Exit if that is a container, after the user's command has run in it
    */
   enter(entry?: Entry): Promise<void>;
@@ -38,24 +38,24 @@ export interface Provider {
   storeAccess?(flags: StoreFlags): Promise<StoreAccess>;
   /** What `wherry pki rotate-ca` acts on, if the daemons are no processes of this host. */
   rotatedCluster?(): Promise<RotatedCluster>;
-  /** For a process on the host of the nodes: see `enter`. */
+  /** Only a process on the host of the nodes may call this: see `enter`. */
   cluster(): Promise<Cluster>;
 }
 
 /** How a command runs in a container. By default it has the words that the user typed. */
 export interface Entry extends Partial<Forwarded> {
-  /** Why it cannot. */
+  /** The reason why the command cannot run in a container. */
   readonly refusal?: string;
-  /** It can begin while the engine that has the cluster does not answer. */
+  /** The command can begin even while the engine that has the cluster does not answer. */
   readonly needsOnlyFolder?: boolean;
-  /** It is `status`, which also tells of the container, and runs outside if that is stopped. */
+  /** This is set for `wherry status`, which also describes the container, and runs outside it if it is stopped. */
   readonly status?: { readonly output?: 'json' };
 }
 
 /** The cluster that a command acts on. */
 export interface Target {
   readonly context: Context;
-  /** As the user gave it. The layout has another name if the folder is a symbolic link. */
+  /** The name as the user gave it. The layout has another name if the folder is a symbolic link. */
   readonly name: string;
   readonly layout: ClusterLayout;
 }

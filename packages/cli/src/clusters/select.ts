@@ -42,7 +42,7 @@ export async function chooseCluster(
   const flags = command.opts<OtherClusterFlags & { readonly name: string }>();
   const open = async (own: Context): Promise<Cluster> =>
     (await otherCluster(own, flags)) ?? providerOf(targetOf(own, flags.name)).cluster();
-  // Of a cluster on several hosts, the lab reaches only the API through `--host`.
+  // Through `--host`, the lab reaches only the API of a cluster on several hosts.
   const kind = flags.host ? 'api' : otherKind(flags);
   if (kind !== undefined) {
     return { kind, open };
@@ -56,7 +56,7 @@ export async function selectCluster(context: Context, command: Command, choice?:
   return (await chooseCluster(context, command, choice)).open(context);
 }
 
-/** For the commands of `@wherry/clusters`. */
+/** The host on which the commands of `@wherry/clusters` run. */
 export function commandHost(context: Context): CommandHost {
   const open = (command: Command, purpose: Purpose): Promise<Cluster> => {
     const entries = {

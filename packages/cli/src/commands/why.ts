@@ -3,7 +3,7 @@ import * as kubectl from '@wherry/kubectl';
 import { providerOf, targetOfKubeconfig } from '../clusters/open.ts';
 import { otherCluster } from '../clusters/select.ts';
 
-/** As kubectl's commands, `why` finds its cluster by a kubeconfig. */
+/** Like kubectl's commands, `why` finds its cluster by a kubeconfig. */
 export const whyCommand: CommandDefinition = (parent, context) => {
   const command = kubectl.whyCommand(
     parent,

@@ -22,7 +22,7 @@ export interface ComposeVariant {
   readonly hollowNodes?: number;
   /** The command that starts it when it is down, in quotation marks. */
   readonly resumeWith: string;
-  /** Its API, its folder, its setup, and what else only this project has. */
+  /** Returns the cluster's API, folder and setup, and whatever else only this project has. */
   base(context: Context): Cluster & { readonly kubeconfig: string };
 }
 

@@ -1,6 +1,6 @@
 import type { Need } from '@wherry/lab';
 
-/** They change flags and files, which the end of a run cannot put back. */
+/** These commands change flags and files, which the end of a run cannot put back. */
 const COMMANDS_OF_LAB_PROJECTS = ['up', 'down', 'store', 'pki'];
 
 /** See `Cluster.whyNotForGuest`. */

@@ -22,7 +22,7 @@ export async function lastLogLine(project: Project, service: Service, member: st
   return lines.findLast((line) => !line.includes('"delayMs"') && !line.includes('"by":')) ?? 'it has logged nothing';
 }
 
-/** Its cursors are the engine's timestamps, in microseconds. */
+/** The cursors of this log are the engine's timestamps, in microseconds. */
 function printedLog(project: Project, service: Service, member: string): DaemonLog {
   const kind = service.daemons.find(({ name }) => name === member)?.kind;
   // The daemons of a worker print to one log.

@@ -54,7 +54,7 @@ export async function plug(
   await runNft(project, node, `${endLoss(UNPLUGGED)}\n${begin}`);
 }
 
-/** For a container that has started again. */
+/** Applies the packet loss of the current faults to a container that has started again. */
 export async function restoreLosses(
   context: Context,
   project: Project,

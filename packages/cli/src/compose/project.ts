@@ -44,7 +44,7 @@ export class Project {
   readonly docker: Docker;
   readonly name: string;
   readonly #context: Pick<Context, 'clock' | 'random'>;
-  /** By the container's ID. */
+  /** The keys are the IDs of the containers. */
   readonly #shells = new Map<string, ShellPool>();
 
   constructor(docker: Docker, name: string, context: Pick<Context, 'clock' | 'random'>) {
@@ -53,7 +53,7 @@ export class Project {
     this.name = name;
   }
 
-  /** In the order of listings. */
+  /** Returns the services in the order in which listings show them. */
   async services(): Promise<readonly Service[]> {
     const label = [`${IMAGE_LABEL}=compose`, `${COMPOSE_LABEL}.project=${this.name}`, `${COMPOSE_LABEL}.oneoff=False`];
     const listed = await this.docker.listContainers({ all: true, filters: { label } });
@@ -76,7 +76,7 @@ export class Project {
     return this.docker.getContainer(info.Id);
   }
 
-  /** None if no container runs. */
+  /** Returns no daemons if no container runs. */
   async daemons(): Promise<readonly DaemonState[]> {
     const services = await this.services();
     if (services.every(({ state }) => state === 'gone')) {

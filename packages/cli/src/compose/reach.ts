@@ -26,7 +26,7 @@ function isOnThisHost({ info }: Service): boolean {
 
 export class Ports {
   readonly #project: Project;
-  /** By the container's ID and the port. */
+  /** A key consists of the container's ID and the port. */
   readonly #tunnels = new Map<string, Promise<Address>>();
 
   constructor(project: Project) {

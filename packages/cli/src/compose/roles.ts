@@ -11,9 +11,9 @@ export const OTHER_PEER_PORTS = [2382, 2383] as const;
 export const SCHEDULER_PORT = 10259;
 
 interface Listeners {
-  /** Those that other daemons dial. */
+  /** The ports to which other daemons connect. */
   readonly ports: readonly number[];
-  /** Inside its container. */
+  /** The probe's address is valid inside the daemon's container. */
   readonly probe: Probe | undefined;
   /** If that is not the probe's port. */
   readonly metricsPort?: number;
@@ -22,7 +22,7 @@ interface Listeners {
 const http = (port: number): Probe => ({ scheme: 'http', host: '127.0.0.1', port });
 const https = (port: number): Probe => ({ ...http(port), scheme: 'https' });
 
-/** By kind, in the order of listings. */
+/** The keys are the kinds of daemons, in the order in which listings show them. */
 export const listeners: Readonly<Record<string, Listeners>> = {
   store: { ports: [STORE_PORT, PEER_PORT], probe: leaderProbes['store'] },
   apiserver: { ports: [API_PORT], probe: https(API_PORT) },

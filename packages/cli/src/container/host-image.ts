@@ -14,7 +14,10 @@ export const requiredPrograms = words(`
   dockerd containerd containerd-shim-runc-v2 runc iptables ip nsenter unshare mount umount
   sh bash ldd cat chmod chown cp cut date dirname du find grep head id ln ls mkdir mkfifo mv readlink rm sed sleep stat sync tail tar
   timeout tr wc`);
-/** Without these NetworkPolicies are not enforced, UDP flows outlive their endpoints and the sample images have no shell. */
+/**
+ * Without these programs NetworkPolicies are not enforced, UDP flows outlive their endpoints and the sample images have
+ * no shell.
+ */
 const recommended = words('nft conntrack busybox docker');
 const optional = [
   ...words('docker-init docker-proxy blkid bridge env hostname ipvsadm ps unpigz xz'),

@@ -24,7 +24,7 @@ export interface ContainerRecord {
   /** The API port, the same on the host and in the container. */
   readonly port: number;
   readonly published: readonly PublishedPort[];
-  /** Their folders are the computer's. */
+  /** The `folder` of each mount is a path on the computer, not in the container. */
   readonly mounts?: readonly Mount[];
   /** The process that forwards the ports when the engine's published ports are not reachable from this machine. */
   readonly tunnel?: ProcessIdentity;

@@ -81,7 +81,7 @@ async function holdsInFolder(
     WorkingDir: inContainer(folder),
     HostConfig: {
       NetworkMode: 'none',
-      // As the cluster's container, so that neither SELinux nor a user namespace hides the folder.
+      // The cluster's container has the same settings, so that neither SELinux nor a user namespace hides the folder.
       UsernsMode: 'host',
       SecurityOpt: ['label=disable'],
       Mounts: [{ ...bindOf(folder), ReadOnly: true }],

@@ -13,7 +13,7 @@ import { Failure } from '@wherry/kubectl/failure';
 /** A `sh` of root on a machine. It does not keep this process alive, and ends with it. */
 export interface Shell {
   write(text: string): void;
-  /** Its standard output. It throws if there is a known reason for its end. */
+  /** The shell's standard output. The iterator throws if there is a known reason for the shell's end. */
   readonly output: AsyncIterator<Buffer>;
   close(): void;
 }

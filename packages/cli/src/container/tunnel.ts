@@ -14,7 +14,7 @@ import { LOOPBACK } from '../specs/addresses.ts';
 import type { ClusterContainer } from './cluster-container.ts';
 import { dialIn } from './exec.ts';
 
-/** Per port. Each connection costs one process in the container. */
+/** The limit applies to each port. Each connection costs one process in the container. */
 const CONNECTIONS_MAX = 100;
 const START_IDLE_MS_MAX = 30_000;
 

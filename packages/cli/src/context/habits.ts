@@ -8,7 +8,7 @@ const PUBLISH = '"wherry up --publish <node port>" makes a Service answer on 127
 const ADD_ONS = 'The add-ons run by default; "wherry up --disable <add-on>" stops one, and "<add-on>-" starts it again';
 const REMOVE = '"wherry down --delete" removes a cluster';
 
-/** By the words that the command begins with. */
+/** The keys are the words that a command begins with. */
 const advice: ReadonlyMap<string, string> = new Map([
   // kind
   ['create cluster', START],
@@ -42,7 +42,8 @@ const advice: ReadonlyMap<string, string> = new Map([
 ]);
 
 /**
- * For a command line that has failed. Before that it may be right: "get clusters" lists a custom resource of that name.
+ * Call this only after a command line has failed. Before that the line may be right: "get clusters" lists a custom
+ * resource of that name.
  * @returns undefined if it is no command of kind or minikube
  */
 export function adviceForHabit(words: readonly string[]): string | undefined {

@@ -6,7 +6,7 @@ import { releaseVersion, versionWithCommit } from '../bundles/release-version.ts
 import { loadPlayground, readCourse } from './read-course.ts';
 
 /**
- * `wherry playground --replay`.
+ * Implements `wherry playground --replay`.
  * @param folder the course, for a link to a teacher's site
  */
 export async function replayLink(context: Context, link: string, folder: string | undefined): Promise<void> {

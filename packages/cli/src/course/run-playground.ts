@@ -50,7 +50,7 @@ export async function runPlayground(
   });
   terminal.out(`${origin}/`);
   terminal.err(`The playground. The manual is at ${origin}/docs/. Press Ctrl-C to stop.`);
-  // Without a browser the link is still of use.
+  // A failure to open the browser is only reported, since the link is still of use.
   if (open) {
     await openBrowser(context, `${origin}/`).catch((error: unknown) => terminal.err(describeError(error)));
   }

@@ -5,7 +5,10 @@ import { logPath } from './logs.ts';
 
 /** A daemon reads its files at its start, so their warnings are among its first lines. */
 const START_BYTES_MAX = 1 << 20;
-/** As `fileWarnings` of the client logs them, and an API server the stored policies that it does not apply. */
+/**
+ * Matches the warnings that the client's `fileWarnings` logs, and those of an API server about stored policies that it
+ * does not apply.
+ */
 const FILE_WARNING = /^\{"level":40,.*"(configFile|switchedOffBy)":.*\}$/gm;
 
 interface LoggedWarning {
@@ -23,7 +26,7 @@ export class FileWarnings {
     this.#sizesByLog = new Map(logs.map((path) => [path, statSync(path, { throwIfNoEntry: false })?.size ?? 0]));
   }
 
-  /** Each warning once, although several daemons share a file. */
+  /** Returns each warning once, even if several daemons share a file. */
   async read(): Promise<readonly string[]> {
     const warnings = new Set<string>();
     for (const [path, start] of this.#sizesByLog) {

@@ -5,7 +5,7 @@ import { isObject, type Json, type JsonObject } from '@wherry/formats';
 import { type DaemonSpec, flagValue } from '../state/daemon-spec.ts';
 import { readConfigFiles } from './config-files.ts';
 
-/** They name the cluster's API or store, a node's runtime, or a place on this computer that the cluster owns. */
+/** These flags name the cluster's API or store, a node's runtime, or a place on this computer that the cluster owns. */
 const isolatingFlags = [
   'authentication-kubeconfig',
   'authorization-kubeconfig',
@@ -44,7 +44,7 @@ export async function isolationWarnings(spec: DaemonSpec, own: readonly string[]
   if (spec.kind !== 'scheduler' && spec.kind !== 'proxy') {
     return warnings;
   }
-  // As upstream, the files of these two win over their flags.
+  // As upstream, the configuration files of the scheduler and the proxy take precedence over their flags.
   const file = spec.flags.findLast((flag) => flag.startsWith('--config='))?.slice('--config='.length);
   for (const { path, text } of file === undefined ? [] : await readConfigFiles(file)) {
     const connection = fieldsOf(text)['clientConnection'];

@@ -9,7 +9,7 @@ import type { DaemonSample } from './progress.ts';
 
 const TAIL_BYTES = 8192;
 const REASON_LENGTH_MAX = 300;
-/** As in pino. */
+/** pino's level for warnings. */
 const WARNING_LEVEL = 40;
 const ERROR_LEVEL = 50;
 
@@ -17,7 +17,7 @@ export function logPath(layout: ClusterLayout, daemon: string): string {
   return join(layout.logs, `${daemon}.jsonl`);
 }
 
-/** For the start of a program that does not rotate its own log, as Wherry's daemons do. */
+/** Rotates a log before its program starts. Wherry's daemons rotate their own logs, but other programs do not. */
 export async function rotateLargeLog(path: string): Promise<void> {
   try {
     if ((await stat(path)).size > LOG_BYTES_MAX) {

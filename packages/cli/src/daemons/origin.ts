@@ -74,7 +74,7 @@ export function rejectDisplaced(layout: ClusterLayout): void {
   );
 }
 
-/** For a folder without location.json. */
+/** Infers the original path of a cluster's folder that has no location.json. */
 function inferFolder(layout: ClusterLayout): string | undefined {
   const containerFile = join(layout.folder, 'container.json');
   const container = readJsonFile<{ home: string; prefix: string }>(containerFile, { home: 'string', prefix: 'string' });

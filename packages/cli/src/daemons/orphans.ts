@@ -27,7 +27,7 @@ export function findOrphans(layout: ClusterLayout): readonly ProcessIdentity[] {
   return listOrphans(layout).flatMap(({ pid }) => identify(pid) ?? []);
 }
 
-/** Without the cluster's lock, this may include a daemon whose record is about to be written. */
+/** Unless the caller holds the cluster's lock, the list may include a daemon whose record is about to be written. */
 export function listOrphans(layout: ClusterLayout): readonly ListedProcess[] {
   const known = new Set(observeDaemons(layout).map(({ record }) => record.process.pid));
   return listProcesses().filter(({ pid, command }) => !known.has(pid) && isDaemonOf(layout, command));

@@ -3,7 +3,7 @@ import type { ProcessActivity } from '@wherry/clusters/home';
 
 /** A longer time between two samples means that this process itself did not run, so it says nothing about the others. */
 const GAP_MS_MAX = 2_000;
-/** Beyond this many, no message or detail counts as new. */
+/** Once this many messages and details have been seen, no further one counts as new. */
 const SEEN_MAX = 20_000;
 
 export interface DaemonSample extends ProcessActivity {

@@ -44,7 +44,10 @@ export function belowRestarter(
   ];
 }
 
-/** It reads the whole line, since `ps` does not tell where an argument ends. macOS may show the shell that `sh` stands for. */
+/**
+ * The test reads the whole command line, since `ps` does not tell where an argument ends. macOS may show the shell that
+ * `sh` stands for.
+ */
 export function isRestarter(command: readonly string[]): boolean {
   const line = command.join(' ');
   return /^\S*sh -c /.test(line) && line.includes(` ${NAME} `);

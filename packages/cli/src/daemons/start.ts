@@ -27,7 +27,7 @@ export function daemonProgram(context: Context, kind: DaemonKind): Promise<strin
 export const specProgram = async (context: Context, { official, script, kind }: DaemonSpec): Promise<string> =>
   official?.path ?? script ?? (kind === 'containerd' ? kind : daemonProgram(context, kind));
 
-/** Above the IDs that distributions give to users and groups, and below those of systemd's dynamic users. */
+/** This ID lies above those that distributions give to users and groups, and below those of systemd's dynamic users. */
 const FIRST_GROUP_ID = 60_600;
 
 /**

@@ -71,7 +71,8 @@ export async function stopDaemons(
 }
 
 /**
- * As `stopDaemon`. An API server serves its open watches for a minute after SIGTERM, and exits at once at a second one.
+ * Works like `stopDaemon`, but sends an API server SIGTERM twice. The server serves its open watches for a minute after
+ * the first signal, and exits at once at the second.
  * @returns false if the daemon had to be killed
  */
 export async function stopPromptly(context: Context, daemon: ObservedDaemon): Promise<boolean> {
@@ -118,7 +119,7 @@ export async function killOnRequest(
   await killDaemon(context, daemon);
   const { name } = daemon.record.spec;
   const record = findDaemon(layout, name)?.record;
-  // It may have no record, or have been started again.
+  // The daemon may have no record, or may have been started again.
   if (record?.process.pid !== daemon.record.process.pid) {
     return;
   }

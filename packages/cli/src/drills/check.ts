@@ -13,9 +13,9 @@ import { type Fingerprints, readFingerprints, requestJob, SHOP, SHOP_REPLICAS } 
 
 export interface Remaining {
   readonly symptom: string;
-  /** Those on which it was found, if several were asked. */
+  /** The machines on which the symptom was found, if several were asked. */
   readonly machines: readonly string[];
-  /** It may give the cause away. */
+  /** The detail may reveal the cause of the symptom. */
   readonly detail: string;
 }
 

@@ -22,7 +22,7 @@ export function explain(drill: Drill, observations: readonly Observation[], chap
   ].join('\n\n');
 }
 
-/** As they are typed, with a comment wherever the machine changes. */
+/** Lists the steps as they are typed, with a comment wherever the machine changes. */
 function listSteps(steps: readonly DrillStep[]): string {
   const needsEtcdctl = steps.some(({ run }) => run.includes('etcdctl'));
   const lines = needsEtcdctl ? ['# In each shell:', ETCDCTL_EXPORTS] : [];

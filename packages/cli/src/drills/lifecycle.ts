@@ -86,7 +86,7 @@ const unstarted: Omit<DrillProgress, 'name' | 'source' | 'seed'> = {
 const withDrillLock = <T>(context: Context, layout: ClusterLayout, work: () => Promise<T>): Promise<T> =>
   withLock({ ...layout, lock: join(layout.folder, 'drill.lock') }, context.pid, work);
 
-/** Without the flag, a drill has the programs of the last one. */
+/** Without `--official`, a drill has the same programs as the previous drill. */
 function chooseOfficial(context: Context, given: string | undefined): string {
   if (given !== undefined) {
     return formatOfficial(parseOfficial(given));

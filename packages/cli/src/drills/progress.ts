@@ -20,7 +20,7 @@ export interface DrillProgress extends Progress {
   readonly official?: string;
   /** The shop's data before the fault. */
   readonly objects: Fingerprints;
-  /** One for each sign. */
+  /** There is one observation for each sign of the drill. */
   readonly observations: readonly Observation[];
 }
 

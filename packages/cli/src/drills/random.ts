@@ -12,7 +12,7 @@ const SMALL_DRILLS_FIRST = 5;
 
 export interface RandomChoice {
   readonly difficulty: Drill['difficulty'] | undefined;
-  /** That of `--seed`. */
+  /** The value of `--seed`. */
   readonly seed: number | undefined;
   readonly startedCount: number;
   /** The name of the drill that was started last. */
@@ -45,7 +45,7 @@ export function seedForRandom(drills: readonly Drill[], choice: RandomChoice, ra
   return seed;
 }
 
-/** It is outside the cluster's folder, since `stop` removes that. */
+/** This file is outside the cluster's folder, since `stop` removes that folder. */
 const countFile = ({ home }: Context): string => join(home, '.drills.json');
 
 export function readStarts(context: Context): Pick<RandomChoice, 'startedCount' | 'last'> {

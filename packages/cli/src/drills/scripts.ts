@@ -8,7 +8,7 @@ import type { MachineCluster } from '../machines/machine-cluster.ts';
 
 /** A little more than the longest back-off of a container. */
 const STEP_MS_MAX = 360_000;
-/** For one run of what is repeated. */
+/** The time limit for one attempt of an operation that is repeated. */
 export const ATTEMPT_MS_MAX = 30_000;
 /** How much longer than a script's own limit its machine may take to answer. */
 const ANSWER_MS_MAX = 10_000;

@@ -38,7 +38,7 @@ export function installShop(cluster: MachineCluster): Promise<void> {
   return runStep(cluster, { run, at: ['control-plane-1'], repeats: true });
 }
 
-/** After a boot: waits until every machine reaches the shop by its name. */
+/** Waits, after a boot, until every machine reaches the shop by its name. */
 export function waitForShop(cluster: MachineCluster): Promise<void> {
   const run = `address=$(timeout 1 nslookup -type=a web.${SHOP}.svc.cluster.local 10.96.0.10 | awk '/^Address: / { print $2 }')
     curl -fsS --noproxy '*' -m 1 "http://$address"`;
@@ -64,7 +64,9 @@ export async function readFingerprints(client: ApiClient, signal: AbortSignal): 
   return fingerprints;
 }
 
-/** It succeeds only if controllers, scheduler, kubelet, runtime, pod network, DNS and proxy all work for that node. */
+/**
+ * The Job succeeds only if controllers, scheduler, kubelet, runtime, pod network, DNS and proxy all work for that node.
+ */
 export function requestJob(name: string, node: string): Job {
   const script = `until busybox timeout 3 wget -qO- http://web.${SHOP}.svc.cluster.local; do busybox sleep 1; done`;
   return {

@@ -141,9 +141,9 @@ export interface EngineInfo {
   readonly CgroupDriver?: string;
   readonly SecurityOptions?: readonly string[] | null;
   readonly DockerRootDir?: string;
-  /** In bytes. */
+  /** The total memory, in bytes. */
   readonly MemTotal?: number;
-  /** Of `docker version`. Only they tell Docker from Podman, which serves the same API. */
+  /** The components that `docker version` lists. Only they tell Docker from Podman, which serves the same API. */
   readonly Components?: readonly { readonly Name: string }[] | undefined;
 }
 
@@ -176,10 +176,10 @@ export async function readEngineInfo(docker: Docker, signal = AbortSignal.timeou
 }
 
 const VERSION_MS_MAX = 3000;
-/** For a command that cannot go on without the engine. It may hold a cluster's lock meanwhile. */
+/** How long a command waits if it cannot go on without the engine. It may hold a cluster's lock meanwhile. */
 const NEEDED_VERSION_MS_MAX = 20_000;
 
-/** Like `engineVersion`, with time for a busy machine. */
+/** Works like `engineVersion`, but waits long enough for a busy machine. */
 export async function waitForEngineVersion(context: Context, host: string): Promise<string | undefined> {
   const version = await withTimeout(context.clock, waitLimitMs(context, NEEDED_VERSION_MS_MAX), (signal) =>
     engineVersion(host, AbortSignal.any([signal, context.signal])),

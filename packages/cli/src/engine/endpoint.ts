@@ -9,7 +9,7 @@ export const DEFAULT_DOCKER_HOST = 'unix:///var/run/docker.sock';
 
 /** The address of a Docker engine, and where the address came from. */
 export interface Endpoint {
-  /** `unix://…`, `tcp://…` or `ssh://…`. */
+  /** The engine's URL: `unix://…`, `tcp://…` or `ssh://…`. */
   readonly host: string;
   /** The Docker context that names it; absent for $DOCKER_HOST and the default socket. */
   readonly context?: string;

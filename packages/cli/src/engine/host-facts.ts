@@ -8,7 +8,7 @@ import { type Capability, capabilityNames, missingCapabilities } from './capabil
 export interface HostFacts {
   readonly platform: NodeJS.Platform;
   readonly isRoot: boolean;
-  /** For example "6.1.0-18-amd64". */
+  /** The kernel's release, for example "6.1.0-18-amd64". */
   readonly kernel: string;
   readonly hostname: string;
   readonly missingCapabilities: readonly Capability[];

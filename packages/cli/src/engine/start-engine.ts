@@ -122,7 +122,7 @@ function waitForEngine(context: Context, identity: ProcessIdentity | undefined):
   });
 }
 
-/** Of two commands that start the engine at once, one loses, and can use the other's. */
+/** If two commands start the engine at once, one of them fails, and can use the engine that the other has started. */
 const isAnotherEngineRunning = (): boolean =>
   listProcesses().some(
     ({ command }) => /(^|\/)dockerd$/.test(command[0] ?? '') && command.includes(`--host=${DEFAULT_DOCKER_HOST}`),

@@ -28,7 +28,7 @@ export async function writeAssets(context: Context, binDir: string | undefined):
       : resolve(binDir, 'k8s', 'wherry');
   for (const [name, args] of Object.entries(programs)) {
     const command = [join(context.root, 'wherry'), ...args].map(shellWord).join(' ');
-    // Like kubectl, this one knows no local clusters: the folder has none.
+    // Like the official kubectl, this one knows no local clusters, because the folder has none.
     const settings = name === 'kubectl' ? `export WHERRY_HOME=${shellWord(folder)} WHERRY_CLUSTER=\n` : '';
     const script = `#!/bin/sh\n${MARK}\n${settings}exec ${command} "$@"\n`;
     await replaceScript(join(folder, name), script).catch((cause: unknown) => {

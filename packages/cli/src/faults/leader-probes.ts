@@ -7,7 +7,9 @@ const localProbe = (port: number, leaderMetric: string): Probe => ({
   leaderMetric,
 });
 
-/** By kind: where daemons started from the files in deploy/ serve the metric that marks the leader. */
+/**
+ * Maps each kind of daemon to where it serves the metric that marks the leader, if started from the files in deploy/.
+ */
 export const leaderProbes: Readonly<Record<string, Probe>> = {
   store: localProbe(2381, 'etcd_server_is_leader'),
   scheduler: localProbe(10259, 'leader_election_master_status'),

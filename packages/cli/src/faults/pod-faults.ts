@@ -70,7 +70,7 @@ export async function planOnPod(
   return { act: 'unplugPod', pod, uid, loss: { fault: id, device: 'eth0' } };
 }
 
-/** Never raises a limit: a container that has a lower one is left out. */
+/** This never raises a limit: a container that has a lower one is left out. */
 function lowerQuotas(uid: string, percent: number) {
   const micros = Math.round(percent * PERCENT_MICROS);
   return containerCgroups(uid).flatMap((folder) => {
@@ -106,7 +106,8 @@ export async function servePodRequest(context: Context, request: PodRequest): Pr
 export async function breakPod(context: Context, step: PodStep, forMs: number): Promise<void> {
   switch (step.act) {
     case 'pausePod':
-      // Not the freezer: under cgroup v1 a frozen process cannot be killed, so the pod could not be deleted.
+      // The cgroup freezer is not used: under cgroup v1 a frozen process cannot be killed, so the pod could not be
+      // deleted.
       return signalAll(step.uid, 'SIGSTOP');
     case 'unplugPod':
       return inPodNetwork(context, step, beginLoss(step.loss, forMs));

@@ -20,8 +20,9 @@ const GONE = ['ENOENT', 'ESRCH', 'ENODEV'];
 const isVersion2 = (folder: string): boolean => existsSync(join(folder, 'cgroup.controllers'));
 
 /**
- * In version 1 it lies below the process's own cgroup, whose limits so still apply. Version 2 gives no controller to the
- * children of a cgroup that has processes, so there it lies below the root, and is the same for both controllers.
+ * With cgroup v1 the chosen cgroup lies below the process's own, whose limits therefore still apply. cgroup v2 gives no
+ * controller to the children of a cgroup that has processes, so there the chosen cgroup lies below the root, and is the
+ * same for both controllers.
  * @param membership the text of /proc/<pid>/cgroup
  * @throws Error if the machine lacks the controller
  */
@@ -73,7 +74,7 @@ export function enterCgroup(folder: string, pid: number): void {
   unlessCode(['ESRCH'], () => writeFileSync(join(folder, 'cgroup.procs'), String(pid)));
 }
 
-/** For a cgroup that keeps the limit of the other controller. */
+/** Removes one controller's limit from a cgroup that keeps the limit of the other controller. */
 export function clearLimit({ folder }: LimitCgroup, controller: Controller): void {
   unlessCode(GONE, () => writeFileSync(join(folder, `${controller}.max`), 'max', { flag: 'r+' }));
 }

@@ -28,7 +28,7 @@ export async function reservePort(port: number): Promise<boolean> {
   return reserve(port + OFFSET);
 }
 
-/** Like `reservePort`, for one of the 768 subnets that clusters choose from. */
+/** Works like `reservePort`, but reserves one of the 768 subnets that clusters choose from. */
 export const reserveSubnetNumber = (index: number): Promise<boolean> => reserve(FIRST_SUBNET_LOCK + index);
 
 /** The same for one of the fewer than 256 ranges for pods. */

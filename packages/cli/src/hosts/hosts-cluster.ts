@@ -99,7 +99,7 @@ async function hostsCluster(
   });
 }
 
-/** From the first control plane that answers. If none does, the last copy stays. */
+/** Fetches the kubeconfig from the first control plane that answers. If none does, the last copy stays. */
 async function fetchKubeconfig(hosts: readonly Host[], file: string): Promise<void> {
   try {
     const controlPlanes = hosts.filter(({ isControlPlane }) => isControlPlane);

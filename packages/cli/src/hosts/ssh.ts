@@ -10,7 +10,7 @@ const ERROR_CHARACTERS_MAX = 1000;
 /** Nobody could answer a question, since faults are also ended by a process without a terminal. */
 const OPTIONS = ['BatchMode=yes', 'ConnectTimeout=10', 'ServerAliveInterval=5', 'RequestTTY=no', 'RemoteCommand=none'];
 
-/** In a form that every login shell takes. sudo would drop the variable that tells the port of sshd. */
+/** This command has a form that every login shell takes. sudo would drop the variable that tells the port of sshd. */
 const ROOT_SHELL = `sh -c '[ "$(id -u)" != 0 ] || exec sh; exec sudo -n env SSH_CONNECTION="$SSH_CONNECTION" sh'`;
 
 /** @param config a file in the place of the user's ssh configuration */

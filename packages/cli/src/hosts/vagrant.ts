@@ -53,7 +53,7 @@ export class Vagrant {
     }
   }
 
-  /** Only what Wherry has switched off is known to be off. */
+  /** A VM is known to be off only if Wherry has switched it off. */
   async state(vm: string): Promise<MachineState> {
     return existsSync(this.#markOf(vm)) ? 'stopped' : 'running';
   }

@@ -40,7 +40,10 @@ export async function portableNode(installation: Installation): Promise<string> 
   }
 }
 
-/** For an image that can do without `portableNode`, for example offline. It warns, and returns undefined. */
+/**
+ * Works like `portableNode`, but warns and returns undefined if that fails, for example offline. It serves images that
+ * can do without the result.
+ */
 export async function portableNodeIfAny(
   context: Installation & Pick<Context, 'terminal'>,
 ): Promise<string | undefined> {

@@ -44,7 +44,7 @@ export async function sampleSources(context: Context): Promise<readonly ImageSou
 
 interface FileToPack {
   readonly from: string;
-  /** Path in the image. */
+  /** The file's path in the image. */
   readonly to: string;
 }
 

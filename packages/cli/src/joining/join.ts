@@ -44,7 +44,7 @@ export interface JoinFlags {
   readonly containerRuntimeEndpoint?: string;
   readonly kubeletArg: readonly string[];
   readonly proxyArg: readonly string[];
-  /** Only write the bootstrap files to this folder, and start nothing. */
+  /** If this is set, the command only writes the bootstrap files to this folder, and starts nothing. */
   readonly out?: string;
 }
 

@@ -13,7 +13,7 @@ import { type JoinedNode, joinedFiles, joinedSpecs, usersFlags } from '../specs/
 import { flagName } from '../state/daemon-spec.ts';
 import { hasCertificate } from './bootstrap-files.ts';
 
-/** As in kubeadm; the request may need manual approval. */
+/** kubeadm waits equally long. The certificate signing request may need manual approval. */
 const BOOTSTRAP_IDLE_MS_MAX = 5 * 60_000;
 const READY_IDLE_MS_MAX = 60_000;
 const POLL_MS = 200;
@@ -68,7 +68,7 @@ async function isReady(layout: ClusterLayout, { name }: JoinedNode, signal: Abor
 }
 
 /**
- * Polls `done`.
+ * Polls `isDone` until it returns true.
  * @throws Failure on timeout, or when the kubelet exits
  */
 async function pollWhileKubeletRuns(

@@ -148,7 +148,7 @@ async function publishedInfo(context: Context, { client }: Session) {
   return info;
 }
 
-/** `wherry token list` */
+/** Implements `wherry token list`. */
 export async function listTokens(context: Context, flags: ConnectionFlags): Promise<void> {
   await withSession(context, flags, async ({ client }) => {
     const { items } = await client.list(resources.secrets, {
@@ -171,7 +171,7 @@ export async function listTokens(context: Context, flags: ConnectionFlags): Prom
   });
 }
 
-/** `wherry token delete` */
+/** Implements `wherry token delete`. */
 export async function deleteTokens(context: Context, texts: readonly string[], flags: ConnectionFlags): Promise<void> {
   const ids = texts.map(tokenId);
   await withSession(context, flags, async ({ client }) => {
@@ -189,7 +189,7 @@ export async function deleteTokens(context: Context, texts: readonly string[], f
   });
 }
 
-/** `wherry token generate` */
+/** Implements `wherry token generate`. */
 export function generateToken(context: Context): void {
   context.terminal.out(tokenText(newToken(context.random)));
 }

@@ -28,13 +28,16 @@ import type { Roster } from './roster.ts';
 const POLL_MS = 200;
 /** How long `start` waits for a process. A kubelet backs off for up to five minutes, and acts up to half as much later. */
 const START_MS_MAX = 480_000;
-/** For a fault's choice of a leader, which is worth more patience than a sample. */
+/** How long a program may take to say that it leads when a fault chooses a leader. A sample waits less. */
 const LEADER_SECONDS = 5;
 /** On a host, what a command such as `daemon kill` has done ends after this long, since no fault says when. */
 const COMMAND_MS_MAX = 3_600_000;
 
 const POD_RANGES = `cat /etc/cni/net.d/10-containerd-net.conflist | sed -n 's/.*"subnet": *"\\([0-9./]*\\)".*/\\1/p'`;
-/** Below /sys/fs/cgroup. A machine with cgroup v1 has the hierarchy of v2 in a folder there, if at all. */
+/**
+ * Prints the cgroup of a process's pod, relative to /sys/fs/cgroup. A machine with cgroup v1 has the hierarchy of v2 in
+ * a folder there, if at all.
+ */
 const POD_CGROUP = String.raw`
 [ -e /sys/fs/cgroup/cgroup.controllers ] || root=unified/
 sed -n "s|^0::/\(.*pod.*\)/[^/]*\$|$root\1|p" /proc/$1/cgroup`;
@@ -44,7 +47,7 @@ export interface Parts {
   readonly installation: Installation;
   readonly roster: Roster;
   readonly logs: MachineLogs;
-  /** It has the record of faults. */
+  /** The folder that holds the records of faults. */
   readonly folder: string;
 }
 
@@ -181,7 +184,7 @@ export class Breaking {
     return { fault: name, device: (await shells.text(DEVICE, [address])).trim(), spared: this.#sshPorts() };
   }
 
-  /** Those of all hosts, since one may be the jump host of another. */
+  /** Returns the SSH ports of all hosts, since one host may be the jump host of another. */
   #sshPorts(): readonly number[] {
     return [...new Set(this.#parts.installation.hosts.flatMap(({ sshPort }) => sshPort ?? []))];
   }
@@ -209,7 +212,7 @@ export class Breaking {
     });
   }
 
-  /** Until the end of the last fault in force that has such a step; undefined if none has. */
+  /** Returns the time until the end of the last fault in force that has such a step, or undefined if none has. */
   #msLeft(act: FaultStep['act'], target: string): number | undefined {
     const nowMs = this.#context.clock.now();
     const isIt = (step: FaultStep) =>
@@ -236,7 +239,10 @@ export class Breaking {
     return new Map((await Promise.all(clients.map(withCgroup))).filter(([, cgroup]) => cgroup !== ''));
   }
 
-  /** So that a fault ends when its daemon has a process again, as on any other cluster. Only a kubelet starts a pod. */
+  /**
+   * Waits until the daemon has a process again, so that a fault ends at the same point as on any other cluster. Only a
+   * kubelet starts a pod.
+   */
   async #untilRunning(member: ProgramMember): Promise<void> {
     const { clock, signal } = this.#context;
     for (const endMs = clock.monotonicMs() + START_MS_MAX; clock.monotonicMs() < endMs;) {

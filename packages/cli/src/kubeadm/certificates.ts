@@ -9,7 +9,7 @@ const READ = `
 cd ${PKI}
 for file in *.crt etcd/*.crt; do echo "file $file"; cat "$file"; done`;
 
-/** With a file of its own and a version in it, kubeadm asks neither the cluster nor the internet. */
+/** Given a configuration file that names a version, kubeadm asks neither the cluster nor the internet. */
 const RENEW = `
 config=$(mktemp)
 trap 'rm "$config"' EXIT

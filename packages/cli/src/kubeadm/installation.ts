@@ -12,10 +12,13 @@ export interface Host {
   readonly name: string;
   /** Where the other nodes reach it. */
   readonly address: string;
-  /** It is meant to be one. Any other counts as one while it has an API server's certificate. */
+  /**
+   * Whether the host is meant to be a control plane. Any other host counts as one while it has an API server's
+   * certificate.
+   */
   readonly isControlPlane: boolean;
   readonly shells: ShellPool;
-  /** Without asking the machine itself. One of which nothing is known counts as running. */
+  /** Returns the state without asking the machine itself. A machine of which nothing is known counts as running. */
   state(): Promise<MachineState>;
   /** The port by which its shells reach it, which no fault closes. */
   readonly sshPort?: number;
@@ -24,7 +27,7 @@ export interface Host {
 }
 
 export interface PowerSwitch {
-  /** Like a power failure. */
+  /** Switches the machine off as a power failure would. */
   off(): Promise<void>;
   /** Waits for the boot. */
   on(): Promise<void>;
@@ -52,9 +55,9 @@ export interface Installation {
   readonly endpoint?: string | undefined;
   /** How many the daemon `hollow-nodes` runs. */
   readonly hollowNodes?: number | undefined;
-  /** Its name, its API and its commands. */
+  /** Returns the cluster's name, API and commands. */
   api(context: Context): Cluster;
-  /** Which programs are upstream's is found out on the machines. */
+  /** `official` is left out, because the machines are asked which of their programs are upstream's. */
   readonly setup: Omit<ClusterSetup, 'official'>;
   /** What `wherry status` says besides the daemons. */
   describe(seen: Seen): Promise<Description>;

@@ -8,7 +8,7 @@ const message = new RegExp(`^(${QUOTED})(?= |$)`);
 const fieldName = /^ ([^\s="]+)=/;
 const token = new RegExp(String.raw`${QUOTED}|[[\]{} ]`, 'g');
 
-/** pino's levels. */
+/** Maps the severities of other log formats to pino's levels. */
 const levels: Readonly<Record<string, number>> = {
   I: 30,
   W: 40,
@@ -46,7 +46,7 @@ export function asJsonLine(line: string, atMs: number): string {
   return JSON.stringify({ level: levels[severity], time, component, ...fields, ...error, msg });
 }
 
-/** In etcd's place, Wherry's store logs its own words in etcd's form. */
+/** When Wherry's store runs in place of etcd, it logs its own messages in etcd's format. */
 function storeLine(line: string): string {
   const record = parseValue(line);
   if (!isObject(record)) {

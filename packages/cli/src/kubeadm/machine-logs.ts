@@ -14,7 +14,7 @@ path=$(cat /etc/kubernetes/manifests/kube-apiserver.yaml | sed -n 's/.*--audit-l
 export class MachineLogs {
   readonly #roster: Roster;
   readonly #clock: Context['clock'];
-  /** By member. */
+  /** The keys are the names of the members. */
   readonly #copies = new Map<string, readonly LogCopy[]>();
   readonly #ofBalancer: readonly LogCopy[];
 

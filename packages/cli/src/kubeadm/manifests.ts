@@ -44,7 +44,7 @@ export async function changeCommand(
 /** `up --etcd-arg …` and the like, for one run of the lab. */
 export class FlagChanges {
   readonly #roster: Roster;
-  /** By member, the command that it had before the run changed any flag. */
+  /** Maps each member to the command that it had before the run changed any flag. */
   readonly #first = new Map<string, readonly string[]>();
 
   constructor(roster: Roster) {

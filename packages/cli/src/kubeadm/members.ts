@@ -7,7 +7,10 @@ import { isUnit, type MachineProgram, type MachineStatus, nodePrograms, type Pro
 export interface ProgramMember extends DaemonState {
   readonly program: MachineProgram;
   readonly machine: string;
-  /** Its name on that machine, such as `etcd-control-plane-1`. For DNS and the control plane, that is the name of its pod. */
+  /**
+   * The program's name on its machine, such as `etcd-control-plane-1`. For DNS and the control plane, that is the name
+   * of the pod.
+   */
   readonly localName: string;
 }
 

@@ -17,17 +17,17 @@ export interface ProgramStatus {
   /** For the control plane and DNS this is the name of the pod, such as `etcd-control-plane-1`. */
   readonly name: string;
   readonly program: MachineProgram;
-  /** As on other clusters: `store` for etcd, `apiserver` for kube-apiserver. */
+  /** The kinds are the same as on other clusters: `store` for etcd, `apiserver` for kube-apiserver. */
   readonly kind: string;
   readonly node: string;
   readonly state: 'running' | 'paused' | 'gone';
-  /** On its machine; 0 if it is not running, or the machine is paused. */
+  /** The PID on the program's machine. It is 0 if the program is not running, or the machine is paused. */
   readonly pid: number;
-  /** In the form of RFC 3339. */
+  /** The start time, in the format of RFC 3339. */
   readonly startedAt?: string;
-  /** It is a pod that has no process, and that its kubelet will start. */
+  /** The program is a pod that has no process, and that its kubelet will start. */
   readonly backingOff?: true;
-  /** Only `examine` finds out these two. */
+  /** Only `examine` determines `healthy` and `leader`. */
   readonly healthy: boolean;
   readonly leader: boolean;
   readonly addresses: readonly string[];
@@ -108,7 +108,7 @@ export function examine(host: Host): Promise<MachineStatus> {
   return observe(host, `(${PROCESSES})${PROBES}`, probes);
 }
 
-/** Only looks at its processes. */
+/** Observes a machine by looking only at its processes. */
 export function glance(host: Host): Promise<MachineStatus> {
   return observe(host, PROCESSES, []);
 }
@@ -175,7 +175,7 @@ export function readStatus(
 
 const programProblems = { running: 'is not healthy', paused: 'is paused', gone: 'does not run' } as const;
 
-/** One clause for each thing that is wrong. */
+/** Returns one clause for each thing that is wrong with the machine. */
 export function problemsOf({ name, state, problem, programs }: MachineStatus): readonly string[] {
   if (state !== 'running') {
     return [`${name} is ${state}`];

@@ -14,12 +14,15 @@ interface Sample {
   isDone: boolean;
 }
 
-/** Which programs run on a machine. It asks none of them. A machine that has never answered has none. */
+/**
+ * Tracks which programs run on a machine, without asking any of them. A machine that has never answered has no
+ * programs.
+ */
 export class Sampler {
   readonly host: Host;
   readonly #clock: Context['clock'];
   #latest: Sample | undefined;
-  /** Of the last sample that the machine has answered. */
+  /** The status in the last sample that the machine has answered. */
   #known: MachineStatus | undefined;
 
   constructor(host: Host, clock: Context['clock']) {
@@ -42,7 +45,7 @@ export class Sampler {
     return Promise.race([status, late]).finally(() => answered.abort());
   }
 
-  /** For a change of the machine, after which no earlier sample holds. */
+  /** Call this after a change of the machine, which makes all earlier samples invalid. */
   forget(): void {
     this.#latest = undefined;
     this.#known = undefined;

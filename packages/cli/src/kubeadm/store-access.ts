@@ -13,7 +13,7 @@ type Request = Parameters<StoreAccess['operateOnStore']>[0];
 
 interface EtcdMember {
   readonly ID: string;
-  /** That of its machine. Absent until the member has started. */
+  /** The name of the member's machine. It is absent until the member has started. */
   readonly name?: string;
   readonly peerURLs: readonly string[];
   readonly clientURLs?: readonly string[];
@@ -29,7 +29,7 @@ export async function machinesStoreAccess(context: Context, roster: Roster): Pro
   const peerUrlOf = ({ machine }: ProgramMember): string => `https://${roster.host(machine).address}:2380`;
   const daemonOf = ({ peerURLs }: EtcdMember) => daemons.find((daemon) => peerURLs.includes(peerUrlOf(daemon)));
 
-  /** It alone can hand over the leadership, and it is never a learner, which would refuse these requests. */
+  /** Only the leader can hand over the leadership, and it is never a learner, which would refuse these requests. */
   async function leader(): Promise<ProgramMember> {
     const leaders = (await roster.members()).filter(({ leader }) => leader).map(({ name }) => name);
     const found = (await membersOfStore(roster)).find(({ name }) => leaders.includes(name));

@@ -52,7 +52,7 @@ export async function ask<T>(roster: Roster, member: ProgramMember, words: strin
 export const membersOfStore = async (roster: Roster) =>
   (await roster.programs()).filter(({ program }) => program === 'etcd');
 
-/** With the fields of `wherry store status -o json`. */
+/** Returns each member's status, with the fields of `wherry store status -o json`. */
 export async function storeStatuses(roster: Roster) {
   const statusOf = async (member: ProgramMember) => {
     const endpoint = `https://${member.addresses[0]}`;
@@ -70,7 +70,7 @@ export async function storeStatuses(roster: Roster) {
   return Promise.all((await membersOfStore(roster)).map(statusOf));
 }
 
-/** Of the members that answer, at the latest revision that all of them have. */
+/** Returns the hashes of the members that answer, at the latest revision that all of them have. */
 export async function storeHashes(roster: Roster): Promise<readonly StoreHash[]> {
   const revisions = (await storeStatuses(roster)).flatMap((status) => ('revision' in status ? status.revision : []));
   if (revisions.length === 0) {

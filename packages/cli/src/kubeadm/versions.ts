@@ -6,7 +6,7 @@ import type { Roster } from './roster.ts';
 export interface VersionedProgram extends ProgramStatus {
   /** Absent, like the version, unless its process could be asked. */
   readonly implementation?: 'wherry' | 'official';
-  /** That of Kubernetes, etcd, the store or containerd, such as `1.37.3`. */
+  /** The version of Kubernetes, etcd, the store or containerd, such as `1.37.3`. */
   readonly version?: string;
 }
 

@@ -9,7 +9,7 @@ import type { CheckedCluster, ClusterOptions, startCluster as declared, Fault } 
 // In a release this file's bundle is at the same depth (bundles/library.ts).
 const launcher = resolve(import.meta.dirname, '../../../../wherry');
 
-/** Documented in types.ts. */
+/** This function is documented in types.ts. */
 export const startCluster: typeof declared = async (options: ClusterOptions = {}) => {
   const request = startRequest(options, process.cwd());
   const name = `test-${randomBytes(4).toString('hex')}`;

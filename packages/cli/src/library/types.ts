@@ -56,7 +56,7 @@ export interface ClusterOptions {
    */
   readonly clock?: 'real' | 'virtual' | undefined;
   /**
-   * With a virtual clock: the same seed and the same requests give the same cluster.
+   * On a virtual clock, the same seed and the same requests give the same cluster.
    * @default 1
    */
   readonly seed?: number | undefined;
@@ -117,7 +117,7 @@ export interface CheckResult {
   /** Empty if the cluster has recovered and no invariant was violated. */
   readonly problems: readonly string[];
   readonly invariants: readonly {
-    /** For example `no-lost-write`. */
+    /** The invariant's ID, for example `no-lost-write`. */
     readonly id: string;
     readonly what: string;
     readonly verdict: 'held' | 'violated' | 'not-checked';
@@ -168,33 +168,36 @@ export interface FaultOptions {
    * @default '1h', which is also the maximum
    */
   readonly for?: Duration | undefined;
-  /** For `delay`, `slow-disk`, `stale-cache`, `lag-watch` and `delay-requests`. */
+  /** The delay of the faults `delay`, `slow-disk`, `stale-cache`, `lag-watch` and `delay-requests`. */
   readonly delay?: Duration | undefined;
-  /** For `delay`: the maximum random delay to add. */
+  /** The maximum random delay that the fault `delay` adds. */
   readonly jitter?: Duration | undefined;
-  /** For `packet-loss`: the percentage of packets to drop, 0 to 100. For `slow-cpu` and `limit-cpu`: that of one core, 1 to 100. */
+  /**
+   * The percentage of packets that `packet-loss` drops, 0 to 100. For `slow-cpu` and `limit-cpu` it is the percentage
+   * of one core, 1 to 100.
+   */
   readonly percent?: number | undefined;
-  /** For `limit-memory`: `'400Mi'`, or `'+100Mi'` for that much more than the daemon uses. */
+  /** The limit of `limit-memory`: `'400Mi'`, or `'+100Mi'` for that much more than the daemon uses. */
   readonly memory?: string | undefined;
-  /** For `clock`: the offset, which may be negative. */
+  /** The offset of the fault `clock`, which may be negative. */
   readonly skew?: Duration | undefined;
-  /** For `clock`: the speed, 0.01 to 100. */
+  /** The speed of the fault `clock`, 0.01 to 100. */
   readonly rate?: number | undefined;
-  /** For `partition`, `delay` and `packet-loss`: affect only traffic from the first target to the second. */
+  /** Makes `partition`, `delay` and `packet-loss` affect only traffic from the first target to the second. */
   readonly oneWay?: boolean | undefined;
-  /** For `corrupt-field`, for example `deployments/default/web:spec.replicas=9`. */
+  /** The field that `corrupt-field` changes, for example `deployments/default/web:spec.replicas=9`. */
   readonly field?: string | undefined;
-  /** For the faults of a client: only its requests for this resource, for example `pods` or `jobs.batch/status`. */
+  /** Limits a client's fault to its requests for this resource, for example `pods` or `jobs.batch/status`. */
   readonly resource?: string | undefined;
-  /** For the faults of a client: only its requests with this verb, for example `create`. */
+  /** Limits a client's fault to its requests with this verb, for example `create`. */
   readonly verb?: string | undefined;
   /** The status code of `refuse-requests` (503 by default) and of `lose-response` (504). */
   readonly status?: number | undefined;
-  /** For `refuse-requests` and `lose-response`: only this many requests. */
+  /** Limits `refuse-requests` and `lose-response` to this many requests. */
   readonly times?: number | undefined;
-  /** For `cut-off`: how many writes succeed first. */
+  /** How many writes succeed before `cut-off` takes effect. */
   readonly after?: number | undefined;
-  /** For `stall-watch`: the held events are dropped at the end, so that the client gets 410 and lists again. */
+  /** Makes `stall-watch` drop the held events at its end, so that the client gets 410 and lists again. */
   readonly expire?: boolean | undefined;
 }
 

@@ -92,7 +92,7 @@ async function releaseHost(
   if (former === undefined) {
     return stopOrRemoveContainers(context, layout, config, remove, progress);
   }
-  // Their labels and mounts name the former path, so they cannot be used again.
+  // The labels and mounts of the containers name the former path, so the containers cannot be used again.
   await stopOrRemoveContainers(context, former, config, true, progress);
 }
 

@@ -43,7 +43,7 @@ export interface StartedLeaders {
   readonly leading: readonly DaemonKind[];
 }
 
-/** As `startDaemons`, for the specs that `electsLeader`. The API must be ready. */
+/** Works like `startDaemons`, for the specs that `electsLeader` accepts. The API must be ready. */
 export async function startLeaders(start: LeaderStart, specs: readonly DaemonSpec[]): Promise<StartedLeaders> {
   if (isExperimentStep(start.context)) {
     return { actions: await startDaemons(start.context, start.layout, specs, new Map(), start.undo), leading: [] };

@@ -25,6 +25,8 @@ export function objectCommand(
   return commandFor(cluster, words, wherry);
 }
 
-/** It names the file by a flag, since an exported KUBECONFIG would contradict the name of every later cluster. */
+/**
+ * The command names the file by a flag, since an exported KUBECONFIG would contradict the name of every later cluster.
+ */
 export const kubectlCommand = (kubeconfig: string): string =>
   `kubectl --kubeconfig ${shellWord(kubeconfig)} get pods -A`;

@@ -5,7 +5,10 @@ import { type ClusterLayout, type Context, LOCATION_FILE_NAME, namesIn, unlessCo
 import { Failure } from '@wherry/kubectl/failure';
 import { runProgram } from '../host/run-program.ts';
 
-/** These show that a folder is a cluster's, and whose. They go last, so that an interrupted removal can be repeated. */
+/**
+ * These entries show that a folder is a cluster's, and whose. They are removed last, so that an interrupted removal can
+ * be repeated.
+ */
 const REMOVED_LAST = [
   /^data$/,
   /^pki$/,
@@ -17,7 +20,7 @@ const REMOVED_LAST = [
 /** Keys or data that removing the cluster's folder would leave behind. */
 export interface StorageElsewhere {
   readonly kind: 'link' | 'mount';
-  /** In the cluster's folder. */
+  /** The path in the cluster's folder. */
   readonly path: string;
   readonly target: string;
 }

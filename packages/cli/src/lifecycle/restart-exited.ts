@@ -17,7 +17,7 @@ import { knownSpecs } from '../specs/joined-node.ts';
 import { restartDaemon } from './restart-daemon.ts';
 
 const LOCK_POLL_MS = 200;
-/** As in pino. */
+/** These numbers are pino's log levels. */
 const levels = { info: 30, error: 50 } as const;
 
 /**

@@ -81,7 +81,7 @@ export async function filterNeighbours(
 }
 
 /**
- * As `ensureAnchor`. A node that a fault has disconnected stays so, although it gets a new link.
+ * Works like `ensureAnchor`. A node that a fault has disconnected stays disconnected, although it gets a new link.
  * @returns the anchor's PID
  */
 export async function bootNode(

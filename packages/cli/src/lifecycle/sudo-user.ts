@@ -12,7 +12,7 @@ interface CallingUser {
   readonly gid: number;
 }
 
-/** Under client-go's lock. With `set -C`, the redirection fails if that exists. */
+/** The script writes under client-go's lock. With `set -C`, the redirection fails if the lock file exists. */
 const WRITE_SCRIPT = `set -e; umask 077; mkdir -p "$(dirname "$1")"
 (set -C; : >"$1.lock"); trap 'rm -f "$1.lock"' EXIT
 cat >"$1.new"; mv "$1.new" "$1"`;

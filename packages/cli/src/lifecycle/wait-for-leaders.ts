@@ -9,7 +9,7 @@ import { runsController } from '../state/controllers.ts';
 import { type DaemonKind, type DaemonSpec, findFlag } from '../state/daemon-spec.ts';
 import { type DaemonProblem, waitUntil, withAdminClient } from './wait.ts';
 
-/** It outlasts a Lease that could not be released, and the timers of upstream's programs. */
+/** This limit outlasts a Lease that could not be released, and the timers of upstream's programs. */
 const IDLE_MS_MAX = 120_000;
 
 /**

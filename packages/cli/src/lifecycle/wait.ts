@@ -22,7 +22,7 @@ import { findUnreadableSecret, missingKeyCure } from './unreadable-secrets.ts';
 
 /** A TLS handshake costs as much as ten requests, and `up` sends some thirty requests at once. */
 const CONNECTIONS_MAX = 3;
-/** These limit the time without progress. */
+/** The `IDLE_MS_MAX` constants limit the time without progress. */
 const IDLE_MS_MAX = 30_000;
 const NODES_IDLE_MS_MAX = 60_000;
 /** Upstream's programs sleep on longer timers. */
@@ -54,7 +54,7 @@ export async function waitForApi(context: Context, layout: ClusterLayout, client
     try {
       await client.raw({ method: 'GET', path: '/readyz', whole: true, signal });
     } catch (error) {
-      // As upstream's, a server that cannot read all Secrets never becomes ready.
+      // As upstream, an API server that cannot read all Secrets never becomes ready.
       if (describeError(error).includes('[-]informer-sync')) {
         checkMs ??= context.clock.monotonicMs() + SECRETS_CHECK_AFTER_MS;
         if (context.clock.monotonicMs() >= checkMs) {

@@ -67,7 +67,7 @@ async function findInstalledControlPlane({ controlPlanes }: MachineCluster): Pro
 const exists = async (machine: Machine, path: string): Promise<boolean> =>
   (await machine.exec(['test', '-e', path])).code === 0;
 
-/** For each Deployment and DaemonSet of kube-system, whether it has pods and all of them are ready. */
+/** Tells for each Deployment and DaemonSet of kube-system whether it has pods and all of them are ready. */
 export type Workloads = ReadonlyMap<string, boolean>;
 
 export async function readWorkloads(client: ApiClient, signal: AbortSignal): Promise<Workloads> {

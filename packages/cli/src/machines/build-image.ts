@@ -59,7 +59,7 @@ export async function buildMachineImage(
 class BuildLog {
   /** The ID of the image after each step. */
   readonly layers: string[] = [];
-  /** That of the latest step. */
+  /** The container of the latest build step. */
   container: string | undefined;
   lastLines: readonly string[] = [];
   readonly #progress: Progress;

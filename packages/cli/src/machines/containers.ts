@@ -15,7 +15,7 @@ import { LOOPBACK } from '../specs/addresses.ts';
 import type { Machine } from './machine.ts';
 import { API_PORT, type MachineCluster } from './machine-cluster.ts';
 
-/** Its value is the cluster's prefix. */
+/** The value of this label is the cluster's prefix. */
 const OWNER_LABEL = 'io.wherry.machines';
 const PORTS_LABEL = 'io.wherry.ports';
 /** The balancer listens on this and the following ports, since the user may publish any port, 6443 too. */

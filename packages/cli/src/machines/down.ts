@@ -67,7 +67,7 @@ export async function deleteCluster(
   await removeClusterFolder(context, layout, false);
 }
 
-/** For `down --delete` of a cluster whose folder was deleted by hand. */
+/** Implements `down --delete` for a cluster whose folder was deleted by hand. */
 export async function removeLostMachines(context: Context, layout: ClusterLayout): Promise<void> {
   const engine = findEndpoint(context);
   if ((await engineVersion(engine.host)) === undefined) {

@@ -65,7 +65,7 @@ export async function installCluster(cluster: MachineCluster, progress: Progress
 const WRITE_KUBECONFIG = `umask 077; cd .kube; cat >config.new
 if cmp -s config.new config; then rm config.new; else mv --backup=numbered config.new config; fi`;
 
-/** So that kubectl works in a worker's shell too. */
+/** Copies the administrator's kubeconfig to a worker, so that kubectl works in the worker's shell too. */
 export async function giveKubeconfig(controlPlane: Machine, worker: Machine): Promise<void> {
   const admin = Buffer.from(await controlPlane.run(['cat', ADMIN_KUBECONFIG]));
   await worker.shell(WRITE_KUBECONFIG, [], { input: Readable.from([admin]) });
@@ -91,7 +91,7 @@ const runsPodsOnControlPlanes = ({ workers, record }: MachineCluster): boolean =
 const allowPods = (machine: Machine): Promise<string> =>
   machine.run(['kubectl', 'taint', 'node', machine.name, 'node-role.kubernetes.io/control-plane-']);
 
-/** In memory, since it may hold a token. */
+/** This file is kept in memory, since it may hold a token. */
 const RUN_CONFIG = '/run/kubeadm-by-wherry.yaml';
 
 async function kubeadm(

@@ -23,18 +23,18 @@ export interface Outcome {
   readonly stderr: string;
 }
 
-/** Only the end of longer output is kept. */
+/** If a command prints more than this, only the end of its output is kept. */
 const OUTPUT_CHARACTERS_MAX = 4 << 20;
 const ERROR_LINES_MAX = 12;
 const NOT_MODIFIED = 304;
 
 /** A node that is a container with systemd. */
 export class Machine {
-  /** Its host name, which is the name of its Node. */
+  /** The machine's host name, which is also the name of its Node. */
   readonly name: string;
   readonly address: string;
   readonly container: Docker.Container;
-  /** For short scripts that run often. */
+  /** These shells serve short scripts that run often. */
   readonly shells: ShellPool;
   readonly #context: Context;
 
@@ -65,7 +65,10 @@ export class Machine {
     });
   }
 
-  /** Like a power failure. The engine does not restart a container that was stopped or killed through its API. */
+  /**
+   * Stops the machine as a power failure would. The engine does not restart a container that was stopped or killed
+   * through its API.
+   */
   async kill(): Promise<void> {
     if (!['running', 'paused'].includes(await this.state())) {
       return;
@@ -126,7 +129,7 @@ export class Machine {
     throw new Failure(`"${command.slice(0, 2).join(' ')}" failed on ${this.name} with ${code}: ${messages}`);
   }
 
-  /** Like `run` for a script, which gets `args` as `$1` and so on. */
+  /** Works like `run`, but runs a script, which gets `args` as `$1` and so on. */
   shell(script: string, args: readonly string[] = [], options?: RunOptions): Promise<string> {
     return this.run(['sh', '-ec', script, 'sh', ...args], options);
   }

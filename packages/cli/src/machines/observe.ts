@@ -3,7 +3,7 @@ import { examine, type MachineStatus } from '../kubeadm/observe.ts';
 import type { Machine } from './machine.ts';
 import type { MachineCluster } from './machine-cluster.ts';
 
-/** Without its power switch. */
+/** Returns the machine as a `Host` that has no power switch. */
 export function hostOf({ controlPlanes, record }: MachineCluster, machine: Machine): Host {
   const { name, address, shells } = machine;
   // On bare machines, the user decides which become control planes.

@@ -11,16 +11,16 @@ import type { Tuning } from './tuning.ts';
 /** What the flags of `wherry up --kubeadm` ask for. */
 export interface MachineSettings {
   readonly controlPlanes: number;
-  /** The workers. */
+  /** The number of worker nodes. */
   readonly nodes: number;
   readonly official: readonly UpstreamProgram[];
   /** The user runs kubeadm. */
   readonly bare: boolean;
-  /** It began on the official programs, and its machines have Wherry as the next version. */
+  /** The cluster began on the official programs, and its machines have Wherry as the next version. */
   readonly upgradable?: true;
   readonly cni: 'ptp' | 'none';
   readonly published: readonly PublishedPort[];
-  /** Only the machines that a run of the lab has made have it. */
+  /** Only the machines that a run of the lab has made have this setting. */
   readonly tuning?: Tuning;
 }
 

@@ -12,7 +12,7 @@ export interface MachineFlags extends UpFlags {
   readonly bare?: true;
   readonly addons?: true;
   readonly upgradable?: true;
-  /** Only the lab gives it. */
+  /** Only the lab gives this setting. */
   readonly tuning?: Tuning;
 }
 

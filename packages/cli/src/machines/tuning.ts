@@ -67,7 +67,8 @@ export function tuningFor(wanted: WantedCluster, official: readonly UpstreamProg
       ]),
       'kube-scheduler': flagsOf('kube-scheduler', elected),
       'kube-controller-manager': flagsOf('kube-controller-manager', [...elected, ...times.controllerManager]),
-      // Its timings are in its KubeletConfiguration, since the official one has no flag for that of its Lease.
+      // The kubelet's timings are in its KubeletConfiguration, since the official kubelet has no flag for that of its
+      // Lease.
       kubelet: flagsOf('kubelet', [JSON_LOG]),
       'kube-proxy': flagsOf('kube-proxy', [DECISIONS]),
     },

@@ -106,7 +106,7 @@ export async function waitForCluster(cluster: MachineCluster, progress: Progress
 
 const LEADERS_LEASES = ['kube-controller-manager', 'kube-scheduler'];
 
-/** Also releases a Lease whose holder's machine has booted since the last renewal. */
+/** This function also releases a Lease whose holder's machine has booted since the last renewal. */
 async function leaderObstacle(
   cluster: MachineCluster,
   client: ApiClient,

@@ -31,7 +31,7 @@ export async function ensureAnchor(
   if (network === undefined) {
     throw new Failure(`The Docker network "${name}" was removed: ${hintFor(layout, 'up')} creates it again`);
   }
-  // It may have been disconnected, or belong to a network that was pruned. It holds no data.
+  // The anchor may have been disconnected, or belong to a network that was pruned. It holds no data.
   const isAttached = found?.NetworkSettings.Networks[name]?.NetworkID === network.Id;
   if (isAttached && found?.State.Running === true) {
     return booted(layout, node, found);
@@ -47,7 +47,7 @@ export async function ensureAnchor(
 }
 
 /**
- * Each start of its anchor is a boot of the node, and gives it another boot ID.
+ * Each start of a node's anchor is a boot of the node, and gives the node another boot ID.
  * @returns the anchor's PID
  */
 async function booted(layout: ClusterLayout, node: string, anchor: Docker.ContainerInspectInfo): Promise<number> {

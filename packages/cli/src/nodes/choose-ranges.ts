@@ -42,7 +42,7 @@ export interface RangeRequest {
   readonly needsSubnet: boolean;
   /** Whether a Docker network or running API servers hold its subnet. Otherwise something else may have taken it. */
   readonly holdsSubnet: boolean;
-  /** All nodes, and the hollow ones among them. */
+  /** `nodes` counts all nodes, and `hollowNodes` the hollow ones among them. */
   readonly nodes: number;
   readonly hollowNodes: number;
   /** Whether other processes are kept from the same choice. */

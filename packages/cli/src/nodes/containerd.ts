@@ -44,7 +44,7 @@ export function waitForContainerd(context: Context, layout: ClusterLayout, node:
     if (daemon === undefined || daemon.state === 'gone') {
       throw new Failure(`${name} does not start: ${await lastLogMessage(layout, name)}`);
     }
-    // It opens its metrics port and its sockets last.
+    // containerd opens its metrics port and its sockets last.
     const hasSocket = existsSync(containerdFiles(layout, node).socket);
     const done = hasSocket && (await requestProbe(daemon.record.spec.probe, '/', signal)) !== undefined;
     return { done, detail: 'it does not listen' };

@@ -92,12 +92,14 @@ export async function ensureNetwork(
 const hasGatewayModes = async (docker: Docker): Promise<boolean> =>
   Number.parseInt((await docker.version()).Version, 10) >= 28;
 
-/** Such a network was made by an earlier release for a private cluster, or on an earlier Docker. */
+/**
+ * A network that drops routed packets was made by an earlier release for a private cluster, or on an earlier Docker.
+ */
 const dropsRoutedPackets = async (docker: Docker, { Options }: Docker.NetworkInspectInfo): Promise<boolean> =>
   Options?.[`${GATEWAY_MODE}_ipv4`] !== 'nat-unprotected' && (await hasGatewayModes(docker));
 
 /**
- * For a public cluster, before anything is changed.
+ * Call this for a public cluster, before anything is changed.
  * @throws Failure if its network must be replaced, and containers run on it
  */
 export async function checkNetworkOpens(docker: Docker, layout: ClusterLayout, bindAddress: string): Promise<void> {

@@ -59,7 +59,7 @@ export async function readSurroundings(
   };
 }
 
-/** For a choice of a subnet. */
+/** The ranges that a newly chosen subnet must avoid. */
 export const takenCidrs = ({ inUse, recorded }: Surroundings): readonly string[] =>
   [...inUse, ...recorded].map(({ cidr }) => cidr);
 

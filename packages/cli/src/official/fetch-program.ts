@@ -11,7 +11,9 @@ export interface WantedProgram {
   readonly program: OutsideProgram;
   readonly series: Series;
   readonly micromamba: string | undefined;
-  /** For the maker's release, which is built for Linux. Undefined if that cannot be used. */
+  /**
+   * The architecture of the maker's release, which is built for Linux. It is undefined if that release cannot be used.
+   */
   readonly architecture: Architecture | undefined;
   readonly isFound: () => boolean;
 }

@@ -8,7 +8,7 @@ import { Failure } from '@wherry/kubectl/failure';
 export type OutsideProgram =
   UpstreamProgram | 'kubeadm' | 'kubectl' | 'coredns' | 'etcdctl' | 'etcdutl' | 'crictl' | 'helm' | NextProgram;
 
-/** With these, an upgrade to Wherry's version of Kubernetes needs no `--force`. */
+/** With these programs, an upgrade to Wherry's version of Kubernetes needs no `--force`. */
 export const nextPrograms = ['kubeadm-1.37', 'kubectl-1.37'] as const;
 type NextProgram = (typeof nextPrograms)[number];
 
@@ -31,7 +31,7 @@ export type Series = 'current' | 'previous';
 export const minorOf = (series: Series): string => `1.${KUBERNETES_MINOR - (series === 'previous' ? 1 : 0)}`;
 
 const kubernetesPatches: Readonly<Record<Series, number>> = { current: 3, previous: 4 };
-// These go with the current kubeadm.
+// These versions go with the current kubeadm.
 const COREDNS = '1.14.6';
 const ETCD = '3.7.5';
 const CRICTL = '1.36.0';
@@ -59,7 +59,7 @@ export function condaPackageOf(program: OutsideProgram, series: Series = 'curren
   return name === undefined ? otherPackages[program] : `${name}=${minorOf(series)}`;
 }
 
-/** `kubeadm` for `kubeadm-1.37`. */
+/** Returns `kubeadm` for `kubeadm-1.37`. */
 export const commandOf = (program: OutsideProgram): string => program.replace(/-[\d.]+$/, '');
 
 /** Before 1.10, CoreDNS needs deploy/kubeadm/old-coredns.sh to start with kubeadm's Corefile. */

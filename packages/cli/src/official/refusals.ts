@@ -64,7 +64,7 @@ function checkKubelet(isOfficial: boolean, flags: UpFlags, recorded: ClusterConf
 }
 
 /**
- * For the commands that work on the data directories of Wherry's store.
+ * The commands that work on the data directories of Wherry's store call this.
  * @throws Failure if the members are etcd
  */
 export function refuseOnOfficialEtcd({ name, official }: ClusterConfig, command: string): void {

@@ -5,7 +5,7 @@ import type { OfficialComponent } from '../state/official.ts';
 /** The oldest that kubeadm takes: MinExternalEtcdVersion in cmd/kubeadm/app/constants. */
 const ETCD_VERSION_MIN = '3.5.24';
 
-/** By how many minor versions each may be older and newer. No other daemon may be newer than the API server. */
+/** How many minor versions each component may be older and newer. No other daemon may be newer than the API server. */
 const allowed: Readonly<Record<Exclude<OfficialComponent, 'etcd'>, readonly [older: number, newer: number]>> = {
   apiserver: [0, 1],
   scheduler: [1, 0],

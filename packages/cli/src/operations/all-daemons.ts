@@ -47,7 +47,10 @@ export function allDaemons(context: Context, layout: ClusterLayout): readonly Kn
   return [...recorded, ...others].sort((a, b) => a.record.spec.order - b.record.spec.order);
 }
 
-/** They name the default engine, so that a mistake in Docker's configuration does not keep daemons from being listed. */
+/**
+ * The specs name the default engine, so that a mistake in Docker's configuration does not keep daemons from being
+ * listed.
+ */
 function configuredSpecs(context: Context, layout: ClusterLayout): readonly DaemonSpec[] {
   if (!hasRecord(layout, 'cluster') && !hasRecord(layout, 'joined')) {
     return [];

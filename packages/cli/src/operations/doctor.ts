@@ -32,7 +32,7 @@ export const FAILED = 2;
 const marks = { ok: '✓', warn: '!', fail: '✗', skip: '-' } as const;
 
 /**
- * `wherry doctor`.
+ * Implements `wherry doctor`.
  * @throws Exit when a check has failed
  */
 export async function doctor(context: Context, layout: ClusterLayout, output: 'json' | undefined): Promise<void> {
@@ -89,7 +89,8 @@ async function runChecks(context: Context, layout: ClusterLayout): Promise<reado
   // Before the cluster's checks, during which a fault may end.
   const faults = await checkFaults(context, layout);
   const cluster = isRunning ? await checkCluster(context, layout, hasRealNodes) : [];
-  // After the daemons: a connection to a published port that no Service has makes its balancer unready for a moment.
+  // The ports are checked after the daemons, because a connection to a published port that no Service has makes its
+  // balancer unready for a moment.
   const ports = await checkPorts(layout, chosenPorts(config), isRunning);
   const memory = checks.checkEngineMemory(info?.MemTotal);
   const machine = [
@@ -169,7 +170,7 @@ export function checksFromEngineInfo(info: EngineInfo | undefined): readonly Che
 
 interface RunningNode {
   readonly config: ClusterConfig;
-  /** PID of its anchor. */
+  /** The PID of the node's anchor. */
   readonly anchor: number;
 }
 

@@ -6,7 +6,7 @@ import { ensureEngine } from '../engine/provider.ts';
 import { runtimeFlags, stopEngine } from '../engine/start-engine.ts';
 
 /**
- * `wherry engine start`.
+ * Implements `wherry engine start`.
  * @throws Failure if this machine cannot run an engine
  */
 export async function provideEngine(context: Context, yes: boolean | undefined): Promise<void> {

@@ -12,7 +12,7 @@ import { readConfig } from '../state/stored-config.ts';
 
 /** The field names are those of `wherry status -o json`. */
 export interface ExpiredCertificate {
-  /** As `wherry pki expiration` names it; the path of a file outside the cluster's `pki`. */
+  /** The name that `wherry pki expiration` shows. For a file outside the cluster's `pki`, this is its path. */
   readonly name: string;
   readonly expiredAt: string;
   /** Whether the cluster needs it. It does not need one that was issued for another host. */

@@ -15,7 +15,7 @@ import { ensureNodeImages, importArchive } from '../nodes/containerd.ts';
 import { nodeNames } from '../state/config.ts';
 import { isOwnCluster, readConfig } from '../state/stored-config.ts';
 
-/** `wherry image samples`. */
+/** Implements `wherry image samples`. */
 export async function makeSamples(context: Context, cluster: string): Promise<void> {
   const load = await loaderOf(context, cluster);
   const sources = await sampleSources(context);

@@ -20,7 +20,7 @@ export function apiOutage(daemons: readonly ObservedDaemon[]): string | undefine
     return 'the store does not run';
   }
   const members = ofKind(daemons, 'store');
-  // Of an even number one may be a learner, which has no vote.
+  // If the number of members is even, one of them may be a learner, which has no vote.
   if (2 * members.filter(isRunning).length < members.length) {
     return 'the store has no quorum';
   }

@@ -22,7 +22,7 @@ import { requireConfig } from '../state/stored-config.ts';
 
 const PAGE_SECRETS = 500;
 
-/** `wherry secrets-encrypt status`. */
+/** Implements `wherry secrets-encrypt status`. */
 export async function showEncryption({ home, terminal }: Context, name: string): Promise<void> {
   const layout = clusterLayout(home, name);
   const keys = await readKeys(layout);

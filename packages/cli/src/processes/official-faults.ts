@@ -16,7 +16,7 @@ const fromOutside: readonly FaultRequest['kind'][] = [
 ];
 
 /**
- * It goes by the targets' names, so that it needs no running cluster.
+ * The check uses only the targets' names, so that it needs no running cluster.
  * @throws Failure if the fault cannot be made
  */
 export function checkOfficialFault(

@@ -40,10 +40,10 @@ export function localServer(config: ClusterConfig): string {
   return `https://${LOOPBACK}:${config.ports.apiserver}`;
 }
 
-/** For a cluster without its own subnet. On Linux any user can bind all of these addresses. */
+/** A cluster without a subnet of its own uses this one. On Linux any user can bind all of these addresses. */
 const loopbackSubnet = { cidr: '127.0.0.0/24', gateway: LOOPBACK };
 
-/** One address per API server if there are several; empty for a single one. */
+/** Returns one address per API server if there are several, and none for a single server. */
 export function serverAddresses(config: ClusterConfig): readonly string[] {
   const { apiservers } = config;
   if (apiservers === 1) {

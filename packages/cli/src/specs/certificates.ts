@@ -64,7 +64,7 @@ export function clusterCertificates(config: ClusterConfig): readonly Certificate
         ...nodeNetworks(config).map(({ gateway }) => gateway),
         ...serverAddresses(config),
         ...hostAddresses(),
-        // So that the address shown by "wherry status" passes verification.
+        // The bind address is included so that the address shown by "wherry status" passes verification.
         config.bindAddress ?? LOOPBACK,
         ...tlsSans.filter((name) => isIP(name) !== 0),
       ],

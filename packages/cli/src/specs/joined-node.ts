@@ -15,7 +15,7 @@ import { daemonSpecs } from './specs.ts';
 /** joined.json: the configuration of this host as a node of a remote cluster. */
 export interface JoinedNode {
   readonly name: string;
-  /** One address, or one per IP family separated by a comma. */
+  /** The node has one address, or one per IP family, separated by a comma. */
   readonly address: string;
   /** URL of the API server, as the cluster publishes it. */
   readonly server: string;

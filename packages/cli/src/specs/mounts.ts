@@ -5,10 +5,10 @@ import { shellWord, unlessCode } from '@wherry/clusters/home';
 import { Failure } from '@wherry/kubectl/failure';
 import type { Mount } from '../state/config.ts';
 
-/** Each is mounted into every container that has a volume of a folder above it. */
+/** The number is limited because each mount goes into every container that has a volume of a folder above it. */
 const MOUNTS_MAX = 16;
 
-/** With this mount the nodes have no files of their own. */
+/** With a mount at `/`, the nodes have no files of their own. */
 export const sharesAllFiles = (mounts: readonly Mount[] = []): boolean => mounts.some(({ path }) => path === '/');
 
 /**

@@ -74,7 +74,7 @@ export function enterNodeRoot(
   const system = [...nodeSystemPaths, ...runtimePaths];
   const covered = [...system, ...sharedFolders(layout, node), ...mounts.map(({ path }) => path)];
   const isCovered = (path: string) => covered.some((other) => `${path}/`.startsWith(`${other}/`));
-  // Of two with the same path, the later one covers the earlier.
+  // If two binds have the same path, the later one covers the earlier.
   const binds: readonly Bind[] = [
     ...['/proc', '/sys', '/dev', localPath].map(same('follow')),
     { kind: 'follow', source: join(own, 'dev/shm'), path: '/dev/shm' },

@@ -14,7 +14,10 @@ import { evictionThresholds } from './node-specs.ts';
 const sharedFlags =
   /^--(kubeconfig|hostname-override|node-ip|root-dir|container-runtime-endpoint|client-ca-file|tls-[a-z-]+|address|port|healthz-port|pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
 
-/** Of those flags, the defaults. A flag would win over the user's files, so with such files they are fields too. */
+/**
+ * Matches those of `sharedFlags` that only set defaults. A flag would win over the user's files, so with such files
+ * they are fields too.
+ */
 const defaultFlags = /^--(pod-manifest-path|eviction-hard|node-status-update-frequency)=/;
 
 export function officialKubeletPaths(layout: ClusterLayout, node: string) {
@@ -48,7 +51,7 @@ export function officialKubelet(
     `--config=${user.file || configuration}`,
     ...(user.hasAny ? [`--config-dir=${dropIns}`] : []),
     `--cert-dir=${join(flagValue(spec, 'root-dir'), 'pki')}`,
-    // It has no socket for health checks, and this host cannot reach the node's loopback.
+    // The official kubelet has no socket for health checks, and this host cannot reach the node's loopback.
     `--healthz-bind-address=${address}`,
     '--logging-format=json',
   ];
@@ -145,7 +148,7 @@ function textOf(fields: object): string {
   return JSON.stringify({ ...type, ...fields }, undefined, 2);
 }
 
-/** For a node with all files of the computer. */
+/** This script is used for a node that has all files of the computer. */
 const hideFixedFolders = (containerdSocket: string): string =>
   `# All other mounts stay in this namespace. These folders have paths that no flag changes.
 mkdir -p /run/containerd

@@ -63,9 +63,9 @@ function officialFlags(
   if (component !== 'apiserver') {
     return {
       ...common,
-      // At this level they log their decisions, which the lab reads.
+      // At this level the official programs log their decisions, which the lab reads.
       v: '2',
-      // They listen on one address only.
+      // The official programs listen on one address only.
       'bind-address': LOOPBACK,
       'authentication-kubeconfig': flagValue(spec, 'kubeconfig'),
       'authentication-skip-lookup': 'true',
@@ -92,7 +92,7 @@ function officialFlags(
     // This host has no rules for Services, so the server must dial their endpoints. A metrics-server on loopback is
     // behind an ExternalName Service, which has none.
     'enable-aggregator-routing': String(!hasMetricsOnLoopback(config)),
-    // As Wherry's API server writes, so that the lab can read the store itself.
+    // Wherry's API server writes JSON too. With it, the lab can read the store itself.
     'storage-media-type': 'application/json',
     // Otherwise open watches delay a shutdown by a minute.
     ...(stopsQuickly && { 'shutdown-send-retry-after': 'true' }),

@@ -30,7 +30,7 @@ export interface PortRequest extends Pick<ClusterConfig, 'stores' | 'schedulers'
   readonly held: ReadonlySet<string>;
   /** Whether the running API servers are behind a balancer. */
   readonly wereBalanced: boolean;
-  /** Number of DNS servers. */
+  /** The number of DNS servers. */
   readonly dns: number;
   readonly hollowNodes: number;
   /** Whether the `hollow-nodes` daemon runs. */
@@ -64,7 +64,7 @@ export async function choosePorts(request: PortRequest): Promise<Ports> {
   const apiserver =
     request.apiserver ?? recorded?.apiserver ?? (await chooseApiserverPort(isDefault, request.random, request.isFree));
   allocator.take(apiserver);
-  // So that no other cluster draws these. If one has, the check of the user's ports reports it.
+  // The ports are reserved so that no other cluster draws them. If one has, the check of the user's ports reports it.
   if (request.isFree === undefined) {
     await reservePorts([apiserver, request.published?.map(({ port }) => port)]);
   }
@@ -231,7 +231,7 @@ class PortAllocator {
     throw new Failure(`Cannot find a free port from ${RANDOM_PORTS_FROM} to ${RANDOM_PORTS_FROM + RANDOM_PORTS_COUNT}`);
   }
 
-  /** For a port on the cluster's own gateway address, where only a listener on all addresses can conflict. */
+  /** Chooses a port on the cluster's own gateway address, where only a listener on all addresses can conflict. */
   async ownAddressPort(daemon: string, recorded: number | undefined, defaultPort: number): Promise<number> {
     if (recorded !== undefined && this.#request.held.has(daemon)) {
       return recorded;

@@ -44,8 +44,9 @@ export function changePublished<T extends PublishedPort>(
 }
 
 /**
- * One balancer per published port: in front of all nodes for a NodePort, otherwise of the ingress controller. With ours
- * disabled, that is a Service of type LoadBalancer with this port, as on k3d, or else a `hostPort`, as on kind.
+ * Returns one balancer per published port. For a NodePort it is in front of all nodes, otherwise in front of the
+ * ingress controller. If Wherry's ingress controller is disabled, the backend is a Service of type LoadBalancer with
+ * this port, as on k3d, or else a `hostPort`, as on kind.
  */
 export function publisherSpecs(config: ClusterConfig, layout: ClusterLayout): readonly DaemonSpec[] {
   const gateway = nodeNetwork(config)?.gateway;

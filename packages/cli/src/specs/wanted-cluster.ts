@@ -3,7 +3,7 @@ import type { OfficialFlags } from '../state/official.ts';
 
 /** The cluster that a run of the lab makes for itself: its file's `cluster`, and the flags of `lab run`. */
 export interface WantedCluster extends OfficialFlags {
-  /** Its `kubeletArg` has only what the file gives. */
+  /** The `kubeletArg` of this shape has only what the experiment's file gives. */
   readonly shape: Experiment['cluster'];
   readonly profile: 'upstream' | 'fast';
   readonly bugs: readonly string[];

@@ -7,7 +7,7 @@ import { daemonKindAt } from '../bundles/programs.ts';
 export interface HostDaemon {
   readonly kind: string;
   readonly process: ProcessIdentity;
-  /** Its systemd unit, if it is one of deploy/systemd. */
+  /** The daemon's systemd unit, if that is one of the units in deploy/systemd. */
   readonly unit: string | undefined;
   readonly command: readonly string[];
   readonly environment: Readonly<Record<string, string>>;

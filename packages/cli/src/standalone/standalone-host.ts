@@ -66,7 +66,7 @@ function stateOfDaemon({ kind, process }: HostDaemon): DaemonState {
   return { name: kind, kind, addresses: [], state: stateOf(process), pid: process.pid };
 }
 
-/** Those that `start` can bring back. */
+/** Returns the killed daemons that `start` can bring back. */
 function killedDaemons(folder: string): readonly DaemonState[] {
   const kinds = jsonNamesIn(folder).filter((kind) => ofKind(kind).length === 0);
   return kinds.map((kind) => ({ name: kind, kind, addresses: [], state: 'gone' }));
@@ -84,7 +84,7 @@ async function kill(context: Context, folder: string, kind: string): Promise<voi
   }
   await writeAtomically(killedFile(folder, kind), JSON.stringify(daemon), 0o600);
   await killProcess(context, daemon.process);
-  // Otherwise systemd would restart it after two seconds.
+  // Otherwise systemd would restart the daemon after two seconds.
   if (daemon.unit !== undefined) {
     await runProgram('systemctl', ['stop', daemon.unit], context);
   }

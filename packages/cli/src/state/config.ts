@@ -24,7 +24,7 @@ export interface ClusterConfig extends FailureSettings {
   readonly storeQuotaBytes?: number;
   /** An external etcd to use instead of the store, whose members are then not started. */
   readonly etcd?: ExternalEtcd;
-  /** With more than one, each has its own address and a balancer runs in front of them. */
+  /** With more than one API server, each has its own address and a balancer runs in front of them. */
   readonly apiservers: number;
   readonly schedulers: number;
   readonly controllerManagers: number;
@@ -74,9 +74,9 @@ export interface ClusterConfig extends FailureSettings {
 }
 
 export interface Mount {
-  /** On this computer. */
+  /** The folder's path on this computer. */
   readonly folder: string;
-  /** On the nodes. */
+  /** The folder's path on the nodes. */
   readonly path: string;
 }
 
@@ -303,7 +303,7 @@ type HasServices = Pick<ClusterConfig, 'serviceCidr'>;
 export const serviceIp = ({ serviceCidr = SERVICE_CIDR }: HasServices): string => addressIn(serviceCidr, 1);
 /** The address of the Service `kube-dns`, as kubeadm chooses it. */
 export const dnsIp = ({ serviceCidr = SERVICE_CIDR }: HasServices): string => addressIn(serviceCidr, 10);
-/** That address in the default range. */
+/** The address of the Service `kube-dns` in the default range. */
 export const DNS_IP = dnsIp({});
 
 /** Room for 256 nodes with a /24 each. */

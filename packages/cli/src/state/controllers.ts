@@ -13,7 +13,7 @@ type Controller = keyof typeof olderNames;
 
 type Controllers = Pick<ClusterConfig, 'controllerManagers' | 'extraFlags'>;
 
-/** With these a node gets its pod range and loses its taint `not-ready`, and a pod gets its token. */
+/** With these controllers a node gets its pod range and loses its taint `not-ready`, and a pod gets its token. */
 export const controllersForNodes: readonly string[] = Object.keys(olderNames);
 
 /** Whether a cluster's controller-manager, if it has one, runs this controller. */

@@ -19,7 +19,7 @@ export const daemonKinds = [
 /** The kinds that have a program of their own. */
 export type ProgramKind = (typeof daemonKinds)[number];
 
-/** As `wherry status -o json` names them. */
+/** The kinds of daemons, as `wherry status -o json` names them. */
 export type DaemonKind = ProgramKind | 'cloud-controller-manager' | 'containerd';
 
 /** @throws Failure for containerd, which is no program of Wherry's */
@@ -81,7 +81,7 @@ export function flagValue(spec: DaemonSpec, name: string): string {
   return value;
 }
 
-/** As `flagValue`; undefined if the flag is absent. */
+/** Works like `flagValue`, but returns undefined if the flag is absent. */
 export function findFlag({ flags }: DaemonSpec, name: string): string | undefined {
   const prefix = `--${name}=`;
   return flags.find((each) => each.startsWith(prefix))?.slice(prefix.length);

@@ -5,7 +5,7 @@ import { Failure } from '@wherry/kubectl/failure';
 export const optionalAddons = ['dns', 'ingress', 'local-path', 'metrics-server'] as const;
 export type OptionalAddon = (typeof optionalAddons)[number];
 
-/** From `DisableItems` of k3s. */
+/** The keys come from `DisableItems` of k3s. */
 const k3sNames = new Map([
   ['coredns', 'dns'],
   ['traefik', 'ingress'],

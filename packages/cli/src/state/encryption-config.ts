@@ -12,7 +12,7 @@ import { readConfig } from './stored-config.ts';
 
 export interface EncryptionKey {
   readonly name: string;
-  /** Base64. */
+  /** The key, encoded in base64. */
   readonly secret: string;
 }
 
@@ -42,7 +42,7 @@ export function keysInFile(path: string): readonly EncryptionKey[] {
   return [...found].map(([, name = '', secret = '']) => ({ name, secret }));
 }
 
-/** Newest first. */
+/** Returns the keys of the newest file first. */
 export const keysInFolder = (folder: string, prefix = ''): readonly EncryptionKey[] =>
   namesIn(folder)
     .filter((name) => name.startsWith(prefix) && name.endsWith('.json'))

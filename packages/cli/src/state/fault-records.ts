@@ -9,11 +9,11 @@ import type { Shape } from '@wherry/formats';
 import { type FaultRecord, type Faults, migrateFault } from '@wherry/lab';
 import { ENDED_FAULTS_MAX } from '@wherry/presets';
 
-/** It is written before the fault starts, so that any later process can end it. */
+/** This record is written before the fault starts, so that any later process can end the fault. */
 export interface StoredFault extends FaultRecord {
   /** The fault ends when this process exits. Absent for `wherry fault add`. */
   readonly ownerProcess?: ProcessIdentity;
-  /** Its end has begun or has failed, or only the copy of its record is left. */
+  /** The end of the fault has begun or has failed, or only the copy of its record is left. */
   readonly isEnding?: true;
 }
 
@@ -76,7 +76,10 @@ export async function removeFaultRecord(cluster: ClusterPart, id: string): Promi
   }
 }
 
-/** For a cluster that is gone or replaced: there is nothing to undo, and the expiry process must not restart its daemons. */
+/**
+ * Call this for a cluster that is gone or replaced: there is nothing to undo, and the expiry process must not restart
+ * its daemons.
+ */
 export async function removeFaultRecords(cluster: ClusterPart): Promise<void> {
   await rm(copiesFolder(cluster), { recursive: true, force: true });
   await rm(faultsFolder(cluster), { recursive: true, force: true });
@@ -112,7 +115,7 @@ function readFault(cluster: ClusterPart, id: string): StoredFault | 'missing' | 
 const oldestFirst = (records: readonly (StoredFault | string)[]): readonly StoredFault[] =>
   records.filter((record) => typeof record !== 'string').sort((a, b) => a.startedAt - b.startedAt);
 
-/** Those that have not been undone, oldest first. */
+/** Returns the faults that have not been undone, oldest first. */
 export function readFaults(cluster: ClusterPart): readonly StoredFault[] {
   return oldestFirst(readRecords(cluster).map(({ record }) => record));
 }
@@ -121,7 +124,7 @@ export function readFaults(cluster: ClusterPart): readonly StoredFault[] {
 export const isDue = ({ endsAt, isEnding, ownerProcess }: StoredFault, nowMs: number): boolean =>
   nowMs >= endsAt || isEnding === true || (ownerProcess !== undefined && stateOf(ownerProcess) === 'gone');
 
-/** Those that commands must respect. */
+/** Returns the faults that commands must respect. */
 export function faultsInForce(cluster: ClusterPart, nowMs: number): readonly StoredFault[] {
   return readFaults(cluster).filter((fault) => !isDue(fault, nowMs));
 }
@@ -131,7 +134,7 @@ function readEnded(cluster: ClusterPart): readonly StoredFault[] {
   return oldestFirst(ids.map((id) => readRecord(endedFile(cluster, id))));
 }
 
-/** Also those that have ended, oldest first. */
+/** Returns all faults, including those that have ended, oldest first. */
 export function recordedFaults(cluster: ClusterPart): readonly StoredFault[] {
   // In this order, a fault that ends meanwhile is read twice, and its later record counts.
   const byId = new Map([...readFaults(cluster), ...readEnded(cluster)].map((fault) => [fault.id, fault]));

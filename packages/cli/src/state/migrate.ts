@@ -54,7 +54,10 @@ function toFormat4(stored: ClusterConfig): ClusterConfig {
   };
 }
 
-/** Up to format 3 all addresses were the default, and were not recorded. These settings show that the user relies on it. */
+/**
+ * Up to format 3 the default was to listen on all addresses, and it was not recorded. These settings show that the user
+ * relies on it.
+ */
 function isMeantForOtherHosts({ tlsSans = [], extraFlags }: ClusterConfig): boolean {
   const flags = extraFlags?.['apiserver'] ?? {};
   const names = [...tlsSans, flags['bind-address'], flags['advertise-address'], flags['external-hostname']];
@@ -109,7 +112,7 @@ function itemsOf(list = ''): readonly string[] {
 export interface RecordOrigin {
   /** The `folderId` of the cluster's folder; undefined if that could not be reached. */
   readonly folderId: string | undefined;
-  /** It is of a release whose running daemons `up` does not replace. */
+  /** The daemon belongs to a release whose running daemons `up` does not replace. */
   readonly needsStop?: true;
 }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type ClusterLayout, membersWithData, unlessCode } from '@wherry/clusters/home';
 import { writeAtomically } from '@wherry/daemon';
 
-/** Beside the data, so that it outlives a lost cluster.json. Only a renamed cluster has it. */
+/** This file lies beside the data, so that it outlives a lost cluster.json. Only a renamed cluster has it. */
 const tokenFile = ({ data }: ClusterLayout): string => join(data, 'initial-cluster-token');
 
 /** @param name the name that the store was made under, unless the folder records another */

@@ -10,8 +10,8 @@ import { storeAccess } from './access.ts';
 import { readSlots } from './membership.ts';
 
 /**
- * As `Cluster.adoptStoreMember`. The store is asked only after a failed start, since a member usually starts when the
- * store is in trouble.
+ * Implements `Cluster.adoptStoreMember`. The store is asked only after a failed start, since a member usually starts
+ * when the store is in trouble.
  */
 export async function adoptStoreMember(
   context: Context,

@@ -15,7 +15,7 @@ export function storeSlots(layout: ClusterLayout): readonly DaemonSpec[] {
   return storeSpecs(requireConfig(layout), layout);
 }
 
-/** None for a cluster on an external etcd, whose members wherry does not manage. */
+/** Returns no slots for a cluster on an external etcd, whose members wherry does not manage. */
 export function readSlots(layout: ClusterLayout): readonly Slot[] {
   const { storeMembers, etcd } = requireConfig(layout);
   return (etcd === undefined ? storeSlots(layout) : []).map((spec) => ({
@@ -38,7 +38,7 @@ export async function recordMembers(layout: ClusterLayout, isMember: (slot: Slot
   await writeConfig(layout, { ...config, storeMembers: slots.filter(isMember).map(({ name }) => name) });
 }
 
-/** As `StoreAccess.clearSlot`. */
+/** Implements `StoreAccess.clearSlot`. */
 export async function clearSlot(
   context: Context,
   layout: ClusterLayout,

@@ -39,7 +39,7 @@ export async function recoverStore(context: Context, access: StoreAccess, flags:
   }
 }
 
-/** For a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
+/** Recovers a cluster on this machine, where all data directories can be inspected and wherry manages the processes. */
 async function recoverCluster(context: Context, access: StoreAccess, flags: RecoverFlags): Promise<void> {
   const layout = clusterLayout(context.home, flags.name);
   await withLockInTurn(context, layout, () => finishDataSwitch(layout));
@@ -89,7 +89,7 @@ async function recoverCluster(context: Context, access: StoreAccess, flags: Reco
 }
 
 /**
- * For one member of a hand-assembled cluster. The others are queried over the network; the operator restarts the
+ * Recovers one member of a hand-assembled cluster. The others are queried over the network; the operator restarts the
  * member.
  */
 async function recoverDirectory(

@@ -3,7 +3,7 @@ import type { UpFlags } from '../state/config.ts';
 import { controllersForNodes, runsController } from '../state/controllers.ts';
 
 export interface ControllerFlags extends UpFlags {
-  /** As `--controllers` of kube-controller-manager, or `none`. */
+  /** The values are those of kube-controller-manager's `--controllers`, or `none`. */
   readonly controllers?: readonly string[];
 }
 
@@ -17,7 +17,7 @@ export function controllerArgs(flags: ControllerFlags): readonly string[] {
     extraFlags: changeExtraFlags(undefined, { kubeControllerManagerArg }, (path) => path) ?? {},
   };
   const args = chosen.map((flag) => `--kube-controller-manager-arg=${flag}`);
-  // As in envtest. The plugin would refuse every pod, since nothing makes the ServiceAccount "default".
+  // envtest does the same. The plugin would refuse every pod, since nothing makes the ServiceAccount "default".
   if (
     !runsController(cluster, 'serviceaccount-controller') &&
     !sets(flags.kubeApiserverArg, 'disable-admission-plugins')

@@ -39,7 +39,7 @@ export function openRealRun(context: Context, layout: ClusterLayout): OpenRun {
   });
 }
 
-/** It goes on only while the cluster's time passes. */
+/** The run goes on only while the cluster's time passes. */
 export function openVirtualRun(
   { signal }: Context,
   simulation: Simulation,

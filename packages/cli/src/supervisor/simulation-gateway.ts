@@ -14,7 +14,7 @@ const BODY_BYTES_MAX = 16 << 20;
 export const SETTLE_MS = 10;
 
 export interface Gateway {
-  /** The administrator's. */
+  /** The administrator's kubeconfig. */
   readonly kubeconfig: string;
   close(): Promise<void>;
 }

@@ -148,7 +148,8 @@ export class SupervisedCluster {
       .filter(({ command }) => command.join(' ').trimEnd().endsWith(` fault keep --name=${this.#layout.name}`))
       .flatMap(({ pid }) => identify(pid) ?? []);
     await Promise.all(expiryProcesses.map((each) => killProcess(this.#context, each)));
-    // Their data is about to be deleted, and under a fault each would wait out its grace period.
+    // The daemons are killed, since their data is about to be deleted, and under a fault each would wait out its grace
+    // period.
     if (!hasRealNodes) {
       await Promise.all(observeDaemons(this.#layout).map((each) => killDaemon(this.#context, each)));
     }

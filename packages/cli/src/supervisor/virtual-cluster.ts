@@ -92,7 +92,7 @@ export class VirtualCluster {
 
   async #command(args: readonly string[], cwd: string): Promise<string> {
     const cluster = this.#cluster;
-    // For relative paths of files.
+    // The command may name files by relative paths.
     process.chdir(cwd);
     const { code, stdout, stderr } = await cluster.run(
       this.#simulation.runCommand(cluster, args, this.#context.signal, this.#simulation.nodeFiles),

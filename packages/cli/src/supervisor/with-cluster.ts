@@ -108,7 +108,7 @@ async function startRequest(context: Context, flags: Flags, upArgs: readonly str
     kind: 'start',
     cwd: process.cwd(),
     manifests: filename.length === 0 ? [] : await readManifests(filename, recursive, context.environment),
-    // Of two values the later one counts.
+    // If a flag is given twice, the later value counts.
     upArgs: [...isolatingArgs(nodes), ...controllerArgs(flags), ...upArgs],
     hasRealNodes: inContainer || (nodes > 0 && runtime !== 'hollow'),
     ...(keepLogs !== undefined && { logsFolder: resolve(keepLogs) }),

@@ -160,7 +160,7 @@ export interface WriteFlags {
   readonly fieldManager?: string;
   readonly showManagedFields?: boolean;
   readonly saveConfig?: boolean;
-  /** With --record: the command line. */
+  /** With --record, this is the command line. */
   readonly changeCause?: string;
 }
 

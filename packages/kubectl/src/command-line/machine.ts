@@ -15,12 +15,12 @@ export interface Machine extends Files, Partial<Interaction> {
 }
 
 export interface Connection {
-  /** Without the credentials of an exec plugin, and with the headers of impersonation. */
+  /** The connection lacks the credentials of an exec plugin, and has the headers for impersonation. */
   readonly connection: ServerConnection;
   readonly transport: Transport;
   /** The server and the current credentials, for requests that `transport` does not send. May run an exec plugin. */
   readonly authenticate: () => Promise<ServerConnection>;
-  /** That of the kubeconfig's context. */
+  /** The namespace of the kubeconfig's context. */
   readonly namespace: string | undefined;
   /** Gives the phrase of an HTTP status, for the log of requests. */
   readonly statusText: (code: number) => string | undefined;
@@ -29,7 +29,7 @@ export interface Connection {
 /** Files, standard input and other programs. Each function throws a CommandError if it cannot do its job. */
 export interface Files {
   readFile(path: string): Buffer;
-  /** Each regular file of a directory, with its path. Undefined for anything but a directory. */
+  /** Lists each regular file of a directory, with its path. Returns undefined for anything but a directory. */
   filesIn(path: string): readonly { readonly name: string; readonly path: string }[] | undefined;
   /**
    * The contents of a file, directory, glob, URL, kustomization or `-`, each with its name for messages.

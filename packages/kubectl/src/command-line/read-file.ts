@@ -6,7 +6,7 @@ export function readFlagFile(path: string): Buffer {
   try {
     return readFileSync(path);
   } catch (cause) {
-    // Of "ENOENT: no such file or directory, open 'path'", the middle.
+    // This keeps only the middle of a message such as "ENOENT: no such file or directory, open 'path'".
     const reason = (cause as Error).message.replace(/^E[A-Z]+: ([^,]+),.*/s, '$1');
     throw new CommandError(`error reading ${path}: ${reason}`, { cause });
   }

@@ -10,7 +10,7 @@ export const describeRole: Describer<Role | ClusterRole> = (role, outline) => {
     inner.rows(heading, ruleRows(role.rules ?? []));
   });
 };
-/** One row per resource, in kubectl's columns: resources, non-resource URLs, resource names, verbs. */
+/** Returns one row per resource, in kubectl's columns: resources, non-resource URLs, resource names, verbs. */
 export function ruleRows(rules: readonly PolicyRule[]): readonly (readonly string[])[] {
   return compactRules(rules).map(({ group, type, urls, names, verbs }) => [
     qualified(group, type),
@@ -66,7 +66,7 @@ function sortKey({ group, type, urls, names, verbs }: SimpleRule): string {
   return `Verbs:[${verbs.join(' ')}],APIGroups:[${group}],Resources:[${type}],ResourceNames:[${names.join(' ')}],NonResourceURLs:[${urls.join(' ')}],`;
 }
 
-/** `deployments.apps/scale`. */
+/** Returns a name such as `deployments.apps/scale`. */
 function qualified(group: string, type: string): string {
   if (group === '') {
     return type;

@@ -85,7 +85,7 @@ export function booleanText(value: boolean | undefined): string {
 }
 
 /**
- * For related objects. A user who may read an object but not these still gets its description.
+ * Wraps a request for related objects. A user who may read an object but not these still gets its description.
  * @returns the server's refusal in place of the answer
  */
 export async function orRefusal<T>(request: Promise<T>): Promise<T | StatusError> {

@@ -13,7 +13,7 @@ const skipped = new Set([
 ]);
 const acronyms = new Set(['API', 'URL', 'UID', 'GUID']);
 
-/** For kinds without their own describer: prints every field, under a label derived from its name. */
+/** Describes the kinds without their own describer. It prints every field, under a label derived from its name. */
 export const describeGeneric: Describer = (object, outline) => {
   outline.field('Name', object.metadata?.name).field('Namespace', object.metadata?.namespace ?? '');
   describeLabels(outline, object);

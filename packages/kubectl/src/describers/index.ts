@@ -40,7 +40,7 @@ import {
   describeStatefulSet,
 } from './workloads.ts';
 
-/** By `plural.group`. Other resources use the generic describer. */
+/** The keys have the form `plural.group`. Other resources use the generic describer. */
 export const describers: Readonly<Record<string, Describer>> = {
   pods: describePod as Describer,
   nodes: describeNode as Describer,

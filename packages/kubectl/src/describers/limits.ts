@@ -58,7 +58,7 @@ export const describeQuota: Describer<ResourceQuota> = (quota, outline) => {
   outline.rows(['Resource', 'Used', 'Hard'], rows);
 };
 
-/** So that `1Gi` is not compared with `536870912`. */
+/** Returns the amount in the format of `model`, so that the reader need not compare `1Gi` with `536870912`. */
 function inFormatOf(model: string, amount: string): string {
   const { format } = parseQuantity(model);
   return parseQuantity(amount).format === format ? amount : quantityOf(quantityValue(amount), format);

@@ -6,7 +6,7 @@ import type { Outline } from './outline.ts';
 import { timeText } from './times.ts';
 
 const SERIAL_NUMBER = '2.5.4.5';
-/** By their object identifiers. */
+/** Maps the label of each attribute to its object identifier. */
 const otherAttributes = {
   'Organizational Unit': '2.5.4.11',
   Country: '2.5.4.6',

@@ -10,7 +10,7 @@ export function timeText(time: string | undefined): string | undefined {
   return date.toUTCString().replace('GMT', '+0000');
 }
 
-/** For a field that Go cannot leave out, and so prints as its zero time. */
+/** Formats a time field that Go cannot leave out, and so prints as its zero time. */
 export function timeOrZeroText(time: string | undefined): string {
   return timeText(time ?? undefined) ?? 'Mon, 01 Jan 0001 00:00:00 +0000';
 }

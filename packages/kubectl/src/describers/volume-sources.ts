@@ -250,7 +250,7 @@ export function describeSource(outline: Outline, volume: Volume | PersistentVolu
   return true;
 }
 
-/** As Go prints the reference. */
+/** Formats the reference as Go prints it. */
 function secretText(reference: SecretReference | undefined, holder: Holder): string {
   if (reference === undefined) {
     return 'nil';

@@ -4,7 +4,7 @@ import { withoutUndefined } from '@wherry/formats';
 import { CommandError } from '../errors/command-error.ts';
 import { describeError } from '../errors/failure.ts';
 
-/** As in Go's http.Client. */
+/** Go's http.Client has the same limit. */
 const REDIRECTS_MAX = 10;
 const redirects = [301, 302, 303, 307, 308];
 

@@ -60,7 +60,10 @@ function readFiles(path: string, recursive: boolean): readonly (readonly [string
   }
 }
 
-/** In the order of Go's `filepath.Walk`. Symlinks to files are read; symlinks to directories are not followed. */
+/**
+ * Lists the files in the order of Go's `filepath.Walk`. Symlinks to files are read; symlinks to directories are not
+ * followed.
+ */
 function manifestsIn(folder: string, recursive: boolean): readonly string[] {
   return readdirSync(folder, { withFileTypes: true })
     .sort((a, b) => Buffer.compare(Buffer.from(a.name), Buffer.from(b.name)))

@@ -10,7 +10,7 @@ import { CommandError } from '../errors/command-error.ts';
 /** An object and the place that it was read from. */
 export interface Manifest {
   readonly object: ApiObject;
-  /** For messages: a path, a URL or `STDIN`. */
+  /** The source as messages name it: a path, a URL or `STDIN`. */
   readonly source: string;
 }
 

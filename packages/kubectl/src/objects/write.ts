@@ -40,7 +40,7 @@ export function recorded<T extends ApiObject>(object: T, { changeCause }: Pick<W
 interface Change {
   /** The current object. */
   readonly object: ApiObject;
-  /** Undefined if nothing changes. */
+  /** The patch is undefined if nothing changes. */
   readonly patch: Patch | undefined;
   readonly manager?: string;
   /** The operation to report, such as `restarted`. */

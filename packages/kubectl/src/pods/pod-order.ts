@@ -6,12 +6,12 @@ import { parseApiTime } from '@wherry/formats';
 /** Sorts the best pod first. */
 export type PodOrder = (a: Pod, b: Pod) => number;
 
-/** Of pods that are otherwise alike, the one that has restarted most has the log of interest. */
+/** Among pods that are otherwise alike, the one that has restarted most has the log of interest. */
 export const forLogs: PodOrder = byRanks((pod) =>
   ranks(pod, { phases: { Unknown: 1, Pending: 2 }, perRestart: -1, deletion: 0 }),
 );
 
-/** For `exec`, `attach` and `port-forward`: the pod that a controller would delete last. */
+/** `exec`, `attach` and `port-forward` prefer the pod that a controller would delete last. */
 export const forStreams: PodOrder = byRanks((pod) =>
   ranks(pod, {
     phases: { Unknown: -1, Running: -2 },

@@ -58,7 +58,7 @@ function upgradeError(text: string, code: number): Error {
       return new CommandError(`Error from server${reason}: ${status.message ?? text}`, { plain: true });
     }
   } catch {
-    // Not a Status.
+    // The body is not a Status.
   }
   // A kubelet reports errors in plain text.
   return new CommandError(`Error from server: ${text === '' ? `status ${code}` : text}`, { plain: true });

@@ -11,7 +11,7 @@ import { toKyaml } from './kyaml.ts';
 export { type OutputFormat, parseOutput } from '../command-line/output-format.ts';
 export { toYaml };
 
-/** `pod/web`, `deployment.apps/web`. */
+/** Returns a name such as `pod/web` or `deployment.apps/web`. */
 export function displayName(resource: DiscoveredResource, name: string): string {
   return `${qualifiedName(resource)}/${escapeControls(name)}`;
 }

@@ -50,7 +50,7 @@ function hasCell(cells: readonly string[] | undefined, column: number): boolean 
   return cells !== undefined && column < cells.length - 1;
 }
 
-/** In code points, as Go counts. */
+/** The width is counted in code points, as in Go. */
 function textWidth(text: string): number {
   // The fast path for ASCII.
   return /^[\x20-\x7e]*$/.test(text) ? text.length : [...text].length;

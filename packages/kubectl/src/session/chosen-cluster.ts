@@ -23,9 +23,9 @@ import {
 export type ClusterUse = 'api' | 'files' | 'daemons' | 'life';
 
 export interface ChosenCluster {
-  /** For the commands that take `--name`. The cluster need not exist. */
+  /** The commands that take `--name` use this name. The cluster need not exist. */
   readonly name: string;
-  /** For the others: at least one. */
+  /** The other commands use these kubeconfigs. There is at least one. */
   readonly kubeconfigs: readonly string[];
 }
 

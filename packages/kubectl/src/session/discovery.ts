@@ -144,7 +144,7 @@ export class Discovery {
   }
 }
 
-/** For commands that contact no server. */
+/** Commands that contact no server use this discovery. */
 export class BuiltInDiscovery extends Discovery {
   override all(): Promise<readonly DiscoveredResource[]> {
     return Promise.resolve(resourceTable);

@@ -38,7 +38,10 @@ export class ExecPluginTransport implements Transport {
   readonly #base: ServerConnection;
   #current: Promise<ServerConnection> | undefined;
   #expiresMs = Number.POSITIVE_INFINITY;
-  /** One for each client certificate, newest first. The previous one stays open for its requests in flight. */
+  /**
+   * There is one transport for each client certificate, newest first. The previous one stays open for its requests in
+   * flight.
+   */
   #transports: readonly { readonly cert: string | undefined; readonly transport: Transport }[] = [];
 
   constructor(context: Context, base: ServerConnection, plugin: Plugin) {

@@ -68,7 +68,7 @@ async function acquire(lock: string, clock: Clock): Promise<boolean> {
 
 /** A link gets its target in the same step, so a lock that a killed command has left always names that command. */
 async function create(lock: string): Promise<void> {
-  // With kubectl's mode.
+  // The directory gets the same mode as with kubectl.
   await mkdir(dirname(lock), { recursive: true, mode: 0o755 });
   try {
     await symlink(`wherry-${process.pid}@${hostname()}`, lock);

@@ -100,7 +100,7 @@ function isSameServer(used: Server, own: Server | undefined): boolean {
   return authority === undefined ? used.fields['server'] === own.fields['server'] : portOf(used) === portOf(own);
 }
 
-/** In base64. */
+/** Returns the certificate of the server's CA in base64. */
 function authorityOf({ fields }: Server): unknown {
   const path = fields['certificate-authority'];
   const isFile = typeof path === 'string' && existsSync(path);

@@ -10,7 +10,7 @@ export function deadlineAfter({ clock }: Context, timeout: string): number {
 }
 
 export interface Deadline {
-  /** On the monotonic clock. Infinity waits forever. */
+  /** The deadline is a time on the monotonic clock. Infinity waits forever. */
   readonly untilMs: number;
   /** What was waited for, in the timeout's message. By default `the condition`. */
   readonly awaited?: string;

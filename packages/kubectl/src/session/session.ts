@@ -12,13 +12,13 @@ import { parseWarnings } from './warnings.ts';
 export interface Session extends Context {
   readonly client: ApiClient;
   readonly discovery: Discovery;
-  /** Without the credentials of an exec plugin. */
+  /** The connection lacks the credentials of an exec plugin. */
   readonly connection: ServerConnection;
   /** The server and the current credentials, for requests that `client` does not send. May run an exec plugin. */
   readonly authenticate: () => Promise<ServerConnection>;
   /** Impersonation headers, sent with every request. */
   readonly headers: RequestHeaders;
-  /** From --namespace, else from the kubeconfig's context, else `default`. */
+  /** The namespace comes from --namespace, else from the kubeconfig's context, and is otherwise `default`. */
   readonly namespace: string;
   /** Whether --namespace was given. If so, a manifest must not specify another namespace. */
   readonly namespaceGiven: boolean;

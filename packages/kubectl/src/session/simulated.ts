@@ -3,7 +3,7 @@ import type { Files, Interaction, Machine } from '../command-line/machine.ts';
 import { CommandError } from '../errors/command-error.ts';
 import { impersonation } from './impersonation.ts';
 
-/** Those that an API server answers with. */
+/** The texts of the status codes that an API server answers with. */
 const statusTexts: Readonly<Record<number, string>> = {
   200: 'OK',
   201: 'Created',

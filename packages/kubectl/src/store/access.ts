@@ -15,7 +15,7 @@ export interface StoreAccess {
   pathOf(file: string): string;
   /** The command line of `wherry <words>` for this cluster. */
   commandFor(words: string): string;
-  /** None if wherry does not manage the members. */
+  /** Returns no slots if wherry does not manage the members. */
   slots(): readonly Slot[];
   /** Keeps other commands from changing the cluster meanwhile. */
   withLock(work: () => Promise<void>): Promise<void>;

@@ -198,7 +198,7 @@ export async function removeMember(access: StoreAccess, member: string): Promise
   if (slots.length === 0) {
     return showMembers(access, await remove());
   }
-  // By URL, since an unstarted member has no name.
+  // Members are matched by URL, since an unstarted member has no name.
   const isIn = ({ members }: Members, { peerUrl }: Slot) => members.some(({ peerUrls }) => peerUrls.includes(peerUrl));
   await access.withLock(async () => {
     const before = await access.operateOnStore<Members>({ kind: 'memberList' });

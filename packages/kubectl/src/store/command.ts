@@ -3,7 +3,7 @@ import type { RecoverFlags, RestoreFlags, StoreAccess, StoreFlags, StoreOperatio
 import * as actions from './actions.ts';
 
 export interface StoreCommandParts {
-  /** Makes `--name`. */
+  /** Makes the option `--name`. */
   readonly clusterOption: () => Option;
   readonly open: (flags: StoreFlags) => Promise<StoreAccess>;
   /** The operations of the cluster that the flags select. Without it, `here` performs them in this process. */

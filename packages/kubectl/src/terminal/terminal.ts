@@ -20,7 +20,9 @@ export interface Terminal {
   readonly canAsk: boolean;
   /** Prompts the user; undefined if that is not possible or there is no answer. */
   ask(question: string): Promise<string | undefined>;
-  /** For a command that must clean up: when standard output breaks, `handler` is called, and the process goes on. */
+  /**
+   * A command that must clean up calls this. When standard output breaks, `handler` is called, and the process goes on.
+   */
   onClosed?(handler: () => void): void;
 }
 

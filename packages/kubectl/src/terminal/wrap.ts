@@ -27,7 +27,7 @@ export function wrap(text: string, indent: string, width: number): readonly stri
   });
 }
 
-/** As `wrap`, with a label before the first line and the others indented as far. */
+/** Works like `wrap`, with a label before the first line and the other lines indented as far. */
 export function wrapAfter(label: string, text: string, width: number): string {
   return label + wrap(text, ' '.repeat(label.length), width).join('\n').slice(label.length);
 }

@@ -115,7 +115,7 @@ function problemOfSolution(typed: Typed): string | undefined {
   return typed.code !== 0 || isMistake(typed) ? 'fails' : undefined;
 }
 
-/** On a cluster of their own, since these commands may change what the experiment or the solution finds. */
+/** Runs the commands on a cluster of their own, since they may change what the experiment or the solution finds. */
 async function tryApart(start: () => Promise<Student>, texts: readonly Prose[]): Promise<readonly string[]> {
   if (commandsOf(texts.flat()).length === 0) {
     return [];

@@ -8,7 +8,7 @@ const QUIET_MS = 5_000;
 
 interface Requests {
   readonly total: { answered: number; failed: number };
-  /** Whether each was answered. */
+  /** Tells for each recent request whether it was answered. */
   readonly recent: boolean[];
   lastMs: number;
 }

@@ -25,14 +25,14 @@ const COMMIT_SAMPLES = 3;
 type Health = Pick<DaemonView, 'healthy' | 'isUnanswered'>;
 
 interface Probe {
-  /** By its last answer. */
+  /** Whether the daemon was healthy in its last answer. */
   isHealthy: boolean;
   askedMs: number;
   /** Set while an answer is awaited. */
   answered: Promise<void> | undefined;
   /** When the last `checkAll` ended. */
   checkedMs: number;
-  /** Those of a store member, oldest first. */
+  /** The commit counts of a store member, oldest first. */
   commits: readonly Count[];
   count?: Count;
   reading?: LoadReading;
@@ -41,7 +41,7 @@ interface Probe {
 /** The daemons of a simulated cluster, as both the map and `wherry status` show them. */
 export class SimulatedDaemons {
   readonly #cluster: SimulatedCluster;
-  /** By lifetime, so that a restarted daemon has none of its predecessor's. */
+  /** The keys are the lifetimes of processes, so that a restarted daemon does not inherit its predecessor's probe. */
   readonly #probes = new WeakMap<object, Probe>();
   #clients: ClientsReading | undefined;
 
@@ -51,7 +51,7 @@ export class SimulatedDaemons {
 
   /** Starts a health check of each daemon, which is part of the run, and reads its counter. */
   async sample(clients: readonly ClientsView[]): Promise<readonly DaemonView[]> {
-    // Of several servers it is not known which one a client waits for.
+    // With several API servers, it is not known which one a client waits for.
     this.#clients = this.#cluster.settings.apiservers === 1 ? nextClientsLoad(this.#clients, clients) : undefined;
     const daemons = await this.now();
     for (const { name, state, raft } of daemons) {
@@ -88,7 +88,9 @@ export class SimulatedDaemons {
     return { daemons: members.map((member) => ({ ...member, ...this.#healthOf(member.name) })), isIntact: true };
   }
 
-  /** Only reads memory. Health is that of the last check, and the rate of requests that of the last sample. */
+  /**
+   * This method only reads memory. Health is that of the last check, and the rate of requests that of the last sample.
+   */
   async now(): Promise<readonly DaemonView[]> {
     const { store } = this.#cluster;
     const removed = store.slots.filter(({ isMember }) => !isMember).map(({ name }) => name);

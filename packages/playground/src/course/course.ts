@@ -5,7 +5,7 @@ export type CourseFiles = Readonly<Record<string, string>>;
 
 /** What the page shows of a challenge. */
 export interface ChallengeEntry {
-  /** From the course's folder. */
+  /** The path is relative to the course's folder. */
   readonly file: string;
   readonly name: string;
   readonly title: string;
@@ -21,7 +21,7 @@ export interface ChallengeEntry {
 
 /** What the page shows of a course. */
 export interface Course {
-  /** Those of its README.md. */
+  /** The title and the introduction come from the course's README.md. */
   readonly title?: string;
   readonly introduction: Prose;
   readonly lessons: readonly Lesson[];
@@ -30,9 +30,12 @@ export interface Course {
 
 /** A course with all that is needed to play it. */
 export interface ReadCourse extends Course {
-  /** Its lessons and challenges, and the files that they name. No other file of the folder is published. */
+  /** The course's lessons and challenges, and the files that they name. No other file of the folder is published. */
   readonly files: CourseFiles;
-  /** Those of `files` that are in the editor from the start. Those of an answer, a hint or a solution come with it. */
+  /**
+   * The names in `files` that are in the editor from the start. The files of an answer, a hint or a solution are added
+   * with it.
+   */
   readonly editorFiles: readonly string[];
 }
 

@@ -70,7 +70,7 @@ function filesBelow(root: string, start: string): readonly string[] {
   return files;
 }
 
-/** One byte more than a file may have. */
+/** Reads at most one byte more than a file may have. */
 function readStart(path: string): Buffer {
   const bytes = Buffer.alloc(FILE_BYTES_MAX + 1);
   const descriptor = openSync(path, 'r');

@@ -1,7 +1,7 @@
 import { ownValue } from '@wherry/formats';
 import type { CourseFiles } from './course.ts';
 
-/** As in the editor. */
+/** The editor has the same limit. */
 export const FILE_BYTES_MAX = 256 << 10;
 
 /** A course's folder. Paths lead from it, with `/` between their parts, and `''` is the folder itself. */

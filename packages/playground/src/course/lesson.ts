@@ -28,9 +28,9 @@ export interface ProseElement {
    */
   readonly tag: (typeof proseTags)[number] | 'h4' | 'code' | 'pre' | 'a' | 'command' | 'part' | 'file';
   readonly href?: string;
-  /** Of a numbered list. */
+  /** The first number of a numbered list. */
   readonly start?: number;
-  /** Of a `command` that stands within a sentence. */
+  /** This is set for a `command` that stands within a sentence. */
   readonly isInline?: true;
   /** The files of the course that it names. They are in the editor once it is shown. */
   readonly files?: readonly string[];
@@ -39,9 +39,9 @@ export interface ProseElement {
 
 /** One of a course's pages. A section that it lacks is empty. */
 export interface Lesson {
-  /** From the course's folder. */
+  /** The path is relative to the course's folder. */
   readonly file: string;
-  /** With its number. */
+  /** The title includes the lesson's number. */
   readonly title: string;
   /** Whether it needs only what a user of kubectl knows. The files of those begin with `0-`. */
   readonly isWarmUp: boolean;
@@ -66,7 +66,7 @@ export interface Lesson {
 export interface ChapterText {
   readonly name: string;
   readonly title: string;
-  /** Its page on the site. */
+  /** The chapter's page on the site. */
   readonly href: string;
   readonly tryIt: Prose;
 }

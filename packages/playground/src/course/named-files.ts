@@ -62,7 +62,7 @@ export class NamedFiles {
     throw new Error(`the course has no file "${path}"${advice}`);
   }
 
-  /** For the steps of this file. */
+  /** Returns the function that locates the files that the steps in `file` name. */
   locateFor(file: string): Locate {
     return (named) => {
       const path = this.find(file, named);
@@ -77,7 +77,7 @@ export class NamedFiles {
     };
   }
 
-  /** For what a student reads in this file. */
+  /** Returns the functions that resolve the commands and links that a student reads in `file`. */
   namesFor(file: string): Names {
     return { command: (line) => this.#command(file, line), link: (href) => this.#link(file, href) };
   }
@@ -152,12 +152,12 @@ export class NamedFiles {
   }
 }
 
-/** One of a lesson's own headings, or its first choice. */
+/** Matches one of a lesson's own headings, or its first choice. */
 const LESSON_LINE = /^ *(#+[\s*_]*(Predict|Answer)\b|[-*+] +\*\*A\.\*\*)/im;
 const FENCED_CODE = /^(`{3,5}|~{3,5})[\s\S]*?^\1/gm;
 const CHALLENGE_KEY = /^["']?(difficulty|complaint|setup|check|hints|solution)["']? *:/gm;
 
-/** By its contents, so that one with a mistake is refused, and not overlooked. */
+/** The kind is told by the file's contents, so that a file with a mistake is refused, and not overlooked. */
 export function partKindOf(path: string, folder: Folder): 'lesson' | 'challenge' | undefined {
   if (/\.(md|markdown)$/i.test(path)) {
     return LESSON_LINE.test(folder.peek(path).replace(FENCED_CODE, '')) ? 'lesson' : undefined;

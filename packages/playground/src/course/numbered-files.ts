@@ -9,7 +9,7 @@ export interface NumberedFile {
 }
 
 /**
- * For `*.build-time.ts` modules: the numbered files of a folder, in order.
+ * Returns the numbered files of a folder, in order. It serves the `*.build-time.ts` modules.
  * @param folder from the repository's root
  */
 export function numberedFiles(folder: string): readonly NumberedFile[] {

@@ -1,6 +1,6 @@
 /** What a student has done. It is kept as JSON in the browser. */
 export interface Progress {
-  /** By the lesson's experiment: how the last prediction turned out. */
+  /** Maps each lesson's experiment to how the last prediction turned out. */
   readonly lessons: Readonly<Record<string, 'right' | 'wrong'>>;
   readonly challenges: Readonly<Record<string, 'solved'>>;
 }

@@ -13,7 +13,10 @@ export function commandsIn(markdown: string): readonly string[] {
   return lines.filter((line) => line.startsWith('$ ')).map((line) => line.slice('$ '.length));
 }
 
-/** That section as a lesson would have it: without its heading, its link to the playground and the commands' output. */
+/**
+ * Returns the page's `tryItSection` as a lesson would have it: without its heading, its link to the playground and the
+ * commands' output.
+ */
 export function tryItAsLesson(file: string, page: string): string {
   const withCommands = tryItSection(page)
     .replace(/^.*\s+(\[Open the playground[^)]*\)\.\s*)?/, '')

@@ -152,5 +152,5 @@ function refuseSavedValues(file: string, { setup, check, complaint, hints, solut
   }
 }
 
-/** Without the folder, the number and the extension. */
+/** Returns a file's name without the folder, the number and the extension. */
 const nameOf = (path: string): string => path.replace(/^(.*\/)?(\d+-(?=[^.]))?|\.\w+$/g, '');

@@ -138,7 +138,7 @@ class LessonReader {
     const lines = this.#lines.slice(section.line, Math.min(...ends));
     const index = lines.findIndex((each) => each.includes('wherry lab run '));
     const [, command = ''] = /wherry lab run (.*?)(`| #|$)/.exec(lines[index] ?? '') ?? [];
-    // That is how the playground runs it anyway.
+    // These two flags are dropped, since the playground runs the experiment that way anyway.
     const [name, other] = splitArguments(command.replace(/(^| )(--simulate|--seed 1)(?= |$)/g, ''));
     const line = section.line + index + 1;
     if (name === undefined) {

@@ -19,7 +19,7 @@ export interface Names {
   /** @returns the line for the terminal, and the files that it names */
   command(line: string): { readonly line: string; readonly files: readonly string[] };
   /**
-   * For a link that is no web or mail address.
+   * Resolves a link that is no web or mail address.
    * @returns undefined if only its text is shown
    */
   link(href: string): Pick<ProseElement, 'tag' | 'href' | 'files'> | undefined;
@@ -27,9 +27,9 @@ export interface Names {
 
 /** A heading, a paragraph, a whole list, or the like. */
 export interface Block {
-  /** From 1. */
+  /** Lines are counted from 1. */
   readonly line: number;
-  /** Such as `h2`. */
+  /** The HTML tag, such as `h2`. */
   readonly tag: string;
   /** The source of its texts, with a line for each. */
   readonly text: string;
@@ -102,7 +102,10 @@ function commandBlock(written: string, names: Names): ProseElement {
   return { ...element('command', line), ...(files.length > 0 && { files }) };
 }
 
-/** It is a command if it works in the terminal as it stands: not one of the lab's, and without a placeholder such as FILE. */
+/**
+ * Inline code is a command if it works in the terminal as it stands: it is not one of the lab's, and has no placeholder
+ * such as FILE.
+ */
 function inlineCode(text: string, names: Names): ProseElement {
   if (!/^(kubectl|wherry) /.test(text)) {
     return element('code', text);
@@ -115,7 +118,7 @@ const shownOf = (html: string): string => html.replace(UNSHOWN_HTML, '');
 const element = (tag: ProseElement['tag'], text: string): ProseElement => ({ tag, children: [text] });
 
 class ProseReader {
-  /** That of the latest token. */
+  /** The line of the latest token. */
   line = 1;
   readonly #names: Names;
 

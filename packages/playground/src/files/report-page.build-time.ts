@@ -8,5 +8,5 @@ export const sources = ['page.css', 'plot.css', 'lanes.js', 'load.js', 'scale.js
 
 const [pageCss, plotCss, ...scripts] = sources.map((path) => readFileSync(path, 'utf8'));
 
-/** `PageAssets` as JSON. */
+/** The text is `PageAssets` as JSON. */
 export const text = JSON.stringify({ css: `${pageCss}${plotCss}`, scripts });

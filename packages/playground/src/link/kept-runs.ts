@@ -7,7 +7,7 @@ const KEY = 'wherry-playground-runs';
 
 /** What changes without an action. */
 export interface Screen {
-  /** Where a replay ends. */
+  /** The time at which a replay ends. */
   readonly untilUs: number;
   /** The part of a URL's fragment that holds the run. It is empty for a new cluster, and if the run does not fit. */
   readonly link: string;
@@ -52,7 +52,7 @@ export class KeptRuns {
     this.#keys = JSON.parse(storage.get(KEY) ?? '[]');
   }
 
-  /** That of the run which was shown last, if this version has kept it. */
+  /** The ID of the run that was shown last, if this version has kept it. */
   get lastId(): string | undefined {
     const prefix = this.#keyOf('');
     const last = this.#keys.at(-1);

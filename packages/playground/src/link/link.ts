@@ -8,7 +8,7 @@ export const LINK_CHARACTERS_MAX = 32_000;
 const JSON_BYTES_MAX = 4 << 20;
 const DEFAULT_SEED = 1;
 const REFUSAL = 'This link cannot be opened';
-/** With one of these, a link that names no scene starts a new cluster with the sample application. */
+/** With one of these keys, a link that names no scene starts a new cluster with the sample application. */
 const APPLICATION_KEYS = ['chapter', 'seed', 'failures', 'mitigation'];
 
 export const newRecording = (version: string, scene: Scene, seed = DEFAULT_SEED): Recording => ({
@@ -57,7 +57,7 @@ export async function toFragment({ version, seed, scene, mode, actions, untilUs 
 }
 
 /**
- * Also takes `experiment=<name>`, `challenge=<name>`, `course=<file>`, `chapter=<name>`, `seed=<number>`,
+ * The link may also have `experiment=<name>`, `challenge=<name>`, `course=<file>`, `chapter=<name>`, `seed=<number>`,
  * `failures=<mode>` and `mitigation=<name>`, which people can write by hand.
  * @param link a URL, or its fragment
  * @param version the one that runs now

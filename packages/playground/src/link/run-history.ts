@@ -138,7 +138,7 @@ export class RunHistory {
     }
   }
 
-  /** For an entry without an ID. */
+  /** Finds the run of a history entry that has no ID. */
   #runMeantBy(link: string): string | undefined {
     // Chromium drops an entry's state if its URL is replaced while a reload is under way.
     if (this.#wanted === undefined && this.#tab.isReloaded) {
@@ -181,7 +181,7 @@ export class RunHistory {
     return this.#runs.keep(run);
   }
 
-  /** While another run starts, the current entry is already that one's. */
+  /** While another run starts, the current history entry already belongs to that run. */
   #writeLink(): void {
     const { id, link } = this.#tab.entry();
     const run = this.#shown;

@@ -61,7 +61,7 @@ export interface FileChange {
 }
 
 export interface FileProblem {
-  /** From 1. */
+  /** Lines are counted from 1. */
   readonly line: number;
   readonly text: string;
 }

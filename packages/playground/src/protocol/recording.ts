@@ -1,6 +1,6 @@
 // What determines a run. A link holds exactly this.
 
-/** Files, by their paths. */
+/** Maps the paths of files to their texts. */
 type Texts = Readonly<Record<string, string>>;
 
 /** The cluster on which a run begins. */
@@ -30,7 +30,7 @@ export type Action =
   | { readonly kind: 'command'; readonly line: string; readonly files?: Texts }
   /** What the running command has asked for: a line, or an edited text. Without one it is Ctrl-D. */
   | { readonly kind: 'answer'; readonly text?: string }
-  /** Ctrl-C. */
+  /** Interrupts the running command, as Ctrl-C does. */
   | { readonly kind: 'interrupt' }
   /** Loses a message that is on its way. */
   | { readonly kind: 'drop'; readonly message: number }
@@ -42,19 +42,22 @@ export type Action =
 interface Mode {
   readonly failures?: 'upstream' | 'mitigated';
   readonly mitigation?: readonly string[];
-  /** For a scene whose file names no mode; `upstream` if absent. Only `migrateRecording` sets it. */
+  /** The mode of a scene whose file names none. It is `upstream` if absent. Only `migrateRecording` sets it. */
   readonly defaultFailures?: 'mitigated';
 }
 
 export interface Recording {
-  /** Of Wherry. Another version gives another run. */
+  /** The version of Wherry. Another version gives another run. */
   readonly version: string;
   readonly seed: number;
   readonly scene: Scene;
-  /** As the options of `lab run`, it changes how the scene's cluster fails. */
+  /** Like the options of `lab run`, the mode changes how the scene's cluster fails. */
   readonly mode: Mode;
-  /** In order of time; after a step back, some are later than `untilUs`. Times are whole microseconds since the cluster's creation. */
+  /**
+   * The actions are in order of time. After a step back, some are later than `untilUs`. Times are whole microseconds
+   * since the cluster's creation.
+   */
   readonly actions: readonly (readonly [atUs: number, action: Action])[];
-  /** Where a replay ends. */
+  /** The time at which a replay ends. */
   readonly untilUs: number;
 }

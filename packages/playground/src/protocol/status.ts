@@ -13,7 +13,7 @@ export interface MessageView {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
-  /** For a request for a vote or its answer, a word or two. */
+  /** A vote request or its answer has a label of a word or two. */
   readonly label?: string;
   /** Whether it changes nothing, like a heartbeat. */
   readonly isRoutine: boolean;
@@ -23,7 +23,7 @@ export interface MessageView {
 
 export interface StoryLine {
   readonly phase: 'fault' | 'detection' | 'reaction' | 'impact' | 'recovery';
-  /** Since the episode's first fault. Absent if it is about the whole episode. */
+  /** The time since the episode's first fault. It is absent if the line is about the whole episode. */
   readonly afterMs?: number;
   readonly text: string;
 }
@@ -39,13 +39,13 @@ export interface ExperimentStatus {
   /** A lesson has reached the step that answers its question, and no step has failed. */
   readonly hasResult?: true;
   readonly isCleaningUp?: true;
-  /** Absent while it runs. */
+  /** The outcome is absent while the experiment runs. */
   readonly outcome?: {
     /** `passed`, `failed`, `stopped`, or why it could not run. */
     readonly verdict: string;
     /** The lines with which its result begins: what broke, and what that did. */
     readonly answer?: readonly string[];
-    /** One list for each group of overlapping faults. */
+    /** There is one list for each group of overlapping faults. */
     readonly episodes: readonly (readonly StoryLine[])[];
     readonly expectations: readonly {
       readonly name: string;
@@ -71,7 +71,7 @@ export interface ChallengeStatus {
 /** How far a cluster's start has come. */
 export interface StartProgress {
   readonly text: string;
-  /** From 0 to 1. */
+  /** The share that is done, from 0 to 1. */
   readonly share: number;
 }
 
@@ -91,7 +91,7 @@ export interface RunStatus {
   /** The speed at which it goes on after a pause. */
   readonly playSpeed: number;
   readonly trace: string;
-  /** Only while time is paused or very slow, and at most 100. */
+  /** Messages are listed only while time is paused or very slow, and at most 100 of them. */
   readonly messages: readonly MessageView[];
   readonly isCommandRunning: boolean;
   /** The text that a command waits for the user to edit. `count` tells one request from the next. */

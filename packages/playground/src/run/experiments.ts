@@ -39,7 +39,7 @@ export class Experiments implements Pick<ConsoleHost, 'experiments' | 'runExperi
     this.#sceneFiles = sceneFiles;
   }
 
-  /** Of the last one. A lesson that waits after its set-up has not begun. */
+  /** The status of the last experiment. A lesson that waits after its set-up has not begun, and has no status. */
   get status(): ExperimentStatus | undefined {
     return this.last?.isHeld ? undefined : this.last?.status;
   }

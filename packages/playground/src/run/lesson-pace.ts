@@ -10,13 +10,13 @@ const speeds = [
   { afterS: 60, speed: 60 },
 ] as const;
 const BEFORE_FAULT_SPEED = 2;
-/** After this time without a first piece of news, it is a long wait like any other. */
+/** After this time without a first piece of news, the lesson speeds up as in any other long wait. */
 const BEFORE_FAULT_US_MAX = 12e6;
 const CLEANUP_SPEED = 60;
 
 /** Sets the speed of a lesson's run. It stops time at each piece of news, so that high speed does not carry it past one. */
 export class LessonPace {
-  /** Only if the lesson is about one. */
+  /** This is set only if the lesson waits for the store to elect a leader. */
   readonly election: SlowElection | undefined;
   readonly #run: Run;
   #caption: string | undefined;

@@ -4,7 +4,10 @@ type Step = Experiment['steps'][number];
 
 /** The name of the step in which a lesson shows its result. */
 export const RESULT_STEP = 'result of the lesson';
-/** Before that step, the map's watches get this long to catch up. The daemons are then checked, and time is paused. */
+/**
+ * Before the lesson shows its result, the map's watches get this long to catch up. The daemons are then checked, and
+ * time is paused.
+ */
 export const CATCH_UP_MS = 500;
 /** What a student's commands can use of the pause, before the next step begins. */
 const RESULT_MS = 500;

@@ -55,7 +55,7 @@ export class Player implements Calls {
   /** Replaced or removed to end a skip. */
   #skip: object | undefined;
   readonly #election = new SlowElection();
-  /** Only for a lesson. */
+  /** Only a lesson has a pace. */
   #pace: LessonPace | undefined;
   /** The run of a lesson at whose result time has been paused. */
   #pausedFor: ExperimentRun | undefined;
@@ -101,7 +101,7 @@ export class Player implements Calls {
     };
   }
 
-  /** Until `status` is defined. */
+  /** The progress of the start is reported until `status` is defined. */
   get progress(): StartProgress | undefined {
     return this.#starting?.progress;
   }
@@ -227,7 +227,7 @@ export class Player implements Calls {
     return (await import('./file-problems.ts')).fileProblems(name, text);
   }
 
-  /** During a replay, the whole recording. */
+  /** During a replay, this returns the whole recording. */
   async sharedRecording(): Promise<Recording> {
     const recording = await this.recording();
     // Most runs have none, and need not load that code.

@@ -21,7 +21,7 @@ export interface PreparedScene {
   readonly text?: string;
   /** What the experiment's steps can read. */
   readonly files?: CourseFiles;
-  /** Only a lesson has one. */
+  /** Only a lesson has a subject. */
   readonly subject?: Subject;
   readonly challenge?: { readonly status: ChallengeStatus; check(): Promise<void> };
   /** The lesson or challenge that the scene holds itself. */
@@ -30,5 +30,5 @@ export interface PreparedScene {
   set(stage: Stage): Promise<void>;
 }
 
-/** So the first view is not one of watches that are catching up. */
+/** Lets time pass, so that the first view does not show watches that are still catching up. */
 export const letConsoleFollow = ({ cluster }: Stage): Promise<void> => cluster.world.clock.sleep(2_000);

@@ -13,7 +13,7 @@ export interface ReplayOptions {
   /** Gets what the page's terminal would show. */
   readonly write: (text: string) => void;
   readonly signal: AbortSignal;
-  /** Those of the course on the site to which the link leads. */
+  /** The files of the course on the site to which the link leads. */
   readonly courseFiles?: CourseFiles | undefined;
 }
 

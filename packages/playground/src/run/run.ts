@@ -18,7 +18,7 @@ import type { PreparedScene } from './prepared-scene.ts';
 import { prepareScene } from './scenes.ts';
 import { Shell } from './shell.ts';
 
-/** Of all actions of a run, as JSON. */
+/** The limit applies to all actions of a run together, as JSON. */
 const ACTION_CHARACTERS_MAX = 16 << 20;
 
 export interface RunHost {
@@ -27,7 +27,7 @@ export interface RunHost {
   readonly onFile?: (change: FileChange) => void;
   /** Gets the recording as soon as it has a new action of the user. */
   readonly onAction?: (recording: Recording) => void;
-  /** Those of the site's course. */
+  /** The files of the site's course. */
   readonly courseFiles?: CourseFiles | undefined;
 }
 
@@ -106,7 +106,7 @@ export class Run {
     this.shell = new Shell(this.cluster, daemons, this.experiments, this.draft, host);
   }
 
-  /** Of the start. The daemons count for half of it, and the scene for the rest. */
+  /** The progress of the start. The daemons count for half of it, and the scene for the rest. */
   get progress(): StartProgress {
     if (!this.#isUp) {
       const daemons = [...this.cluster.processes.values()];
@@ -142,7 +142,9 @@ export class Run {
     await this.#passTo(untilUs);
   }
 
-  /** Like `advanceTo`, but ends within the microsecond in which `stop` resolves, or at the next recorded action. */
+  /**
+   * Works like `advanceTo`, but ends within the microsecond in which `stop` resolves, or at the next recorded action.
+   */
   async advanceUntil(stop: Promise<unknown>, untilUs: number): Promise<void> {
     const limitUs = Math.min(untilUs, this.#actions[this.#done]?.[0] ?? Infinity);
     await this.#runUntil(Promise.race([stop, this.cluster.world.timeline.reached(limitUs / 1000)]));

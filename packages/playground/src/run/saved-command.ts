@@ -51,7 +51,7 @@ export function savedCommands(command: ChangingCommand): readonly SavedCommand[]
   return [{ args: withFilesInlined(command) }];
 }
 
-/** One command for each object that it has deleted. */
+/** Returns one command for each object that the given command has deleted. */
 function deletions({ args, writes, end }: ChangingCommand): readonly SavedCommand[] {
   const flags = args.flatMap((word, index) => {
     if (!DELETE_FLAGS.includes(word.split('=')[0] ?? '')) {
@@ -98,7 +98,7 @@ function itemsOf(object: ApiObject): readonly ApiObject[] {
   return object.kind?.endsWith('List') && items !== undefined ? items : [object];
 }
 
-/** Without what belongs to this run alone. */
+/** Returns the object without the fields that belong to this run alone. */
 function asManifest(object: ApiObject): ApiObject {
   const { kind, metadata = {} } = object;
   const { name, uid, ownerReferences = [] } = metadata;

@@ -9,7 +9,7 @@ export const PATIENCE = '5m';
 
 /** Gives each generated name a variable, and makes the steps that fill it with the name of a like object. */
 export class GeneratedNames {
-  /** By the object's key. */
+  /** The keys are those of the objects. */
   readonly #variables = new Map<string, string>();
 
   /**

@@ -4,7 +4,7 @@ import { lookUpSteps, patternOf, type Step, variableName } from './saved-names.t
 
 /** The name of a node, alone or in that of one of its daemons. */
 const NODE = /(?<=(?:^|[^\w.-])(?:kubelet-|proxy-)?)node-\d+(?![\w-])/g;
-/** It lists the nodes before the pods. */
+/** This command lists the nodes before the pods. */
 const LIST = 'get nodes,pods -A -o wide';
 const ENDED = ['Terminating', 'Completed', 'Failed', 'Evicted'];
 
@@ -12,13 +12,13 @@ const ENDED = ['Terminating', 'Completed', 'Failed', 'Evicted'];
 interface Workload {
   /** A regular expression for the line of such a pod, up to its node. */
   readonly line: string;
-  /** One for each pod. */
+  /** The node of each pod. */
   readonly nodes: readonly string[];
 }
 
 /** Gives each node a variable when it is first named, so that one node stays one and two stay two. */
 export class SavedNodes {
-  /** By the node's name in the playground's run. */
+  /** The keys are the names that the nodes have in the playground's run. */
   readonly #variables = new Map<string, string>();
   readonly #count: number;
 

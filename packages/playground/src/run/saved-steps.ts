@@ -200,7 +200,7 @@ function conditionFor(target: string): readonly object[] {
   return kind === undefined ? [] : [{ leader: kind }];
 }
 
-/** As a step names them: `delayMs: 500` is `delay: 500ms`. */
+/** Returns the options as a step names them: `delayMs: 500` becomes `delay: 500ms`. */
 function optionsOf(request: FaultRequest): Step {
   const options = Object.entries(withoutUndefined(omit(request, 'kind', 'targets')));
   return Object.fromEntries(

@@ -48,7 +48,10 @@ async function experimentScene(scene: Extract<Scene, { kind: 'experiment' }>): P
 export const applicationObjects = (): readonly ApiObject[] =>
   readDocuments(JSON.parse(examples)['echo.yaml']) as readonly ApiObject[];
 
-/** As `kubectl apply` creates it, which warns of an object without this annotation. kubectl's code is loaded only later. */
+/**
+ * Returns the object as `kubectl apply` creates it, since that command warns of an object without this annotation.
+ * kubectl's code is loaded only later.
+ */
 function asApplied(object: ApiObject, namespace: string): ApiObject {
   const metadata = { ...object.metadata, namespace, annotations: {} };
   const annotations = { 'kubectl.kubernetes.io/last-applied-configuration': `${goJson({ ...object, metadata })}\n` };

@@ -21,7 +21,7 @@ export interface ShellHost {
 export class Shell {
   /** Resolves when the last line has ended. */
   ended: Promise<void> = Promise.resolve();
-  /** That of the last line that has ended. */
+  /** The exit code of the last line that has ended. */
   exitCode = 0;
   /** Whether the last action came from a recording, and not from the user. */
   isReplayed = false;
@@ -113,7 +113,7 @@ export class Shell {
   }
 
   #ask(): Promise<string | undefined> {
-    // Of two readers in one pipeline, the earlier one gets the end of its input.
+    // If a pipeline has two readers, the earlier one gets the end of its input.
     this.#onAnswer?.(undefined);
     this.#asked.resolve();
     return new Promise((resolve) => {

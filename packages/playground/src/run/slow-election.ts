@@ -9,7 +9,7 @@ const AFTER_WIN_US = 2_500;
 
 /** Finds the first election that a visitor or a lesson causes. It takes milliseconds, and could not be seen in real time. */
 export class SlowElection {
-  /** Undefined until it begins. */
+  /** The state is undefined until the election begins. */
   state: 'slow' | 'over' | undefined;
   #endUs = 0;
   readonly #oldLeader: string | undefined;

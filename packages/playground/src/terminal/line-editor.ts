@@ -4,7 +4,7 @@ export interface Line {
   readonly text: string;
   /** An index into `text`. */
   readonly cursor: number;
-  /** Oldest first. */
+  /** The oldest line comes first. */
   readonly history: readonly string[];
   /** How far back in the history the line is, and what was typed before the first step back. */
   readonly back: number;
@@ -84,7 +84,7 @@ export function press(line: Line, key: string): Line {
   }
 }
 
-/** Also takes a tab, which `press` ignores. */
+/** Unlike `press`, this function also inserts a tab. */
 export function insert(line: Line, added: string): Line {
   const { text, cursor } = line;
   if (text.length + added.length > LINE_CHARACTERS_MAX) {

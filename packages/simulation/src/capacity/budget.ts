@@ -4,9 +4,9 @@ import { SharedCpu } from './shared-cpu.ts';
 
 /** What the faults `limit-cpu` and `limit-memory` leave to a daemon. */
 export interface Limits {
-  /** In percent of one core. */
+  /** The limit is a percentage of one core. */
   readonly cpu?: number | undefined;
-  /** In bytes. */
+  /** The limit is in bytes. */
   readonly memory?: number | undefined;
 }
 
@@ -34,9 +34,9 @@ export class Budget {
   readonly #onOutOfMemory: () => void;
   #limits: Limits = {};
   #isPaused = false;
-  /** For the cache and the watches, at the last check. */
+  /** The memory that the cache and the watches took at the last check. */
   #lastingBytes = 0;
-  /** For the work in progress. */
+  /** The memory that the work in progress takes. */
   #heldBytes = 0;
   #check: Timer | undefined;
 
@@ -55,7 +55,7 @@ export class Budget {
     return Math.round(this.#countLastingBytes() + this.#heldBytes);
   }
 
-  /** Of the work that it was charged for, without its use at rest. */
+  /** The processor time of the work that the process was charged for. It excludes what the process uses when idle. */
   get cpuMs(): number {
     return this.#cpu.usedMs;
   }
@@ -96,7 +96,7 @@ export class Budget {
     const listBytes = objects * listedObjectKilobytes * KILOBYTE + (listBufferFactor * sizeBytes) / objects;
     const bytes = objects === 0 ? sizeBytes : listBytes;
     this.#heldBytes += bytes;
-    // In an event of its own, since the caller's code must not run on after the death of its process.
+    // The process dies in an event of its own, since the caller's code must not run on after the death of its process.
     if (this.#isOverLimit()) {
       this.#clock.setTimer(0, this.#onOutOfMemory);
     }

@@ -3,11 +3,11 @@ import { measuredCosts } from './generated/measured-costs.ts';
 /** What a daemon's work costs. A cost that its kind does not have is absent. */
 export interface Costs {
   readonly startMs: number;
-  /** Of one core, without any request. */
+  /** The percentage of one core that the daemon uses without any request. */
   readonly idlePercent: number;
-  /** For each request that arrives, also one that is refused. */
+  /** The cost of each request that arrives, even if it is refused. */
   readonly arrivalMs?: number;
-  /** For serving a request, or for sending one. */
+  /** The cost of serving a request, or of sending one. */
   readonly requestMs: number;
   readonly objectMs?: number;
   readonly megabyteMs: number;

@@ -6,7 +6,7 @@ export type RuntimeOperation =
 
 const samplesMs: Readonly<Record<RuntimeOperation, readonly number[]>> = measuredRuntime.samplesMs;
 
-/** One of the times that the operation has taken on a real runtime that had nothing else to do. */
+/** Draws one of the times that the operation has taken on a real runtime that had nothing else to do. */
 export function drawRuntimeMs(operation: RuntimeOperation, random: Random): number {
   const samples = samplesMs[operation];
   return samples[random.integer(samples.length)] ?? 0;

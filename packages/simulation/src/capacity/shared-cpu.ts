@@ -15,7 +15,7 @@ const EPSILON_MS = 1e-6;
  */
 export class SharedCpu {
   readonly #clock: Clock;
-  /** In the order in which they will be done. */
+  /** The jobs are in the order in which they will finish. */
   #jobs: Job[] = [];
   #cores = 0;
   /** The processor time that a job would have got if it had always been in progress. */

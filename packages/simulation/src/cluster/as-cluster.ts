@@ -76,7 +76,7 @@ export function asCluster(cluster: SimulatedCluster, command: Cluster['command']
   };
 }
 
-/** Its cursors count lines. */
+/** The cursors of this log count lines. */
 function logOf({ name, log }: SimulatedProcess): DaemonLog {
   const read = async (from: number) => ({ ...log.kept(from), next: log.count });
   return {

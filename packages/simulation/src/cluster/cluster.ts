@@ -38,7 +38,7 @@ const ADMIN: Identity = { name: 'kubernetes-admin', groups: ['system:masters'] }
 export class SimulatedCluster {
   readonly world: World;
   settings: ClusterSettings;
-  /** By name, in the order in which they start. */
+  /** The keys are the names of the processes, in the order in which they start. */
   readonly processes = new Map<string, SimulatedProcess>();
   /** The machine of the cluster's users. */
   readonly outside: NetworkHost;

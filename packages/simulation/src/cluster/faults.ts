@@ -32,9 +32,9 @@ export class SimulatedFaults implements Faults {
   onChange: (id: string, request?: FaultRequest) => void = () => undefined;
   readonly #cluster: SimulatedCluster;
   readonly #ended: FaultRecord[] = [];
-  /** By the ID of a fault. */
+  /** The keys are the IDs of faults. */
   readonly #expiries = new Map<string, Timer>();
-  /** By the ID of a step. */
+  /** The keys are the IDs of steps. */
   readonly #tallies = new Map<string, Tally>();
 
   constructor(cluster: SimulatedCluster) {

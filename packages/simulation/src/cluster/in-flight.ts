@@ -18,7 +18,7 @@ export interface InFlightMessage {
   readonly from: string;
   readonly to: string;
   readonly summary: string;
-  /** For a Raft message, its kind, such as `requestVote`. */
+  /** The kind of a Raft message, such as `requestVote`. */
   readonly raftKind?: Message['kind'];
   /** Whether it changes nothing: a heartbeat, a part of a read, or a bookmark. */
   readonly isRoutine: boolean;
@@ -33,7 +33,7 @@ interface Carried {
 
 /** Delays each Raft message and each watch event of a daemon a little, so that it can be looked at and dropped. */
 export class InFlight {
-  /** By ID, the oldest first. Equal runs give equal IDs. */
+  /** The keys are the IDs of the messages, oldest first. Equal runs give equal IDs. */
   readonly messages = new Map<number, Carried>();
   onSend: (message: Carried) => void = () => undefined;
   readonly #cluster: SimulatedCluster;
@@ -53,7 +53,7 @@ export class InFlight {
   }
 
   /**
-   * Neither side learns of the loss.
+   * Drops a message. Neither side learns of the loss.
    * @returns false if the message is not on its way
    */
   drop(id: number): boolean {

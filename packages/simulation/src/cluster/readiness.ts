@@ -30,7 +30,7 @@ export async function checkAlarm(processes: readonly SimulatedProcess[]): Promis
   }
 }
 
-/** In the words of its last error. */
+/** Describes the end of a process in the words of its last error. */
 function endOf({ name, log }: SimulatedProcess): string {
   const records = log.lines().map((line) => JSON.parse(line) as LogRecord);
   const own = records.filter(({ msg }) => msg !== EXITED_MESSAGE);
@@ -75,7 +75,7 @@ export async function untilReady(clock: Clock, process: SimulatedProcess, givesU
   }
 }
 
-/** `Cluster.untilHealthy`. */
+/** Implements `Cluster.untilHealthy`. */
 export async function untilHealthy(
   clock: Clock,
   processes: readonly SimulatedProcess[],

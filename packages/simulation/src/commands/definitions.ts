@@ -7,7 +7,9 @@ import { storeCommand } from './store.ts';
 import { downCommand, upCommand } from './up.ts';
 import { versionCommand } from './version.ts';
 
-/** These load their code and may read files, so time passes only while they wait for a connection or a timer. */
+/**
+ * These commands load their code and may read files, so time passes only while they wait for a connection or a timer.
+ */
 export const kubectlCommands = {
   get: kubectl.getCommand,
   describe: kubectl.describeCommand,
@@ -45,7 +47,7 @@ export const kubectlCommands = {
   'cluster-info': kubectl.clusterInfoCommand,
 } satisfies Partial<Record<CommandName, Definition>>;
 
-/** These act on the daemons. They load no code, and only wait for the cluster. */
+/** These commands act on the daemons. They load no code, and only wait for the cluster. */
 export const ownCommands: Readonly<Record<Exclude<CommandName, keyof typeof kubectlCommands>, Definition>> = {
   version: versionCommand,
   status: shared(statusCommand),

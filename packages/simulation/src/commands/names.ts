@@ -1,6 +1,6 @@
 // The names of the commands. They are apart from the definitions, so that checking an experiment does not load those.
 
-/** In the order of the help. */
+/** The commands are in the order in which the help lists them. */
 export const commandGroups = {
   Objects: [
     'get',

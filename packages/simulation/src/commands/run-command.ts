@@ -20,7 +20,7 @@ export interface CommandResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
-  /** Both, in the order of writing. */
+  /** Standard output and standard error together, in the order in which they were written. */
   readonly output: string;
 }
 
@@ -61,7 +61,7 @@ function checkLength(output: string): void {
 }
 
 /**
- * Like `runCommand`, but writes while it runs.
+ * Works like `runCommand`, but writes the output while the command runs.
  * @returns the exit code
  */
 export async function streamCommand(

@@ -6,7 +6,7 @@ export class Attachment implements Keyboard {
   #client: Streams | undefined;
   #onAttach = Promise.withResolvers<void>();
 
-  /** Until the client's signal aborts. */
+  /** The client stays attached until its signal aborts. */
   attach(client: Streams): void {
     this.#client = client;
     this.#onAttach.resolve();

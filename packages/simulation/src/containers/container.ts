@@ -62,7 +62,7 @@ export class Container implements System {
   readonly clock: System['clock'];
   readonly isBusybox: boolean;
   readonly #options: ContainerOptions;
-  /** Those of its first process. */
+  /** The signal handlers of the container's first process. */
   readonly #handlers = new Map<string, () => void>();
   readonly #own = this.#ownPrograms();
   #files: ContainerFiles | undefined;

@@ -11,7 +11,10 @@ import { OTHER_SCRIPT } from './samples.ts';
 
 export const unknownImage = (reference: string): string => `the image "${reference}"`;
 
-/** For a user's application. Whatever command an unknown image is given, it has programs and files that nobody knows here. */
+/**
+ * Tells what is not simulated of a user's application. Whatever command an unknown image is given, it has programs and
+ * files that the simulation does not know.
+ */
 export function whatALoadLacks(container: Container): string | undefined {
   const { image: reference = '' } = container;
   const canStart = parseImageReference(reference) !== undefined && pullFailure(reference) === undefined;

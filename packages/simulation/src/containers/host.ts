@@ -4,7 +4,7 @@ import type { Process } from '../sh/process.ts';
 export interface PodResponse {
   readonly status: number;
   readonly body: string;
-  /** Plain text if absent. */
+  /** The response is plain text if this is absent. */
   readonly contentType?: string;
   /** The others, with names in lower case. */
   readonly headers?: Readonly<Record<string, string>>;
@@ -24,7 +24,7 @@ export interface ServedRequest extends Required<RequestDetails> {
   readonly clientIp: string;
 }
 
-/** Its errors have the `code` that Node.js gives, and a `note` if the cause lies in the simulation. */
+/** The errors of this network have the `code` that Node.js gives, and a `note` if the cause lies in the simulation. */
 export interface ClientNetwork {
   request(url: URL, details: RequestDetails, signal: AbortSignal): Promise<PodResponse>;
 }
@@ -42,7 +42,7 @@ export interface ContainerHost extends ClientNetwork {
   /** Opens a TCP connection, and closes it. */
   connect(name: string, port: number, signal: AbortSignal): Promise<void>;
   lookUp(name: string): Promise<{ readonly name: string; readonly addresses: readonly string[] }>;
-  /** Beyond its limit of memory, the container is killed. */
+  /** The container is killed if it uses more than its memory limit. */
   use(usage: { readonly cpuMillis: number; readonly memoryBytes: number } | undefined): void;
 }
 

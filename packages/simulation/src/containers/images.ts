@@ -17,7 +17,7 @@ export interface Image {
   /** The default arguments. An image with neither has a program that the simulation does not know. */
   readonly command?: readonly string[];
   readonly environment?: Readonly<Record<string, string>>;
-  /** Those that its distribution lacks, by their names without a directory. */
+  /** The programs that the image adds to its distribution. The keys are their names, without a directory. */
   readonly programs?: Readonly<Record<string, ContainerProgram>>;
   /** Whether curl was added to its distribution. */
   readonly hasCurl?: boolean;
@@ -30,7 +30,7 @@ export interface Image {
 }
 
 interface Repository {
-  /** Its tags. Any other cannot be pulled. */
+  /** Matches the repository's tags. Any other tag cannot be pulled. */
   readonly tags?: RegExp;
   image(tag: string): Image;
 }
@@ -61,14 +61,14 @@ const only = (name: string, program: ContainerProgram, distribution: Distributio
 const VARIANT = '(alpine[\\d.]*|slim|perl|otel|jessie|stretch|buster|bullseye|bookworm|trixie|forky)';
 const tagsOf = (versions: string): RegExp => new RegExp(`^(${versions}|${VARIANT})(-${VARIANT})*$`);
 
-/** Such as `latest`, `1.36.1`, `musl` and `stable-glibc`. The versions go from 1.20 to 1.39. */
+/** Matches tags such as `latest`, `1.36.1`, `musl` and `stable-glibc`. The versions go from 1.20 to 1.39. */
 const BUSYBOX_TAGS =
   /^(latest|(un)?stable|1(\.[23]\d(\.\d)?)?|glibc|musl|uclibc|buildroot|ubuntu)(-(glibc|musl|uclibc|ubuntu|[\d.]+))?$/;
-/** Such as `edge`, `3.20.1` and the snapshot `20240329`. */
+/** Matches tags such as `edge`, `3.20.1` and the snapshot `20240329`. */
 const ALPINE_TAGS = /^(latest|edge|20\d{6}|[23](\.\d\d?){0,2})$/;
 /** The versions go from 1.7 to 1.39, each with up to 19 patches. So the tutorials' `1.161` is missing. */
 const NGINX_TAGS = tagsOf('latest|stable|mainline|1(\\.([7-9]|[1-3]\\d)(\\.1?\\d)?)?');
-/** Such as `2`, `2.2` and `2.4.62`. */
+/** Matches tags such as `2`, `2.2` and `2.4.62`. */
 const HTTPD_TAGS = tagsOf('latest|2(\\.[24](\\.\\d\\d)?)?');
 
 const busybox: Repository = { image: () => ({ distribution: 'busybox', command: ['sh'] }) };
@@ -84,7 +84,7 @@ const bootcamp: Repository = {
   }),
 };
 
-/** By registry and repository. */
+/** A key consists of the registry and the repository. */
 const repositories: Readonly<Record<string, Repository>> = {
   'docker.io/library/busybox': { ...busybox, tags: BUSYBOX_TAGS },
   'docker.io/library/alpine': {

@@ -11,7 +11,7 @@ export interface Directive {
 const INCLUDES_MAX = 5;
 const DEPTH_MAX = 10;
 
-/** Those that the server follows, and those that make no difference to a client here. */
+/** The directives that the simulated server follows, and those that make no difference to a client here. */
 const known = new Set(
   `http server listen server_name location root index return default_type try_files add_header
   user worker_processes worker_connections events pid error_log access_log log_format sendfile tcp_nopush tcp_nodelay

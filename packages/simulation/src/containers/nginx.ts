@@ -69,7 +69,7 @@ export const nginx: ContainerProgram = (args, process, host) => {
   }
   writeOwnFiles(files, named(main, 'pid')[0]?.args[0]);
   const staysInFront = /daemon +off/.test(options.value('g') ?? '') || named(main, 'daemon')[0]?.args[0] === 'off';
-  // As a container's first process it leaves a daemon behind and exits, which ends the container.
+  // As a container's first process, nginx leaves a daemon behind and exits, which ends the container.
   if (!staysInFront && process.handlers !== undefined) {
     return 0;
   }
@@ -127,7 +127,7 @@ function writeOwnFiles(files: Files, pidFile: string | undefined): void {
   if (problem !== undefined) {
     throw new ProgramError(problem);
   }
-  // In the image these two are one directory, so a volume may be mounted at either.
+  // In the image, /run and /var/run are one directory, so a volume may be mounted at either.
   const paths = pidFile === undefined ? ['/run/nginx.pid', '/var/run/nginx.pid'] : [resolvePath('/etc/nginx', pidFile)];
   const problems = paths.map((path) => attempt(`open() "${path}"`, () => files.write(path, '1\n', 'replace')));
   if (!problems.includes(undefined)) {

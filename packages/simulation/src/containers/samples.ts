@@ -97,7 +97,7 @@ function echo({ clock, environment, hostname, ip, log, listen, exit }: ProgramHo
   });
   log(JSON.stringify({ msg: 'listening', port, version }));
   return () => {
-    // Its handler runs once, and then the signal ends the process.
+    // The program handles SIGTERM once. A second signal ends the process.
     if (isLeaving) {
       return exit(AFTER_SIGTERM);
     }

@@ -7,7 +7,7 @@ import type { ContainerHost, PodResponse, ServedRequest } from './host.ts';
 export interface Server {
   readonly ports: readonly number[];
   readonly answer: (request: ServedRequest, port: number) => PodResponse;
-  /** Called once it listens. */
+  /** This is called once the server listens. */
   readonly onStart?: () => void;
   /** The exit code after each signal that it handles. */
   readonly exitCodes: Readonly<Record<string, number>>;

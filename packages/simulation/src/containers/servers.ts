@@ -125,7 +125,7 @@ export const pause: ContainerProgram = (_, process) => untilSignal({ TERM: 0, IN
 
 const HEALTHY_SECONDS = 10;
 
-/** Its health check fails after ten seconds. */
+/** This program's health check fails after ten seconds. */
 export const liveness: ContainerProgram = (_, process, host) => {
   const startMs = host.clock.now();
   const answer: Server['answer'] = ({ url }) => {

@@ -28,7 +28,7 @@ export class Volume {
     return [...this.#entries.keys()];
   }
 
-  /** Also makes the directories above it. */
+  /** Sets an entry, and makes the missing directories above it. */
   set(path: string, entry: Entry): void {
     if (path !== '/' && !this.#entries.has(parentOf(path))) {
       this.set(parentOf(path), directory());
@@ -52,7 +52,7 @@ export class Volume {
     }
   }
 
-  /** Also removes what is below it. The root itself stays. */
+  /** Removes an entry and everything below it. The root itself stays. */
   remove(path: string): void {
     for (const [each, { text }] of this.#entries) {
       if (each === '/' || !isWithin(each, path)) {

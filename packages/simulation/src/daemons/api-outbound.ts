@@ -35,7 +35,7 @@ function connections(host: SimulatedHost, identity: Identity | undefined): Conne
       const isPretended = !network.listens(asked) && network.listens(pretended) && isAdmissionReview(request.body);
       const transport = new HttpTransport(network, host, isPretended ? pretended : asked, identity);
       const response = await transport.request(request).catch((error) => {
-        // As Node's, the error of a refused connection has the address, which a webhook's message shows.
+        // As in Node.js, the error of a refused connection has the address, which a webhook's message shows.
         throw error?.code === 'ECONNREFUSED' ? Object.assign(error, { address: ip, port }) : error;
       });
       const pairs = Object.entries(response.headers).flatMap(([name, values = []]) =>

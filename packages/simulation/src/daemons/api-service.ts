@@ -6,7 +6,7 @@ import type { Budget } from '../capacity/budget.ts';
 import { ChunkQueue } from '../network/chunk-queue.ts';
 import type { HttpService, Identity } from '../network/http.ts';
 
-/** One reason for all streams, because a stack trace for each is costly. */
+/** All streams share this one abort reason, because a stack trace for each is costly. */
 const streamEnded = new Error('the stream has ended');
 
 /** How often a stopping server looks whether its watches have ended. */

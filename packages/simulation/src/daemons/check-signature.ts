@@ -16,7 +16,10 @@ const HEADER_BYTES = 2;
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 
-/** For certificate signing requests, without Node's crypto. It accepts no signature with RSA-PSS, SHA-1 or P-224. */
+/**
+ * Checks the signature of a certificate signing request without Node's crypto. It accepts no signature with RSA-PSS,
+ * SHA-1 or P-224.
+ */
 export const checkSignature: CheckSignature = ({ signedBytes, signature, algorithm }, { raw }) => {
   const { keyType, hash, isPss } = algorithm;
   const info = new DerReader(raw, 'malformed spki').enter();

@@ -28,7 +28,7 @@ export function keyFiles(seed: number): Readonly<Record<string, string>> {
   return { 'ca.key': key, 'ca.crt': selfSigned('kubernetes', key, seed), 'sa.key': derivedKey(`tokens ${seed}`) };
 }
 
-/** For an experiment's webhook. Simulated connections have no TLS, so nothing verifies it. */
+/** Makes the certificate of an experiment's webhook. Simulated connections have no TLS, so nothing verifies it. */
 export function serviceCertificate(dnsName: string): { cert: string; key: string; ca: string } {
   const key = derivedKey(`service ${dnsName}`);
   const cert = selfSigned(dnsName, key, 0);

@@ -3,7 +3,7 @@ import { WholeBody } from '@wherry/client';
 import { formatHostPort, isObject } from '@wherry/formats';
 import type { HttpService } from '../network/http.ts';
 
-/** Only the API server's requests are sent there. */
+/** Only the API server's requests are sent to this address. */
 export const pretendedWebhookAddress = (podIp: string): string => formatHostPort(podIp, -1);
 
 export const isAdmissionReview = (body: string | Uint8Array): boolean =>

@@ -11,7 +11,7 @@ import {
 
 /** What a simulated cluster consists of. The names are those of `wherry up`. */
 export interface ClusterSettings extends FailureSettings {
-  /** 1 to 7. */
+  /** The number of store members, 1 to 7. */
   readonly stores: number;
   readonly apiservers: number;
   readonly schedulers: number;
@@ -97,7 +97,7 @@ export const CLUSTER_DNS = '10.96.0.10';
 export const CLUSTER_CIDR = '10.244.0.0/16';
 const BALANCER_ADDRESS = '10.0.1.100:6443';
 
-/** 1, 2, … `count`. */
+/** Returns the numbers from 1 to `count`. */
 export const numbers = (count: number): readonly number[] => Array.from({ length: count }, (_, index) => index + 1);
 
 export const apiserverIp = (number: number): string => `10.0.1.${number}`;

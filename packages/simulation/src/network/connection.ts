@@ -102,7 +102,7 @@ export class SimulatedConnection<Server> implements Connection<Server> {
   /** Closes the sides of a process that has died. A machine without power sends nothing, and RST once it has rebooted. */
   ended(life: Life): void {
     if (this.#route.client.life === life) {
-      // Its link faults die with it, and so must what they have held back.
+      // The client's link faults end with its process, so the data that they have delayed must be dropped.
       this.#toServer.dropDelayed();
       this.#end('client', this.#tcp.isDisturbed || this.#route.isUnplugged('client'));
     }

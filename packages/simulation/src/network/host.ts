@@ -7,12 +7,12 @@ export interface NetworkHost {
   readonly life: Life;
   /** The node that it runs on, or its own name. A machine can be unreachable. */
   readonly machine: string;
-  /** Its link faults apply to the connections that it opens, as in a real daemon. */
+  /** The host's link faults apply to the connections that it opens, as in a real daemon. */
   readonly linkFaults?: FaultRegistry;
-  /** For the waits of those connections. */
+  /** The waits of the connections that the host opens are logged here. */
   readonly logger?: Logger;
   /** See `routineClock`. */
   readonly routine?: Clock | undefined;
-  /** Only daemons have one. */
+  /** Only daemons have a budget. */
   readonly budget?: Budget;
 }

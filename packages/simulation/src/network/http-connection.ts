@@ -25,7 +25,7 @@ export interface HttpService {
    * @param client the same for all requests that would share a real connection
    */
   (request: ApiRequest, caller: Identity | undefined, client: object): Promise<ApiResponse>;
-  /** It relays TCP, so handshakes and pings reach it as requests, which it passes on. */
+  /** The service relays TCP, so handshakes and pings reach it as requests, which it passes on. */
   readonly isRelay?: true;
 }
 
@@ -35,7 +35,7 @@ const PONG: ApiResponse = { status: 200, headers: {}, body: new WholeBody(Buffer
 
 /** The server no longer listens, and has not processed the request. A real one has sent GOAWAY by then. */
 export const REFUSED_STREAM = new Error('the server takes no new stream');
-/** One reason for all requests, because a stack trace for each is costly. */
+/** All requests share this one abort reason, because a stack trace for each is costly. */
 const clientGone = new Error('the client has closed the connection');
 
 /** What the client does when a part of a response arrives. */
@@ -53,9 +53,9 @@ export class HttpConnection implements Link {
   readonly #address: string;
   readonly #session: LinkEvents | undefined;
   readonly #connection: Connection<HttpService>;
-  /** In the client: how to fail each exchange that is in progress. */
+  /** On the client's side, each of these functions fails one exchange that is in progress. */
   readonly #exchanges = new Set<(error: unknown) => void>();
-  /** In the server: the requests that it is answering. */
+  /** The requests that the server's side is answering. */
   readonly #served = new Set<AbortController>();
   #failure: Error | undefined;
 

@@ -77,7 +77,7 @@ export class HttpTransport implements Transport {
       try {
         return await session.link.exchange(request, caller, session.link, () => session.release());
       } catch (error) {
-        // That retires the session, so the next attempt dials.
+        // A refused stream retires the session, so the next attempt opens a new connection.
         if (error !== REFUSED_STREAM) {
           throw error;
         }

@@ -11,7 +11,7 @@ export type { Connection, NetworkHost };
 const LATENCY_MS_MIN = 0.05;
 const JITTER_MS = 0.1;
 
-/** Which process listens at which address, and which machines can reach each other. */
+/** Tracks which process listens at which address, and which machines can reach each other. */
 export class Network {
   /** Draws the time that a message travels. The default is that of a local network. */
   latencyMs: () => number;

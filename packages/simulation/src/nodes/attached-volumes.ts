@@ -9,7 +9,10 @@ import { ZONAL_DRIVER } from '@wherry/lab';
 export class AttachedVolumes {
   readonly #client: ApiClient;
   readonly #reportStatus: () => Promise<void>;
-  /** By the UID of the pod, and the name in its spec. Undefined for a volume that needs no attachment. */
+  /**
+   * The keys are the pod's UID, and then the volume's name in its spec. The value is undefined for a volume that needs
+   * no attachment.
+   */
   readonly #ofPods = new Map<string, Map<string, string | undefined>>();
 
   constructor(client: ApiClient, reportStatus: () => Promise<void>) {
@@ -17,7 +20,7 @@ export class AttachedVolumes {
     this.#reportStatus = reportStatus;
   }
 
-  /** For the Node's `volumesInUse`. */
+  /** The names for the Node's `volumesInUse`. */
   get inUse(): readonly string[] {
     const names = [...this.#ofPods.values()].flatMap((volumes) => [...volumes.values()].flatMap((name) => name ?? []));
     return [...new Set(names)].sort();

@@ -115,7 +115,7 @@ export class ContainerRun {
     );
   }
 
-  /** In the place of `start`, if it only pretends to run. */
+  /** Call this instead of `start` for a container that only pretends to run. */
   pretend(): void {
     const { world, node, sandbox } = this.#options;
     world.network.listen({ life: this.life, machine: node }, pretendedWebhookAddress(sandbox.ip), admitAll);

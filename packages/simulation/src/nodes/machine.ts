@@ -137,7 +137,10 @@ export function machineAdapters(
 }
 
 const LAST_ADDRESS = 'last-pod-address';
-/** As on a real machine. Without it a kubelet that follows events would never notice that its runtime hangs. */
+/**
+ * A real machine has the same period. Without a relist, a kubelet that follows events would never notice that its
+ * runtime hangs.
+ */
 const RELIST_MS = 30_000;
 
 /** An event must not say that an image was found in a registry, or how large it is. */

@@ -9,7 +9,7 @@ export class SimulatedNode {
   readonly name: string;
   readonly ip: string;
   readonly runtime: NodeRuntime;
-  /** Programmed by the proxy. */
+  /** The proxy programs these rules. */
   readonly rules: ServiceRules;
   /** Programmed by the kubelet, as are the host ports. */
   podCidr: string | undefined;

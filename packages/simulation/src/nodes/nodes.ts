@@ -29,7 +29,7 @@ export interface PodRequest extends RequestDetails {
 const NODE_NETWORK = '10.1.0.0/16';
 const OUTSIDE_IP = '192.0.2.1';
 const TIMEOUT_MS = 10_000;
-/** At this many runs, the older half is dropped. */
+/** When there are this many runs, the older half is dropped. */
 const RUNS_MAX = 100_000;
 
 const isNamed =
@@ -111,7 +111,7 @@ export class SimulatedNodes {
     return this.machines.flatMap(({ runtime }) => runtime.runsOf(podUid)).find(({ spec }) => spec.name === name);
   }
 
-  /** Like SIGSTOP and SIGCONT to the pod's processes. */
+  /** Acts like SIGSTOP or SIGCONT sent to the pod's processes. */
   pausePod(uid: string, isPaused: boolean): void {
     const lives = [...this.#nodes.values()].flatMap(({ runtime }) => runtime.livesOf(uid));
     for (const life of lives) {

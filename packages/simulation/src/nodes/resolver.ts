@@ -85,7 +85,7 @@ export async function lookUp(
 }
 
 /**
- * One query over UDP.
+ * Sends one query over UDP.
  * @returns undefined if nothing listens, or the answer does not come in time
  */
 export function exchange(

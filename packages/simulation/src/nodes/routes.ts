@@ -15,7 +15,7 @@ export interface Origin {
   readonly ip: string;
   readonly node?: SimulatedNode;
   readonly sandbox?: Sandbox;
-  /** For a client that resolves names without being a pod. */
+  /** This is set for a client that resolves names without being a pod. */
   readonly resolver?: ResolverFiles;
 }
 

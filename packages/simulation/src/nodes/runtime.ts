@@ -31,7 +31,7 @@ export interface NodeRuntimeOptions {
   readonly world: World;
   readonly node: string;
   readonly nodeIp: string;
-  /** Its timers end when the node loses power. */
+  /** The timers of this clock end when the node loses power. */
   readonly clock: Clock;
   readonly network: (sandbox: Sandbox, host: NetworkHost) => PodNetwork;
   /**
@@ -46,11 +46,11 @@ interface Container {
   readonly terminationPath: string;
   /** What was said of it in an event. */
   readonly reported: Set<string>;
-  /** Set while it runs. */
+  /** This is set while the container runs. */
   onExit?: (() => void)[] | undefined;
 }
 
-/** About the time that Node.js takes to start. */
+/** Node.js takes about this long to start. */
 const PROGRAM_START_MS = 50;
 const EXEC_OUTPUT_CHARACTERS_MAX = 16 << 10;
 const REPORTS_MAX = 10;
@@ -72,7 +72,7 @@ export class NodeRuntime extends HollowRuntime {
   readonly #options: NodeRuntimeOptions;
   readonly #sandboxes = new Map<string, Sandbox>();
   readonly #containers = new Map<string, Container>();
-  /** That of the latest kubelet. */
+  /** The handler of the latest kubelet. */
   #onHint: ((hint: RuntimeHint) => void) | undefined;
 
   constructor(options: NodeRuntimeOptions) {
@@ -83,7 +83,7 @@ export class NodeRuntime extends HollowRuntime {
     void super.watch((hint) => this.#onHint?.(hint), new AbortController().signal);
   }
 
-  /** Those that run. */
+  /** The sandboxes that are ready. */
   get sandboxes(): readonly Sandbox[] {
     return [...this.#sandboxes.values()].filter(({ isReady }) => isReady);
   }
@@ -104,7 +104,7 @@ export class NodeRuntime extends HollowRuntime {
     return this.runsOf(podUid).map(({ life }) => life);
   }
 
-  /** Each pod with a container of which something is not simulated, and what was said of that. */
+  /** Lists each pod with a container of which something is not simulated, together with the message about it. */
   get notes(): readonly { readonly pod: PodIdentity; readonly text: string }[] {
     return [...this.#containers.values()].flatMap(({ run, reported }) =>
       [...reported].map((message) => ({ pod: run.spec.pod, text: sentence(message) })),
@@ -134,7 +134,7 @@ export class NodeRuntime extends HollowRuntime {
     }
   }
 
-  /** It keeps its containers, so nothing is rebuilt from statuses. */
+  /** This runtime keeps its containers, so nothing is rebuilt from the pods' statuses. */
   override follow(pods: Parameters<HollowRuntime['follow']>[0]): void {
     this.source = pods;
   }

@@ -6,7 +6,7 @@ export interface Sandbox {
   readonly spec: SandboxSpec;
   readonly ip: string;
   isReady: boolean;
-  /** It loses all packets. */
+  /** An unplugged sandbox loses all packets. */
   isUnplugged: boolean;
   /** How many requests its programs have got, other than health checks. */
   requests: number;

@@ -63,7 +63,7 @@ export function dnsSpec(settings: ClusterSettings, number: number): DaemonSpec {
       };
       return runDns(parseFlags(dnsFlags, args), host, {
         ...simulatedPlatform(host, apiAddress(settings), { name: 'system:coredns', groups: [] }),
-        // Its resolv.conf: there are no resolvers outside the cluster.
+        // The server's resolv.conf is empty, since there are no resolvers outside the cluster.
         readFile: () => Buffer.alloc(0),
         exchanges: { udp: ask, tcp: ask },
         async listen({ host: bound, port, handle }) {

@@ -20,11 +20,11 @@ import { AttachedVolumes } from './attached-volumes.ts';
 
 /** A node's volumes, which outlive its kubelet. */
 export class NodeDisk {
-  /** By the UID of the pod, and the name in its spec. */
+  /** The keys are the pod's UID, and then the volume's name in its spec. */
   readonly #ofPods = new Map<string, Map<string, Volume>>();
-  /** Those that outlive their pods: by the UID of the claim, or by the host's path. */
+  /** The volumes that outlive their pods. A key is the UID of the claim, or the path on the host. */
   readonly #lasting = new Map<string, Volume>();
-  /** Those of the medium `Memory`. */
+  /** The volumes whose medium is `Memory`. */
   readonly inMemory = new WeakSet<Volume>();
 
   find(podUid: string, name: string): Volume | undefined {
@@ -140,7 +140,7 @@ export function simulatedVolumes(sources: VolumeSources, onTearDown: (podUid: st
   };
 }
 
-/** Only such a volume can change unnoticed, so the other pods need no periodic sync. */
+/** Only a pod with such a volume needs a periodic sync, since no other volume can change unnoticed. */
 export function hasChangingVolume(pod: BoundPod): boolean {
   return (pod.spec?.volumes ?? []).some((volume) => !isTokenVolume(volume) && hasPayload(volume));
 }

@@ -3,7 +3,7 @@ import type { GatedComponent, Gates } from '@wherry/formats';
 
 const FLAG = '--feature-gates=';
 
-/** By the kind of daemon. The store reads etcd's gates itself. */
+/** The keys are the kinds of daemons. The store reads etcd's gates itself. */
 const components: Readonly<Record<string, GatedComponent>> = {
   apiserver: 'kube-apiserver',
   'controller-manager': 'kube-controller-manager',

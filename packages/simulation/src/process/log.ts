@@ -3,7 +3,7 @@ import { describeError } from '@wherry/formats';
 
 /** A log keeps this many characters at least, and twice as many at most. */
 const CHARACTERS_KEPT = 8 << 20;
-/** pino's levels. */
+/** These numbers are pino's log levels. */
 export const levels = { info: 30, warn: 40, error: 50 } as const;
 
 /** The lines that a daemon has written in all its lifetimes. The oldest are dropped. */

@@ -43,7 +43,7 @@ function labelsOf(names: readonly string[], given: LabelArguments): Labels {
 /** A counter or a gauge. */
 class Scalar {
   readonly name: string;
-  /** Called before each scrape. */
+  /** This is called before each scrape. */
   collect?: () => void;
   readonly #head: { readonly type: string };
   readonly #labelNames: readonly string[];

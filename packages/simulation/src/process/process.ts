@@ -52,16 +52,17 @@ const KILL_AFTER_MS = 12_000;
 
 /** How to run one daemon of a simulated cluster. */
 export interface DaemonSpec {
-  /** As in a real cluster: `store-2`, `kubelet-node-1`. */
+  /** The name is the same as in a real cluster, such as `store-2` or `kubelet-node-1`. */
   readonly name: string;
   readonly kind: string;
   /** The node that it runs on. */
   readonly node?: string;
-  /** Its machine in kubeadm's topology. A daemon with neither has a machine of its own. */
+  /**
+   * The daemon's machine in kubeadm's topology. A daemon with neither `node` nor `machine` has a machine of its own.
+   */
   readonly machine?: string;
-  /** `host:port` of each listener. */
+  /** The `host:port` of each listener. */
   readonly addresses: readonly string[];
-  /** Its command line. */
   readonly args: readonly string[];
   /** The counterpart of the daemon's `main.ts`. A rejection is a crash. */
   run(args: readonly string[], host: SimulatedHost): Promise<void>;
@@ -102,9 +103,9 @@ export class SimulatedProcess {
   /** Undefined while it is gone. */
   host: SimulatedHost | undefined;
   readonly log = new Log();
-  /** Called after each death. */
+  /** These functions are called each time the process dies. */
   readonly onEnd = new Set<(host: SimulatedHost) => void>();
-  /** Its part of the cluster's faults, which applies to each of its processes. */
+  /** The daemon's part of the cluster's faults, which applies to each of its processes. */
   faults: (FaultRecords & { hold(): Hold | undefined }) | undefined;
   readonly #world: World;
   #startedMs = 0;
@@ -133,7 +134,7 @@ export class SimulatedProcess {
     return this.host.life.isRunning ? 'running' : 'paused';
   }
 
-  /** By the table of costs. Empty while it is gone. */
+  /** The memory use according to the table of costs. The object is empty while the process is gone. */
   get memory(): { readonly memoryBytes?: number } {
     return this.host === undefined ? {} : { memoryBytes: this.host.budget.memoryBytes };
   }
@@ -191,7 +192,7 @@ export class SimulatedProcess {
     }
   }
 
-  /** Like SIGKILL. What it has already sent may still take effect. */
+  /** Acts like SIGKILL. What the process has already sent may still take effect. */
   kill(): void {
     this.#cancelRestart();
     const { host } = this;
@@ -208,7 +209,7 @@ export class SimulatedProcess {
     }
   }
 
-  /** Like SIGTERM, or with a `code` like an exit of its own. Resolves when the process is gone. */
+  /** Acts like SIGTERM, or with a `code` like an exit of the process itself. Resolves when the process is gone. */
   async stop(reason = 'SIGTERM', code = 0): Promise<void> {
     this.#cancelRestart();
     const { host } = this;

@@ -2,7 +2,7 @@
 import { NotSimulated } from './process.ts';
 import type { Part, Word } from './syntax.ts';
 
-/** Of all the words that one word gives, and those on the way to them. */
+/** The limit counts the tokens of all words that one word expands to, including the intermediate ones. */
 const TOKENS_MAX = 1_000_000;
 const BRACES_MAX = 100;
 const RANGE_MAX = 100_000;

@@ -47,7 +47,7 @@ function holds(args: readonly string[], process: Process): boolean {
   throw new ProgramError(`${second}: unknown operand`, MISUSE);
 }
 
-/** For each comparison of numbers, the signs of `left - right` for which it holds. */
+/** Maps each comparison of numbers to the signs of `left - right` for which it holds. */
 const acceptedSigns = { '-eq': [0], '-ne': [-1, 1], '-lt': [-1], '-le': [-1, 0], '-gt': [1], '-ge': [0, 1] };
 
 function compare(left: string, operator: string, right: string): boolean | undefined {

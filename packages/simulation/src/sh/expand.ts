@@ -13,7 +13,7 @@ const TRIMMED_CHARACTERS_MAX = 4_096;
 /** What expansions need of their shell. */
 export interface Scope extends Variables {
   readonly positional: readonly string[];
-  /** `set -u`. */
+  /** Whether `set -u` is in effect. */
   readonly refusesUnset: boolean;
   /** Whether `{1..3}` is three words, as in bash. */
   readonly expandsBraces: boolean;
@@ -59,7 +59,7 @@ export async function expandFields(words: readonly Word[], scope: Scope): Promis
   return texts;
 }
 
-/** One word at a time, so that the limit on fields also bounds the memory. */
+/** Expands one word at a time, so that the limit on fields also bounds the memory. */
 function* withBracesExpanded(words: readonly Word[]): Generator<Word> {
   for (const word of words) {
     yield* expandBraces(word);

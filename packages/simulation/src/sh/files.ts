@@ -12,11 +12,11 @@ export interface Files {
   write(path: string, text: string, how: 'replace' | 'append'): void;
   makeDirectory(path: string): void;
   setMode(path: string, mode: number): void;
-  /** Also removes what is in a directory. */
+  /** Removes a file, or a directory with its contents. */
   remove(path: string): void;
 }
 
-/** Its message is that of `strerror`. */
+/** The message of this error is that of `strerror`. */
 export class FileProblem extends Error {}
 
 export const NO_SUCH_FILE = 'No such file or directory';
@@ -37,7 +37,7 @@ export const parentOf = (path: string): string => resolvePath(path, '..');
 
 export const baseName = (path: string): string => path.replace(/\/+$/, '').replace(/.*\//s, '');
 
-/** Like `mkdir -p`. */
+/** Works like `mkdir -p`. */
 export function makeDirectories(files: Files, path: string): void {
   if (files.status(path)?.kind === 'directory') {
     return;

@@ -31,7 +31,7 @@ const cat: Program = async (args, process) => {
   return code;
 };
 
-/** `-5` is `-n 5`. */
+/** Treats an argument such as `-5` as `-n 5`. */
 const withLinesFlag = (args: readonly string[]): readonly string[] =>
   args.map((arg, at) => (args[at - 1] === '-n' ? arg : arg.replace(/^-(?=\d)/, '-n')));
 

@@ -1,6 +1,6 @@
 import { NotSimulated, ProgramError } from './process.ts';
 
-/** Both capture the dashes, the name, and what is attached to the name. */
+/** Both patterns capture the dashes, the name, and what is attached to the name. */
 const LONG_OPTION = /^(--)([^=]+)(?:=(.*))?$/s;
 const SHORT_OPTION = /^(-)(.)(.+)?$/s;
 

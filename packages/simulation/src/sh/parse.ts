@@ -55,10 +55,10 @@ interface HereDocument {
 }
 
 class Parser extends WordReader {
-  /** Their texts begin after the next newline. */
+  /** The texts of these here-documents begin after the next newline. */
   readonly #hereDocuments: HereDocument[] = [];
   #line = 1;
-  /** Up to where `#line` has counted. */
+  /** The position up to which `#line` has counted the lines. */
   #countedTo = 0;
 
   whole(): Script {

@@ -46,11 +46,11 @@ export interface Process {
   readonly stdout: Write;
   readonly stderr: Write;
   readonly keyboard?: Keyboard | undefined;
-  /** Kills it. */
+  /** This signal kills the process when it aborts. */
   readonly signal: AbortSignal;
-  /** Only a container's first process has this. It ignores a signal for which it has set no handler. */
+  /** Only a container's first process has handlers. That process ignores a signal for which it has set no handler. */
   readonly handlers?: Map<string, () => void> | undefined;
-  /** Shared with its children. */
+  /** A process shares its pace with its children. */
   readonly pace: Pace;
   /** How many shells and functions it runs in. */
   readonly depth: number;
@@ -94,7 +94,7 @@ export class Pace {
     return job().finally(() => this.#jobs--);
   }
 
-  /** Called before each command. */
+  /** The shell calls this before each command. */
   async take(signal: AbortSignal): Promise<void> {
     signal.throwIfAborted();
     const nowMs = this.#clock.monotonicMs();

@@ -8,7 +8,7 @@ import { deeper, Shell, type ShellHost } from './shell.ts';
 import { Jump, ShellState } from './state.ts';
 
 export interface ShellKind extends ShellHost {
-  /** As it was called. */
+  /** The name by which the shell was called. */
   readonly name: string;
   readonly dialect: ShellState['dialect'];
   readonly prompt: (directory: string) => string;

@@ -30,7 +30,7 @@ const FIRST_JOB = 7;
 
 /** What a command's position in its script means for it. */
 interface Position {
-  /** Its status is tested, so `set -e` does not apply. */
+  /** The command's status is tested, so `set -e` does not apply. */
   readonly isTested: boolean;
   /** Nothing follows it, so it takes the place of the shell's process, and gets its signals. */
   readonly isLast: boolean;
@@ -475,7 +475,7 @@ export function deeper(process: Process): Process {
   return { ...process, depth: process.depth + 1 };
 }
 
-/** What `set -x` prints. */
+/** Returns the line that `set -x` prints. */
 function traceLine(assigned: ReadonlyMap<string, string>, words: readonly string[]): string {
   const quoted = (word: string): string => (/^[\w./:,+-]+$/.test(word) ? word : `'${word}'`);
   const assignments = [...assigned].map(([name, value]) => `${name}=${quoted(value)}`);

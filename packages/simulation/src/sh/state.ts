@@ -3,7 +3,7 @@ import { limited, NotSimulated } from './process.ts';
 import type { Script } from './syntax.ts';
 
 const VARIABLES_MAX = 2_000;
-/** `$RANDOM` is below this. */
+/** `$RANDOM` is less than this number. */
 const RANDOM_VALUES = 32_768;
 
 /** A value of `$RANDOM`. */
@@ -16,15 +16,15 @@ export interface Job {
 
 /** What a subshell gets a copy of. */
 export class ShellState {
-  /** `$0`. */
+  /** The value of `$0`. */
   name = 'sh';
   /** bash has ranges such as `{1..3}`. The `echo` of dash has no options, and always reads escapes. */
   dialect: 'ash' | 'dash' | 'bash' = 'ash';
   positional: readonly string[] = [];
   directory: string;
-  /** `$?`. */
+  /** The value of `$?`. */
   status = 0;
-  /** `$!`. */
+  /** The value of `$!`. */
   lastJob: number | undefined;
   variables: Map<string, string>;
   exported: Set<string>;
@@ -33,7 +33,7 @@ export class ShellState {
   options = new Set<string>();
   /** The values that the current function has hidden with `local`. */
   hidden = new Map<string, string | undefined>();
-  /** By the name of the signal, without `SIG`. A subshell has none of these two. */
+  /** The keys are the names of signals, without `SIG`. A subshell inherits neither traps nor jobs. */
   readonly traps = new Map<string, string>();
   readonly jobs = new Map<number, Job>();
 

@@ -13,7 +13,7 @@ export type Word = readonly Part[];
 export interface Redirection {
   readonly descriptor: number;
   readonly operator: '>' | '>>' | '>&' | '<' | '<<';
-  /** For `<<`, the text of the here-document. The parser sets it when it reaches the next line. */
+  /** For `<<`, this is the text of the here-document. The parser sets it when it reaches the next line. */
   word: Word;
 }
 

@@ -7,15 +7,15 @@ import type { Files } from '@wherry/kubectl/portable';
 interface Write {
   readonly atMs: number;
   readonly method: string;
-  /** Without its query. */
+  /** The request's path, without the query. */
   readonly path: string;
   /** `kind/name` of the object in the response. */
   readonly object: string | undefined;
 }
 
-/** It is filled in while the command runs. */
+/** This record is filled in while the command runs. */
 export interface ChangingCommand {
-  /** Those of `wherry`, the command's name first. */
+  /** The arguments of `wherry`, beginning with the command's name. */
   readonly args: readonly string[];
   /** The texts that `-f` has given it. */
   readonly manifests: string[];

@@ -4,7 +4,7 @@ import { createProgram } from '../commands/program.ts';
 
 let tree: Command | undefined;
 
-/** All commands, to look at. They cannot run, since they have no context and no cluster. */
+/** Returns all commands for inspection. They cannot run, since they have no context and no cluster. */
 export function commandTree(): Command {
   tree ??= createProgram(undefined, { cluster: {} } as Context, { write() {} });
   return tree;

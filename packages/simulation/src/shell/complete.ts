@@ -14,13 +14,13 @@ export interface KnownNames {
   names(resource: string, namespace: string): readonly string[];
   readonly daemons: readonly string[];
   readonly files: readonly string[];
-  /** Those that the caller adds to `runLine`. */
+  /** The commands that the caller adds to `runLine`. */
   readonly commands?: readonly string[];
 }
 
 /** A command up to the word that is being typed. */
 interface Typed {
-  /** Such as `rollout status`. */
+  /** The words that name the command, such as `rollout status`. */
   readonly path: string;
   readonly args: readonly string[];
   readonly namespace: string;
@@ -124,7 +124,7 @@ function flagValues(flag: string, { path }: Typed, known: KnownNames): readonly 
   return /^(why|status|store)\b/.test(path) ? ['json'] : OUTPUTS;
 }
 
-/** `type name…` or `type/name…`. */
+/** Completes arguments of the form `type name…` or `type/name…`. */
 function objects({ path, args: [first], namespace, current }: Typed, known: KnownNames): readonly string[] {
   const namesOf = (type: string): readonly string[] => {
     const found = resourceTable.find((entry) => typeNames(entry).includes(type));

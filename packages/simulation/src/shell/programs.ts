@@ -41,7 +41,7 @@ const curl =
     return transfer(options, process, network, CURL_SECONDS);
   };
 
-/** It also takes Go's durations. */
+/** This `sleep` also takes Go's durations. */
 const sleep: Program = async ([time = ''], { system, signal }) => {
   const ms = parseDuration(/^[\d.]+$/.test(time) ? `${time}s` : time) ?? -1;
   if (ms < 0) {

@@ -36,7 +36,7 @@ export interface LineOptions extends Pick<Context, 'status'> {
   readonly files: Readonly<Record<string, string>>;
   /** Gets text in which the only control characters are tab and line feed. */
   write(text: string, stream: 'stdout' | 'stderr'): void;
-  /** Ctrl-C. */
+  /** Ctrl-C aborts this signal. */
   readonly signal: AbortSignal;
   /** The width of the help. */
   readonly columns?: number;
@@ -86,7 +86,7 @@ function stateOf(cluster: SimulatedCluster): ShellState {
   if (state === undefined) {
     state = new ShellState(new Map(), '/');
     state.dialect = 'bash';
-    // It is interactive. A link holds only the files that its lines name, so no pattern may match others.
+    // The shell is interactive. A link holds only the files that its lines name, so no pattern may match others.
     state.options = new Set(['i', 'f']);
     states.set(cluster, state);
   }

@@ -37,7 +37,7 @@ export function summarizeMessage(message: Message): string {
   }
 }
 
-/** Its fields, with what each entry does in place of its bytes. */
+/** Returns the message's fields, with a description of each entry in place of its bytes. */
 export function messageFields(message: Message): object {
   if (message.kind === 'propose') {
     return { ...message, data: message.data.map((data) => describeEntry({ data })) };

@@ -30,7 +30,7 @@ export interface MemberPlace {
 /** The machine of a store member: its disk, which outlasts the processes, and the process that runs there. */
 export class SimulatedMember {
   disk: SimulatedDisk;
-  /** Its Raft ID when it last started. */
+  /** The Raft ID that the member had when it last started. */
   id: number | undefined;
   /** Draws the duration of a durable write. */
   diskMs: () => number;

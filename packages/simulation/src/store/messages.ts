@@ -6,7 +6,7 @@ import type { Life } from '../time/life.ts';
 export interface MessageFaults {
   readonly loss: number;
   readonly duplication: number;
-  /** Of several entries only the first ones arrive, as if the sender's limits were lower. */
+  /** Only the first entries of a message with several arrive, as if the sender's limits were lower. */
   readonly truncation: number;
   /** The message is delayed by up to `delayMsMax`, so that later ones overtake it. */
   readonly reordering: number;

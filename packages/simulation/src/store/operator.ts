@@ -7,7 +7,7 @@ import { simulatedConnector } from './connector.ts';
 
 /** The machine on which `wherry store` runs. Its files are in memory. */
 export class SimulatedOperator implements OperatorMachine {
-  /** Backups, by path. */
+  /** The keys are the paths of the backups. */
   readonly files = new Map<string, Buffer>();
   /** The data directories that operations have made and no member has yet, by path. */
   readonly drafts = new Map<string, SimulatedDisk>();

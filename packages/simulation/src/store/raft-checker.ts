@@ -8,17 +8,17 @@ import { remember } from './recent.ts';
 interface Promises {
   term: number;
   vote?: { readonly term: number; readonly candidate: number };
-  /** Its last acknowledgement of a leader's entries. */
+  /** The member's last acknowledgement of a leader's entries. */
   match?: { readonly term: number; readonly index: number };
 }
 
 /** Each method returns the rule that was broken, if any. */
 export class RaftChecker {
-  /** By term. */
+  /** Maps each term to its leader. */
   readonly #leaders = new Map<number, number>();
   /** The last entry that any member has committed, and the term in which that was seen. */
   #committed = { index: 0, term: 0, inTerm: 0 };
-  /** By member. */
+  /** The keys are the IDs of the members. */
   readonly #promises = new Map<number, Promises>();
   /** The configuration of each process at its previous message. */
   readonly #configurations = new WeakMap<MemberState, MemberState['configuration']>();

@@ -25,9 +25,9 @@ interface Arrival {
 export class ReadChecker {
   /** What was committed when a follower first asked for a read, by member and context. */
   readonly #committed = new Map<string, number>();
-  /** By term, member and context. */
+  /** A key consists of the term, the member and the context. */
   readonly #arrivals = new Map<string, Arrival>();
-  /** By term. */
+  /** The keys are Raft terms. */
   readonly #rounds = new Map<number, Rounds>();
 
   /** Call before the member sees the message. */

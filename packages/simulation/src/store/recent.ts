@@ -1,4 +1,4 @@
-/** Of the requests or entries that a checker notes, this many are kept. */
+/** A checker keeps this many of the requests or entries that it notes. */
 const ENTRIES_MAX = 10_000;
 
 /** Sets a key, and drops the oldest entry of a map that is full. */

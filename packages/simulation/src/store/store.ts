@@ -180,7 +180,7 @@ export class SimulatedStore {
     });
   }
 
-  /** `Cluster.storedHistory`. */
+  /** Implements `Cluster.storedHistory`. */
   storedHistory(prefixes: readonly string[], afterRevision: number): Promise<StoredHistory> {
     const request = { kind: 'readHistory', root: '/registry/', prefixes, afterRevision };
     return this.operate(request);

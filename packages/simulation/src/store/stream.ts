@@ -7,7 +7,7 @@ import type { Network, NetworkHost } from '../network/network.ts';
 
 /** What listens at an address of the store. */
 export interface StreamServer {
-  /** It pays for what it reads and writes. Only the port for clients has one. */
+  /** The server is charged for what it reads and writes. Only the port for clients has a budget. */
   readonly budget?: Budget;
   accept(stream: ByteStream, remote: string): void;
 }
@@ -123,7 +123,7 @@ class SimulatedStream implements ByteStream {
     this.#afterPaying(bytes, this.budget?.costs.requestMs ?? 0, () => this.#arrive(bytes));
   }
 
-  /** Without a limit, it calls back at once. */
+  /** If the budget has no limit and no earlier charge is pending, `then` is called at once. */
   #afterPaying(bytes: Buffer, requestMs: number, then: () => void): void {
     const { budget } = this;
     if (budget === undefined || (!budget.isLimited && this.#paying === undefined)) {

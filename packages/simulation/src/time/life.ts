@@ -84,7 +84,7 @@ export class Life implements Clock {
     }
   }
 
-  /** As an event loop does: first the timers that are due, then what has arrived. */
+  /** Like an event loop, the process first runs the timers that are due, and then handles what has arrived. */
   resume(): void {
     if (this.#state !== 'paused') {
       return;

@@ -2,7 +2,7 @@
 // runs. Node's own compile cache is made before a module runs, so it lacks nearly all functions, and it is written
 // only on exit, which a killed daemon never reaches.
 
-/** Defined by build.ts. */
+/** build.ts defines this constant. */
 declare const PROGRAM: { readonly name: string; readonly digest: string };
 
 // An import would evaluate every export of node:fs, streams too.
@@ -11,14 +11,14 @@ const { createRequire, getCompileCacheDir } = process.getBuiltinModule('node:mod
 const { Script } = process.getBuiltinModule('node:vm');
 const { crc32 } = process.getBuiltinModule('node:zlib');
 
-/** So many runs add the functions that they called to the cache; later ones only add chunks that it lacks. */
+/** This many runs add the functions that they called to the cache. Later runs only add chunks that it lacks. */
 const RUNS_RECORDED = 3;
 /** A program that keeps running saves early, in case it is killed, and again when it has surely started. */
 const SAVE_AFTER_MS = [700, 4000];
 
 interface Cache {
   readonly runs: number;
-  /** By the chunk's file name. */
+  /** The keys are the file names of the chunks. */
   readonly code: Map<string, Buffer>;
 }
 
@@ -26,7 +26,10 @@ interface Cache {
 interface Header {
   readonly digest: string;
   readonly runs: number;
-  /** Of all code. V8 does not verify it, and would crash on a file that a power failure has damaged. */
+  /**
+   * The checksum covers all cached code. V8 does not verify the code, and would crash on a file that a power failure
+   * has damaged.
+   */
   readonly checksum: number;
   readonly chunks: readonly (readonly [name: string, bytes: number])[];
 }

@@ -58,7 +58,8 @@ export function rotatedCluster(context: Context, layout: ClusterLayout): Rotated
   return {
     config: record,
     async restart(progress) {
-      // They can still release their Lease, and will not mark restarting nodes as dead.
+      // The controller managers stop first, so they can still release their Lease, and will not mark restarting nodes
+      // as dead.
       await Promise.all(namesOf(record, 'controller-manager').map((name) => stopDaemon(project, name)));
       await up(context, layout, progress);
     },

@@ -13,7 +13,7 @@ import { ensureImage } from './image.ts';
 import { writeRecord } from './record.ts';
 import { up } from './up.ts';
 
-/** Below the ports that the kernel gives to clients, and below the node ports. */
+/** These ports lie below those that the kernel gives to clients, and below the node ports. */
 const PORTS = { first: 20_000, count: 10_000 };
 
 /** Makes and starts a Compose project of an experiment's shape. */

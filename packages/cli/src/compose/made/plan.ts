@@ -13,7 +13,7 @@ import type { ComposeRecord } from './record.ts';
 export interface PlannedService {
   readonly name: string;
   readonly role: string;
-  /** `host port:container port`. */
+  /** Each entry has the form `host port:container port`. */
   readonly ports: readonly string[];
 }
 
@@ -66,7 +66,7 @@ export const workerPrivileges = {
   restart: 'unless-stopped',
 };
 
-/** It does not depend on the daemons' flags, so that no container is ever replaced, which would lose its log. */
+/** The file does not depend on the daemons' flags, so that no container is ever replaced, which would lose its log. */
 export function composeFile(layout: ClusterLayout, record: ComposeRecord): object {
   const bind = (source: string, target: string, isWritable = false) => ({
     type: 'bind',
@@ -109,7 +109,7 @@ export function composeFile(layout: ClusterLayout, record: ComposeRecord): objec
   return { name: resourcePrefix(layout), services: Object.fromEntries(services), volumes: Object.fromEntries(volumes) };
 }
 
-/** Each replaces the flag of that name in entrypoint.sh. */
+/** Each of these flags replaces the flag of the same name in entrypoint.sh. */
 export function flagsOf(record: ComposeRecord, daemon: Daemon): readonly string[] {
   const { kind } = daemon;
   const own = bugs.filter((bug) => bug.daemon === kind && record.bugs?.includes(bug.name));

@@ -25,7 +25,7 @@ export interface ComposeRecord extends Omit<ClusterSetup, 'official'> {
   readonly extraFlags?: ExtraFlags | undefined;
   /** Absent until the store's membership has changed. */
   readonly storeMembers?: readonly string[] | undefined;
-  /** By daemon: a hash of the flags and certificates with which `up` last started it. */
+  /** Maps each daemon to a hash of the flags and certificates with which `up` last started it. */
   readonly started?: Readonly<Record<string, string>>;
 }
 

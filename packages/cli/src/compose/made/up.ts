@@ -26,7 +26,7 @@ import { type ComposeRecord, readRecord, writeRecord } from './record.ts';
 
 const POLL_MS = 300;
 const REQUEST_MS_MAX = 30_000;
-/** As docker-compose.yml gives a worker. */
+/** docker-compose.yml gives a worker the same time to stop. */
 const STOP_SECONDS_MAX = 20;
 const SERVERS = ['store', 'apiserver', 'balancer'];
 

@@ -141,7 +141,7 @@ function missingDataNotes(old: PersistentVolume, path: string): readonly string[
   return [`the data of PersistentVolume ${old.metadata?.name} is not in this folder. ${cure}`];
 }
 
-/** Only the user can change these, in the pods' templates. */
+/** Only the user can change `hostPath` volumes, in the pods' templates. */
 async function hostPathNotes(client: ApiClient, folders: readonly string[], signal: AbortSignal) {
   if (folders.length === 0) {
     return [];

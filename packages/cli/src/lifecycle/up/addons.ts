@@ -17,7 +17,7 @@ import { retryUntilDone, withAdminClient } from '../wait.ts';
 
 import { type Plan, type Startup, specsOf } from './startup.ts';
 
-/** It tries again until the API has taken them all. */
+/** Applies the add-ons, and tries again until the API has accepted them all. */
 export function applyAddons(startup: Startup, plan: Plan): Promise<void> {
   const { context, layout } = startup;
   return withAdminClient(layout, (client) =>
@@ -33,7 +33,7 @@ async function applyOnce(
 ): Promise<void> {
   const { layout, progress } = startup;
   const context = { ...startup.context, signal };
-  // Before the kubelets and the provisioner start, which would use the former paths.
+  // The volumes are moved before the kubelets and the provisioner start, which would use the former paths.
   const notes = isNewCluster ? [] : await moveVolumes(client, layout, config, signal);
   for (const note of [...notes, ...(await dropCopiedTokens(client, layout, signal))]) {
     progress.note(note);

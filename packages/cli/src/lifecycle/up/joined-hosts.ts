@@ -18,7 +18,7 @@ export function lacksBindAddress(layout: ClusterLayout, flags: UpFlags): boolean
 }
 
 /**
- * Such a cluster stays open only if a host has joined it, which only its API knows.
+ * A cluster without a recorded bind address stays open only if a host has joined it, which only its API knows.
  * @returns undefined if the API does not answer. The cluster then starts on loopback
  */
 export function askBindAddress({ context, layout }: Startup): Promise<string | undefined> {

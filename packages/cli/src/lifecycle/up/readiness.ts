@@ -27,7 +27,7 @@ export async function awaitNodes(startup: Startup, config: ClusterConfig): Promi
   );
 }
 
-/** It first removes the hollow nodes that the configuration no longer has. */
+/** Before it waits, this function removes the hollow nodes that the configuration no longer has. */
 export async function awaitHollowNodes(startup: Startup, config: ClusterConfig): Promise<void> {
   const { context, layout, progress } = startup;
   if (config.ports.hollowProcess === undefined) {
@@ -49,7 +49,7 @@ export async function awaitHollowNodes(startup: Startup, config: ClusterConfig):
   );
 }
 
-/** It must be made before the daemons start, because it reads what they log from then on. */
+/** Call this before the daemons start, because the result reads what they log from then on. */
 export function watchFileWarnings(startup: Startup, config: ClusterConfig): FileWarnings {
   // Only a daemon with flags of the user's can have a file of the user's.
   const withFlags = specsOf(startup, config).filter(({ kind }) => config.extraFlags?.[kind] !== undefined);

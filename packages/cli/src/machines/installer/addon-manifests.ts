@@ -8,17 +8,17 @@ import { toYaml } from '@wherry/client';
 import { readAddon } from '../../addons/manifests.ts';
 import { type Say, writeGenerated } from '../../host/generated-file.ts';
 
-/** What `up --addons` applies. */
+/** The folder of the manifests that `up --addons` applies. */
 export const ADDONS_FOLDER = '/etc/kubernetes/addons';
 /** deploy/kubeadm/network-policy.sh applies it after `kubeadm init`. */
 export const POLICY_MANIFEST = '/etc/kubernetes/network-policy.yaml';
 
-/** Each is the name of a file in both folders, of a ServiceAccount, and of a Deployment or DaemonSet. */
+/** Each name is also that of a file in both folders, of a ServiceAccount, and of a Deployment or DaemonSet. */
 export const optionalAddons = ['ingress', 'local-path', 'metrics-server'] as const;
 
 type Addon = (typeof optionalAddons)[number] | 'network-policy';
 
-/** As in the arguments of deploy/kubeadm/addons/local-path.yaml. */
+/** The arguments in deploy/kubeadm/addons/local-path.yaml have the same name. */
 const PROVISIONER = 'rancher.io/local-path';
 
 /** Objects of deploy/addons that only a daemon outside a pod needs. */

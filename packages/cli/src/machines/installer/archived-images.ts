@@ -19,7 +19,7 @@ interface Entry {
 
 const KUBEADM_IMAGES: readonly string[] = [...upstreamPrograms, 'coredns', 'pause'];
 
-/** `etcd` for `example.com/etcd:3.6.5-0`. */
+/** Returns `etcd` for `example.com/etcd:3.6.5-0`. */
 export const imageName = (reference: string): string => reference.replace(/^.*\//, '').replace(/:.*$/, '');
 
 /** The images that have the names which kubeadm expects, and which a real registry has too. */

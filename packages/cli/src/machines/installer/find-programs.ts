@@ -15,14 +15,14 @@ import { versionOf } from './program-version.ts';
 import { type ControlPlane, seriesOf, unsuitability } from './suitable-versions.ts';
 
 export interface Search {
-  /** That of the machine, which may differ from this host's. */
+  /** The machine's architecture, which may differ from this host's. */
   readonly architecture: Architecture;
   readonly controlPlane: ControlPlane;
   /** A program that is not found is fetched, and the search fails without it. */
   readonly needed: readonly OutsideProgram[];
-  /** These are fetched if that is possible. Only the first failure is reported. */
+  /** These programs are fetched if that is possible. Only the first failure is reported. */
   readonly wanted: readonly OutsideProgram[];
-  /** These are only taken if they are at hand. */
+  /** These programs are taken only if they are already available. */
   readonly accepted: readonly OutsideProgram[];
   readonly officialDir?: string | undefined;
   /** Where an earlier installation has put its programs. */
@@ -30,7 +30,10 @@ export interface Search {
   readonly yes?: boolean | undefined;
 }
 
-/** Without a network, an attempt can take as long as the start of a cluster. */
+/**
+ * A failed fetch is not repeated for this long. Without a network, an attempt can take as long as the start of a
+ * cluster.
+ */
 const RETRY_AFTER_MS = 24 * 3_600_000;
 const VERSION_MS_MAX = 120_000;
 

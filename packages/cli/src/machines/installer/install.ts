@@ -43,9 +43,9 @@ export interface InstallFlags extends AddressFlags {
   readonly officialDir?: string;
   readonly cni: 'ptp' | 'none';
   readonly yes?: boolean;
-  /** It runs in the build of a machine's image, where systemd does not. */
+  /** The installer runs in the build of a machine's image, where systemd does not run. */
   readonly forImage?: boolean;
-  /** With `forImage`: the machine gets Wherry as its next version. */
+  /** Together with `forImage`, this gives the machine Wherry as its next version. */
   readonly upgradable?: boolean;
 }
 
@@ -91,7 +91,7 @@ export async function installMachine(caller: Context, flags: InstallFlags): Prom
     yes: true,
   };
   const programs = await findOutsidePrograms(context, search, progress);
-  // Before the programs are copied, since the next attempt would find a refused kubeadm among the copies.
+  // This comes before the programs are copied, since the next attempt would find a refused kubeadm among the copies.
   const tags = await imageTags(context, programs, official);
   if (flags.upgradable) {
     await checkFirstVersion(context, programs);
@@ -270,7 +270,10 @@ async function writeKubeadmConfig(
   return references;
 }
 
-/** For import-images.sh and registry.sh. The archive is unpacked, so that containerd can have links to its layers. */
+/**
+ * Writes the images for import-images.sh and registry.sh. The archive is unpacked, so that containerd can have links to
+ * its layers.
+ */
 async function writeImages(context: Context, images: readonly ImageSource[]): Promise<void> {
   const pieces = await imageArchive(images, architectureOf(process.arch));
   const hash = createHash('sha256');

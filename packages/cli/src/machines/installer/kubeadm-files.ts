@@ -15,7 +15,7 @@ const DEFAULT_MINUTES = {
   discovery: 5,
 };
 
-/** Those of kubeadm's limits that are shorter than `limitMs`, raised to it. */
+/** Returns those of kubeadm's timeouts that are shorter than `limitMs`, raised to `limitMs`. */
 function raisedTimeouts(limitMs: number): Readonly<Record<string, string>> {
   const shorter = Object.entries(DEFAULT_MINUTES).filter(([, minutes]) => minutes * MINUTE_MS < limitMs);
   return Object.fromEntries(shorter.map(([name]) => [name, formatDuration(limitMs)]));

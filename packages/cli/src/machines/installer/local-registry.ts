@@ -42,7 +42,7 @@ async function addImage(repository: string, tag: string, archive: string, image:
   for (const path of image.layers) {
     layers.push(await addBlob('application/vnd.docker.image.rootfs.diff.tar', `sha256:${dirname(path)}`, path));
   }
-  // As "ctr images import" writes it, so that a pull changes no digest.
+  // The manifest is written as "ctr images import" writes it, so that a pull changes no digest.
   const mediaType = 'application/vnd.docker.distribution.manifest.v2+json';
   const manifest = JSON.stringify({ schemaVersion: 2, mediaType, config, layers });
   const digest = `sha256:${createHash('sha256').update(manifest).digest('hex')}`;

@@ -23,7 +23,8 @@ const proxyTools = [
 ];
 
 /**
- * Those images, the add-ons' and the samples. They share the samples' first layer, with Node.js, the C library and a shell.
+ * Returns the images of kubeadm's pods, of the add-ons and of the samples. They share the samples' first layer, with
+ * Node.js, the C library and a shell.
  * @param references as `kubeadm config images list` prints them; an image may have several
  * @param next those of an upgrade, which have Wherry's programs whatever `official` says
  */

@@ -1,7 +1,7 @@
 import { Readable } from 'node:stream';
 import { SCRIPTS } from './paths.ts';
 
-/** Both return the standard output, and throw unless the command succeeds. */
+/** Both methods return the standard output, and throw unless the command succeeds. */
 export interface Machine {
   run(command: readonly string[], options?: { readonly input: AsyncIterable<Uint8Array> }): Promise<string>;
   shell(script: string): Promise<string>;
@@ -10,7 +10,7 @@ export interface Machine {
 const SCRIPT = `${SCRIPTS}/container/ssh-keys.sh`;
 const KEY = '/etc/ssh/cluster_key';
 
-/** It prints nothing on a machine that is not set up for sshd. */
+/** The script prints nothing on a machine that is not set up for sshd. */
 const STATE_SCRIPT = `
 if [ -e ${KEY}.pub ]; then echo done; elif [ -e /etc/ssh/sshd_config.d/wherry.conf ]; then echo new; fi`;
 

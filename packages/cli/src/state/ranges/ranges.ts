@@ -4,7 +4,7 @@ import { assert, formatIpNumber, type IpBlock, parseIpBlock } from '@wherry/form
 /** A range that something else on this host uses. */
 export interface TakenRange {
   readonly cidr: string;
-  /** For a sentence, such as `a route through tun0`. */
+  /** The owner in words that fit into a sentence, such as `a route through tun0`. */
   readonly owner: string;
   /** Whether the owner is another cluster. */
   readonly isCluster?: true;

@@ -11,7 +11,7 @@ export interface Subnet {
 
 /** Lower addresses are left for the gateway and for containers that an operator attaches. */
 const FIRST_NODE = 11;
-/** Above all nodes, and far from the low addresses that Docker assigns automatically. */
+/** This address lies above those of all nodes, and far from the low addresses that Docker assigns automatically. */
 const FIRST_SERVER = 201;
 
 /** The first candidate subnet that overlaps no interface, route or Docker network of this machine. */
@@ -28,14 +28,16 @@ export function chooseSubnet(taken: readonly string[]): Subnet {
   );
 }
 
-/** Like `chooseSubnet`, and keeps other wherry processes from choosing the same one until this one exits. */
+/**
+ * Works like `chooseSubnet`, and keeps other wherry processes from choosing the same subnet until this process exits.
+ */
 export async function reserveSubnet(taken: readonly string[]): Promise<Subnet> {
   const subnet = chooseSubnet(taken);
   const index = [...candidates()].findIndex((prefix) => subnet.cidr === `${prefix}.0/24`);
   return (await reserveSubnetNumber(index)) ? subnet : reserveSubnet([...taken, subnet.cidr]);
 }
 
-/** Like `chooseSubnet` for IPv6. It prefers the digits of the IPv4 subnet, so that the addresses look alike. */
+/** Works like `chooseSubnet` for IPv6. It prefers the digits of the IPv4 subnet, so that the addresses look alike. */
 export function chooseIpv6Subnet(taken: readonly string[], ipv4: Subnet): Subnet {
   for (const prefix of [ipv4.gateway.replace(/\.\d+$/, ''), ...candidates()]) {
     const network = canonicalIp(`fd00:${prefix.replaceAll('.', ':')}::`);

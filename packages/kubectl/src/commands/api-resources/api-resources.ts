@@ -57,7 +57,7 @@ function row(
   ];
 }
 
-/** Each resource once, in the first version that the server lists for its group, which is the preferred one. */
+/** Returns each resource once, in the first version that the server lists for its group, which is the preferred one. */
 function preferred(all: readonly DiscoveredResource[]): DiscoveredResource[] {
   const versions = new Map<string, DiscoveredResource>();
   for (const resource of all) {

@@ -208,7 +208,7 @@ async function applyOne(
 }
 
 /**
- * For --overwrite=false.
+ * Implements --overwrite=false.
  * @param changed what others have changed since the last apply
  */
 function refuseOverwrite(patch: unknown, changed: unknown, path: string): void {

@@ -1,6 +1,8 @@
 import type { CommandInfo } from './command-info.ts';
 
-/** It decides as the script for bash does. fish itself filters the candidates, and quotes the one that it inserts. */
+/**
+ * The script decides as the one for bash does. fish itself filters the candidates, and quotes the one that it inserts.
+ */
 export function fishScript(infos: readonly CommandInfo[]): string {
   const table = (name: string, words: (info: CommandInfo) => readonly string[]): string => {
     const cases = infos

@@ -17,7 +17,7 @@ export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise
   if (existing?.isFile()) {
     requireKubeconfig(path);
   }
-  // With kubectl's mode.
+  // The directory gets the same mode as with kubectl.
   mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
   const target = existing === undefined ? path : realpathSync(path);
   const mode = existing === undefined ? 0o600 : existing.mode & 0o777;
@@ -35,7 +35,9 @@ function requireKubeconfig(path: string): void {
   }
 }
 
-/** As kubectl writes a kubeconfig: entries by name, and without the empty fields that Go omits. */
+/**
+ * Returns the kubeconfig as kubectl writes it: with entries sorted by name, and without the empty fields that Go omits.
+ */
 export function canonical(file: KubeconfigFile): object {
   const section = (entries: readonly { readonly name: string }[] | undefined, key: string, always: Fields) => {
     const filled = (fields: unknown) =>

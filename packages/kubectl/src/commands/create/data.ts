@@ -14,7 +14,7 @@ interface DataFlags {
   readonly fromEnvFile?: readonly string[];
   readonly appendHash?: boolean;
   readonly type?: string;
-  /** Not `context`, which is a flag. */
+  /** This field is not named `context`, because that is a flag. */
   readonly commandContext: Pick<Context, 'environment' | 'machine'>;
 }
 

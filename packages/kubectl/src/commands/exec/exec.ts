@@ -50,7 +50,9 @@ interface StartedFlags extends ExecFlags {
   readonly beginsWithLog?: boolean;
 }
 
-/** For a container that was just started. If it has ended, or ends before the attach, prints its log instead. */
+/**
+ * Attaches to a container that was just started. If it has ended, or ends before the attach, prints its log instead.
+ */
 export async function attachOrLog(session: Session, pod: Pod, flags: StartedFlags, hasEnded: boolean): Promise<void> {
   const { name = '', namespace } = pod.metadata ?? {};
   const query = new URLSearchParams({ container: flags.container });

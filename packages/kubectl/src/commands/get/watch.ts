@@ -51,7 +51,7 @@ export async function watchTable(
   }
 }
 
-/** Like `watchTable`, for the formats that print whole objects. */
+/** Works like `watchTable`, for the formats that print whole objects. */
 export async function watchObjects(
   session: Session,
   selections: readonly Selection[],

@@ -25,7 +25,7 @@ const ERROR = 1;
 /** A channel's first message starts with the channel byte and a two-byte port number. */
 const HEADER_BYTES = 3;
 const POLL_MS = 250;
-/** In the kubelet's message when the pod has reset one connection. The pod can still be reached. */
+/** Matches the kubelet's message when the pod has reset one connection. The pod can still be reached. */
 const RESET = /ECONNRESET|EPIPE/;
 
 export function portForward(

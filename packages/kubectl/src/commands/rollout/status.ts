@@ -3,7 +3,7 @@ import { type DaemonSet, type Deployment, getCondition, type StatefulSet } from 
 import { CommandError } from '../../errors/command-error.ts';
 
 export interface RolloutStatus {
-  /** kubectl's message. */
+  /** The message is the one that kubectl prints. */
   readonly message: string;
   readonly complete: boolean;
 }

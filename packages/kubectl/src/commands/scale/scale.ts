@@ -49,7 +49,8 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   const { resource, namespace, name } = target;
   const object = await fetchTarget(session, target);
   const expected = parseInteger('--current-replicas', flags.currentReplicas);
-  // As kubectl, it prints the object that it has read. Only in the built-in kinds does it know the field of the replicas.
+  // Like kubectl, the command prints the object that it has read. It knows the field of the replicas only in the
+  // built-in kinds.
   const { spec } = object as { readonly spec?: object };
   const scaled = ['', 'apps'].includes(resource.group) ? { ...object, spec: { ...spec, replicas } } : object;
   if (flags.dryRun === 'client') {
@@ -78,7 +79,7 @@ async function scaleOne(session: Session, target: Target, replicas: number, flag
   await report(session, flags, resource, scaled, 'scaled');
 }
 
-/** Also ends when another client has changed the replicas. */
+/** The wait also ends when another client has changed the replicas. */
 function waitUntilScaled(session: Session, target: Target, replicas: number, untilMs: number): Promise<void> {
   const { resource, namespace, name } = target;
   return pollUntilDeadline(

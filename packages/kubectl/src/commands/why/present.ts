@@ -24,7 +24,7 @@ import {
 
 const WORKLOADS = ['deployments.apps', 'replicasets.apps', 'statefulsets.apps', 'daemonsets.apps', 'jobs.batch'];
 
-/** One sentence for each thing that is wrong with the object now. */
+/** Returns one sentence for each thing that is wrong with the object now. */
 export async function presentTroubles(
   client: ApiClient,
   resource: Resource,

@@ -80,7 +80,7 @@ export function troublesOfPods(pods: readonly Pod[], warning: FindWarning): read
   });
 }
 
-/** Of the pods' claims, those that have no volume and a warning that says why. */
+/** Describes those of the pods' claims that have no volume and have a warning that says why. */
 export function troublesOfClaims(
   pods: readonly Pod[],
   claims: readonly PersistentVolumeClaim[],
