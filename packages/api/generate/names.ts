@@ -16,7 +16,7 @@ const groupOrder = [
   'policy',
 ];
 
-/** After every served version of its group. */
+/** A former version ranks after every served version of its group. */
 const FORMER_VERSION_RANK = 99;
 
 /** @param group its name in the API, as `rbac.authorization.k8s.io` */

@@ -6,7 +6,7 @@ import type { UpstreamGates } from './upstream-gates.ts';
 export interface ApiPart {
   /** `Definition.field`, or `group/resource`. */
   readonly name: string;
-  /** Those of its `+featureGate` tags. */
+  /** The feature gates that the part's `+featureGate` tags name. */
   readonly gates: readonly string[];
   /** The generated files do not have it yet. */
   readonly isNew: boolean;

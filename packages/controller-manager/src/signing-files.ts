@@ -5,7 +5,7 @@ import { explaining, parseBundle } from '@wherry/formats';
 import type { Flags } from './flags.ts';
 import type { Options } from './runtime/options.ts';
 
-/** By the start of their flags. */
+/** Each pair is the prefix of a signer's flags and the signer's name. */
 const signers = [
   ['cluster-signing-kube-apiserver-client', 'kubernetes.io/kube-apiserver-client'],
   ['cluster-signing-kubelet-client', 'kubernetes.io/kube-apiserver-client-kubelet'],

@@ -18,14 +18,14 @@ import { Handler, type Protocol } from './server/handler.ts';
 import { createServerMetrics } from './server/server-metrics.ts';
 import type { Address } from './zone/names.ts';
 
-/** As in kubeadm's Corefile. The default of CoreDNS's kubernetes plugin is 5. */
+/** This is the TTL in kubeadm's Corefile. The default of CoreDNS's kubernetes plugin is 5. */
 const TTL_SECONDS = 30;
 /** How often resolv.conf is read again, since a laptop changes networks. */
 const RESOLV_CONF_MS = 5_000;
 const SYNC_CHECK_MS = 100;
 
 export interface DnsPlatform extends Platform {
-  /** For queries to upstream servers and peers. */
+  /** Carries the queries to upstream servers and peers. */
   readonly exchanges: Exchanges;
   listen(options: DnsServerOptions): Promise<DnsServer>;
 }
@@ -100,7 +100,7 @@ export async function runDns(flags: Flags, host: Host, platform: DnsPlatform): P
   watch.run(scope);
 }
 
-/** As CoreDNS's kubernetes plugin, which then serves with what it has. */
+/** Waits for a limited time, like CoreDNS's kubernetes plugin, which then serves with what it has. */
 async function waitForCaches(view: InformerView, waitMsMax: number, { clock, logger, scope }: Host): Promise<void> {
   for (let waitedMs = 0; waitedMs < waitMsMax; waitedMs += SYNC_CHECK_MS) {
     if (!(await pause(clock, SYNC_CHECK_MS, scope.signal))) {

@@ -4,7 +4,7 @@ import { type LayerEntry, tarPieces } from './tar.ts';
 
 /** An image built from local files. */
 export interface ImageSource {
-  /** For example "wherry/echo:1". */
+  /** The image's reference, for example "wherry/echo:1". */
   readonly reference: string;
   /** Changes whenever the contents do. Stored as a label, so that an up-to-date image is not rebuilt. */
   readonly contentKey: string;
@@ -33,7 +33,7 @@ export const CONTENT_LABEL = 'io.wherry.content';
 
 interface PackedLayer {
   readonly digest: string;
-  /** In the archive. */
+  /** The layer's path in the archive. */
   readonly path: string;
 }
 

@@ -38,7 +38,7 @@ export async function enforceOnly(
     {
       informers,
       nodes: informers.informer(resources.nodes, { fieldSelector: `metadata.name=${nodeName}` }),
-      // Of all Services, policies depend only on the cluster's DNS.
+      // The only Service that policies depend on is the cluster's DNS.
       services: informers.informer(resources.services, { namespace: 'kube-system' }),
       slices: informers.informer(resources.endpointslices, {
         namespace: 'kube-system',

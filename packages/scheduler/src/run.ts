@@ -33,7 +33,7 @@ const CONNECTIONS_MAX = 32;
 export interface SchedulerPlatform extends Platform {
   /** Absent where there is no HTTP server. */
   readonly attemptsEndpoint?: typeof attemptsEndpoint;
-  /** For a platform that serves `/attempts` by other means. */
+  /** A platform that serves `/attempts` by other means is handed the function that answers for a pod. */
   readonly serveAttempts?: (answer: (pod: string) => object) => void;
   readonly loaded: Loaded;
   /** Connects to the extenders of a configuration file. */

@@ -37,7 +37,7 @@ export interface SchedulingOptions {
   readonly attempts: AttemptLog;
   readonly client: ApiClient;
   readonly informers: InformerFactory;
-  /** By scheduler name. */
+  /** The keys are scheduler names. */
   readonly events: ReadonlyMap<string, SeriesRecorder>;
   readonly clock: Clock;
   readonly random: Random;

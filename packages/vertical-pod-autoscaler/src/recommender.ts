@@ -32,9 +32,9 @@ export interface RecommenderOptions {
 
 /** The recommender's state for one autoscaler. */
 interface AutoscalerState {
-  /** By container name. */
+  /** The keys are the names of containers. */
   readonly containers: Map<string, ContainerHistory>;
-  /** By `<pod uid>/<container name>`. */
+  /** The keys are `<pod uid>/<container name>`. */
   running: ReadonlyMap<string, RunningContainer>;
 }
 
@@ -43,7 +43,7 @@ export class Recommender {
   readonly #options: RecommenderOptions;
   readonly #checkpoints: CheckpointStore;
   readonly #ooms: OomWatch;
-  /** By the key of the autoscaler. */
+  /** Each state is stored under the key of its autoscaler. */
   readonly #states = new Map<string, AutoscalerState>();
 
   constructor(options: RecommenderOptions) {

@@ -6,7 +6,7 @@ export interface StoredMeta extends ObjectMeta {
   readonly name: string;
   readonly uid: string;
   readonly resourceVersion: string;
-  /** RFC 3339. */
+  /** The time in RFC 3339 format. */
   readonly creationTimestamp: string;
 }
 

@@ -26,7 +26,7 @@ export function featuresForUpdate(old: PodSpec | undefined, next: PodSpec | unde
   return resizesInitContainer === true ? [INIT_CONTAINER_RESIZE] : [];
 }
 
-/** Those of the features that the node does not declare. */
+/** Returns the given features that the node does not declare. */
 export function undeclaredFeatures(node: Node | undefined, features: readonly string[]): readonly string[] {
   return features.filter((feature) => node?.status?.declaredFeatures?.includes(feature) !== true);
 }

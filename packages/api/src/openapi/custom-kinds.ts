@@ -11,7 +11,7 @@ export interface CustomKind {
   readonly resource: ServedResource;
   /** Undefined if the version has no schema. */
   readonly schema: JSONSchemaProps | undefined;
-  /** As a field selector names them: `spec.color`. */
+  /** The fields are spelled as in a field selector: `spec.color`. */
   readonly selectableFields?: readonly string[];
 }
 

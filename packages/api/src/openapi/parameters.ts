@@ -65,7 +65,7 @@ export const builtInMediaTypes: MediaTypes = {
   ],
 };
 
-/** Without strategic merge patch: kubectl chooses its patch type from this list. */
+/** Custom kinds have no strategic merge patch. kubectl chooses its patch type from this list. */
 export const customMediaTypes: MediaTypes = {
   objects: ['application/json', 'application/yaml'],
   streams: [],

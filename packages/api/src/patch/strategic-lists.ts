@@ -75,7 +75,7 @@ export class Positions {
     }
   }
 
-  /** -1 if absent. */
+  /** Returns -1 if the item is absent. */
   of(item: Json): number {
     return this.#first.get(this.#identityOf(item)) ?? -1;
   }

@@ -14,7 +14,7 @@ export type FieldValidation = 'Ignore' | 'Warn' | 'Strict';
 export interface Decoded {
   /** The input, mutated in place. Only objects that lose fields are copied. */
   readonly object: Readonly<Record<string, unknown>>;
-  /** For example `unknown field "spec.foo"`, in input order. Empty with `Ignore`. */
+  /** The problems in input order, such as `unknown field "spec.foo"`. The list is empty with `Ignore`. */
   readonly strictProblems: readonly string[];
   /** Go's message for the first value of a wrong type. If it is set, `object` must not be used. */
   readonly error?: string;

@@ -42,7 +42,7 @@ export function invalidValue(path: string, value: unknown, detail: string): Fiel
   return withValue('FieldValueInvalid', path, value, detail);
 }
 
-/** For a value of the wrong JSON type. */
+/** The error for a value of the wrong JSON type. */
 export function typeInvalid(path: string, value: unknown, detail: string): FieldError {
   return withValue('FieldValueTypeInvalid', path, value, detail);
 }

@@ -55,7 +55,7 @@ export function alreadyExists(resource: GroupResource, name: string, options?: O
   return failure('AlreadyExists', `${qualified(resource)} ${quote(name)} already exists`, details, options);
 }
 
-/** For `generateName` when every attempt collided. */
+/** The error for a `generateName` whose every attempt collided with an existing name. */
 export function generateNameConflict(resource: GroupResource, name: string, retryAfterSeconds: number): StatusError {
   const text = `${qualified(resource)} ${quote(name)} already exists, the server was not able to generate a unique name for the object`;
   return failure('AlreadyExists', text, { ...resourceDetails(resource, name), retryAfterSeconds });
@@ -108,7 +108,7 @@ export function forbidden(resource: GroupResource | undefined, name: string, det
   return failure('Forbidden', `${subject} is forbidden: ${detail}`, resourceDetails(resource, name));
 }
 
-/** For a resourceVersion or continue token that was compacted away. */
+/** The error for a resourceVersion or continue token that was compacted away. */
 export function expired(message: string, options?: Options): StatusError {
   return failure('Expired', message, undefined, options);
 }

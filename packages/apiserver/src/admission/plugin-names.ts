@@ -1,6 +1,6 @@
 // The names for --help, where upstream's manual tells the reader to look. `admissionPlugins` asserts that they are right.
 
-/** In the order in which they run. With --optional-node-restriction, NodeRestriction is off. */
+/** The plugins are listed in the order in which they run. With --optional-node-restriction, NodeRestriction is off. */
 export const defaultPlugins: readonly string[] = `
   NamespaceLifecycle LimitRanger ServiceAccount NodeRestriction TaintNodesByCondition PodSecurity Priority
   DefaultTolerationSeconds DefaultStorageClass StorageObjectInUseProtection PodGroupProtection

@@ -10,7 +10,7 @@ const NAMES_MAX = 5;
 const GATE = 'MutatingAdmissionPolicy';
 
 export interface PolicySwitches extends Gated {
-  /** --disable-admission-plugins */
+  /** The value of --disable-admission-plugins. */
   readonly disabledPlugins: readonly string[];
 }
 

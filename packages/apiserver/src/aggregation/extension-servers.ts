@@ -56,7 +56,7 @@ function extensionServer(object: Stored<APIService>): ExtensionServer | undefine
 export class ExtensionServers {
   readonly #reader: ObjectReader;
   readonly #usesClusterIp: boolean;
-  /** By `group/version`; undefined after a change, until the next request. */
+  /** The keys are `group/version`. After a change the map is undefined until the next request. */
   #byGroupVersion: ReadonlyMap<string, ExtensionServer> | undefined;
 
   constructor(reader: ObjectReader, usesClusterIp = false) {

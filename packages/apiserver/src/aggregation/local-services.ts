@@ -60,7 +60,7 @@ export function localServices(served: Iterable<GroupVersion>): readonly APIServi
   }
   return [...names].map(([name, groupVersion]) => {
     const priorities = prioritiesOf(groupVersion);
-    // Those of custom resources come and go with their CustomResourceDefinitions.
+    // The APIServices of custom resources come and go with their CustomResourceDefinitions.
     const managed = Object.hasOwn(groupPriorities, groupVersion.group) ? 'onstart' : 'true';
     return {
       kind: 'APIService',

@@ -22,7 +22,7 @@ export interface RemoteVersion {
   readonly resources: readonly RemoteResource[];
   /** The last discovery check failed, so the resources may be out of date. */
   readonly isStale: boolean;
-  /** Its entry in the index of OpenAPI v3 documents: `serverRelativeURL`. */
+  /** The `serverRelativeURL` of this version in the index of OpenAPI v3 documents. */
   readonly openApiUrl: string | undefined;
 }
 

@@ -17,7 +17,7 @@ export function backupName(logName: string, nowMs: number): string {
   return `${stem}-${timestampOf(nowMs)}${extension}`;
 }
 
-/** Those of a folder's files that are backups of the log, and too old or too many. A name tells a backup's age. */
+/** Returns the files that are backups of the log, and too old or too many. A backup's name tells its age. */
 export function expiredBackups(
   logName: string,
   fileNames: readonly string[],

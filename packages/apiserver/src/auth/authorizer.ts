@@ -33,7 +33,7 @@ export interface Authorizer {
   authorize(attributes: AuthorizationAttributes): Decision;
   /** The user's rules in a namespace ('' for cluster scope only), as far as this authorizer can list them. */
   rulesFor?(user: UserInfo, namespace: string): EffectiveRules;
-  /** Only an authorizer with webhooks has it. Callers use the function of this name. */
+  /** Only an authorizer with webhooks has this method. Callers use the function of this name. */
   retryUntilWebhooksAnswer?<T>(check: () => T): Promise<Awaited<T>>;
 }
 

@@ -8,7 +8,7 @@ import type { UserInfo } from './user.ts';
 export type ExternalTokens = (token: string, audiences: readonly string[]) => Promise<TokenResult>;
 
 export interface TokenSources {
-  /** From --token-auth-file. */
+  /** The users of --token-auth-file, by token. */
   readonly file: ReadonlyMap<string, UserInfo>;
   readonly accounts: ServiceAccountTokens;
   readonly secrets: SecretTokens;

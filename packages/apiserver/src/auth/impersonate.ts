@@ -16,7 +16,7 @@ const CALLERS_MAX = 10_000;
 type Mode = 'associated-node' | 'arbitrary-node' | 'serviceaccount' | 'user-info' | 'unconstrained';
 
 export class Impersonation {
-  /** By the caller's name. That mode is tried first, so its refusal is the one that the caller is told. */
+  /** Each caller's last mode, by name. That mode is tried first, so its refusal is the one that the caller is told. */
   readonly #lastModes = new Map<string, Mode>();
 
   /**

@@ -18,7 +18,7 @@ const LEEWAY_SECONDS = 60;
 /** The keys of service account tokens. */
 export interface KeyFile {
   readonly path: string;
-  /** PEM. */
+  /** The key as PEM. */
   readonly text: string;
 }
 
@@ -62,7 +62,7 @@ export interface BoundReference {
 
 export type TokenResult =
   | { readonly kind: 'user'; readonly user: UserInfo; readonly audiences: readonly string[] }
-  /** Not a token of this issuer; another authenticator may accept it. */
+  /** The token is not from this issuer; another authenticator may accept it. */
   | { readonly kind: 'foreign' }
   | { readonly kind: 'invalid'; readonly reason: string };
 
@@ -147,7 +147,7 @@ export class ServiceAccountTokens {
       }
       keyId = decodeProtectedHeader(token).kid;
     } catch {
-      // Not a JWT; another authenticator may accept it.
+      // The token is not a JWT; another authenticator may accept it.
       return { kind: 'foreign' };
     }
     let problem = 'invalid signature, no keys found';

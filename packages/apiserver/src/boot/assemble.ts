@@ -91,12 +91,12 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   readonly bugs?: Partial<ConsistencyRules>;
   readonly parts: FailureParts;
   readonly tokens: TokenOptions;
-  /** Undefined: this server's /openid/v1/jwks. */
+  /** If this is undefined, the URI is this server's /openid/v1/jwks. */
   readonly jwksUri: string | undefined;
   readonly bootstrapTokenAuth: boolean;
-  /** --enable-aggregator-routing=false */
+  /** The flag --enable-aggregator-routing=false makes this true. */
   readonly usesClusterIp?: boolean;
-  /** --service-account-lookup=false */
+  /** The flag --service-account-lookup=false makes this true. */
   readonly trustsLegacyTokens?: boolean;
   /** Absent without --profiling. */
   readonly profiles?: Profiles | undefined;
@@ -110,7 +110,7 @@ export interface ApiserverOptions extends Login, Pick<HandlerOptions, 'requestMs
   readonly proxyCredentials: ProxyCredentials | undefined;
   /** Absent without --requestheader-client-ca-file. */
   readonly frontProxy?: FrontProxy | undefined;
-  /** For componentstatuses, by component. */
+  /** The URLs that are probed for componentstatuses, by the name of the component. */
   readonly healthUrls: Readonly<Record<string, string>>;
   /** One CIDR, or one per IP family separated by a comma. */
   readonly serviceRange: string;

@@ -29,9 +29,9 @@ export interface BootstrapOptions {
   readonly monitoredPaths?: readonly string[] | undefined;
   readonly serviceRange: string;
   readonly securePort: number;
-  /** Of the Service default/kubernetes. */
+  /** The node port of the Service default/kubernetes. */
   readonly nodePort?: number;
-  /** PEM. It may change. */
+  /** The client CA as PEM. It may change. */
   readonly clientAuthority: string;
   /** Undefined without --requestheader-client-ca-file. */
   readonly frontProxy: FrontProxy | undefined;
@@ -102,7 +102,7 @@ export function bootstrapHooks(
   return { first, others };
 }
 
-/** Those objects of the hooks that a running server creates again. */
+/** The objects of the post-start hooks that a running server creates again. */
 export function systemObjects(options: BootstrapOptions): readonly SystemObjects[] {
   const ranges = parseServiceRanges(options.serviceRange);
   const service = kubernetesService(addressAt(ranges[0], 1), options.securePort, options.nodePort);

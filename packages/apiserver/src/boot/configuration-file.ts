@@ -20,11 +20,11 @@ const RELOAD_PERIOD = declareWait({
 });
 
 interface Wording {
-  /** Before the path, in the error of a start. */
+  /** The words that precede the file's path in the error of a failed start. */
   readonly failedStart: string;
   readonly unreadable: string;
   readonly invalid: string;
-  /** Otherwise an unreadable file is reported each minute, and each invalid content once. */
+  /** Without a back-off, an unreadable file is reported each minute, and each invalid content once. */
   readonly hasBackoff?: true;
 }
 

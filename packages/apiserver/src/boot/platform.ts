@@ -13,17 +13,17 @@ import type { Shutdown } from '../transport/shutdown.ts';
 
 /** The part of the platform that `assemble` needs. */
 export interface CorePlatform {
-  /** For /version, for example `linux/amd64` and `v26.15.1`. */
+  /** The platform's name and the version of Node.js for /version, for example `linux/amd64` and `v26.15.1`. */
   readonly name: string;
   readonly nodeVersion: string;
   /** Calls `fn` after the I/O that is pending. */
   defer(fn: () => void): void;
   readonly checkSignature: CheckSignature;
   readonly loaded: Loaded;
-  /** Of old watch events and of responses. Both are optional, since they only save memory and bandwidth. */
+  /** These two compress old watch events and responses. They are optional: they only save memory and bandwidth. */
   readonly compression?: Compression;
   readonly compress?: HandlerOptions['compress'];
-  /** Only a simulation has one. */
+  /** Only a simulation has a meter. */
   readonly meter?: HandlerOptions['meter'];
   /** @param tunnels given if pods are reached through their kubelets */
   outbound(clock: Clock, tunnels?: TunnelOptions): Outbound;
@@ -49,7 +49,7 @@ export interface ApiserverPlatform extends CorePlatform {
   /** Absent where the server has no process of its own. */
   profiles?(clock: Clock): Profiles;
   openAuditLog(options: AuditLogOptions): Pick<AuditLog, 'write' | 'close'>;
-  /** From --service-account-signing-key-file and --service-account-key-file. */
+  /** Builds the keys from --service-account-signing-key-file and --service-account-key-file. */
   tokenKeys(signingKey: KeyFile, verifyingKeys: readonly KeyFile[]): TokenKeys;
   /** The code that only some flags need. */
   readonly load: {

@@ -3,7 +3,7 @@ import type { Storage } from '../storage/storage.ts';
 
 /** How long a success is cached: a balancer probes up to four times a second, and each check is a quorum read. */
 const SUCCESS_TTL_MS = 1_000;
-/** As upstream, a timeout of 0 stands for this. */
+/** As upstream, a timeout of 0 stands for this default. */
 const TIMEOUT_MS_DEFAULT = 2_000;
 
 /** Whether the store answers consistent reads. */
@@ -20,7 +20,7 @@ export class StoreHealth {
     this.#clock = clock;
   }
 
-  /** For `/readyz`. A success is cached for a second; a failure is not. */
+  /** Checks the store for `/readyz`. A success is cached for a second; a failure is not. */
   async ready(timeoutMs: number): Promise<string | undefined> {
     if (this.#clock.monotonicMs() - this.#succeededAtMs < SUCCESS_TTL_MS) {
       return undefined;
@@ -31,7 +31,7 @@ export class StoreHealth {
   }
 
   /**
-   * For `/livez`. During and just after another check it returns the last result at once, so that a balancer whose
+   * Serves `/livez`. During and just after another check it returns the last result at once, so that a balancer whose
    * `/readyz` hangs can tell a server without a store from a paused one.
    */
   live(timeoutMs: number): Promise<string | undefined> | string | undefined {

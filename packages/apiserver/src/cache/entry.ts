@@ -10,7 +10,7 @@ export interface CachedMessage {
 /** The labels and fields that selectors match, extracted once per revision. */
 export interface Attributes {
   readonly labels: Readonly<Record<string, string>>;
-  /** Without empty ones, and without name and namespace, which the entry has. */
+  /** The fields omit empty values, and the name and namespace, which the entry has. */
   readonly fields: Readonly<Record<string, string>>;
 }
 

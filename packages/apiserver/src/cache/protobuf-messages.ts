@@ -9,7 +9,7 @@ const PROTOBUF_BYTES_MAX = 64 * 1024 * 1024;
  * whose clients use JSON pays nothing.
  */
 export class ProtobufMessages {
-  /** Oldest first. Holds no references to entries, so it does not keep them alive. */
+  /** The oldest message comes first. The set holds no references to entries, so it does not keep them alive. */
   readonly #cached = new Set<CachedMessage>();
   readonly #bytesMax: number;
   #bytes = 0;

@@ -26,7 +26,7 @@ export interface CachedResource {
    * @throws Error if it is not one of this resource
    */
   decode?(object: ApiObject, mediaType: StorageMediaType): ApiObject;
-  /** For kinds whose objects are stored in several versions. */
+  /** Chooses the encoding for a kind whose objects are stored in several versions. */
   encodingOf?(object: ApiObject): Encoding;
   /**
    * Applies the current schema (version, pruning, defaults) to a stored object. Returns the same object if nothing
@@ -51,7 +51,9 @@ export interface PendingWrite extends EncodedObject {
 /** The revision of a dry-run create, which has no resourceVersion. */
 export const UNSTORED = 0;
 
-/** So many of the newest entries keep their decoded object, for watchers and for a further write that follows at once. */
+/**
+ * This many of the newest entries keep their decoded object, for watchers and for a further write that follows at once.
+ */
 const DECODED_MAX = 16;
 
 /** The parts of a selection by which upstream indexes its watchers. Undefined selects all. */
@@ -86,15 +88,15 @@ export class ResourceCache {
   readonly watchers = new Set<CacheWatcher>();
   readonly #namespaces = new Map<string, SortedEntries>();
   /**
-   * In cells that are emptied afterwards, because the tables that a Map has outgrown keep their values until a full
+   * Writes are held in cells that are emptied afterwards, because a Map's outgrown tables keep values until a full
    * collection.
    */
   readonly #pendingWrites = new Map<string, { write: PendingWrite | undefined }>();
-  /** Their entries, if they have any, are their last readable versions. */
+  /** If an unreadable object has an entry in the cache, that entry is its last readable version. */
   readonly unreadable = new UnreadableObjects();
   /** Values that could not be decoded, for the metrics. */
   decodeErrors = 0;
-  /** Monotonic. Upstream's cache retries its watch on an unreadable value, and from this time on fails to list. */
+  /** Upstream's cache retries its watch on an unreadable value, and fails to list from this monotonic time on. */
   #listFailsAtMs = 0;
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
   readonly #newest: Entry[] = [];
@@ -170,7 +172,7 @@ export class ResourceCache {
   reset(items: readonly StoredValue[], revision: number, resource = this.#resource): void {
     this.#resource = resource;
     this.#forgetHistory(revision);
-    // Their entries may follow the former definition.
+    // The entries of pending writes may follow the former definition.
     this.#pendingWrites.clear();
     const previousEntries = new Map([...this.entries()].map((entry) => [entry.key, entry]));
     for (const entry of previousEntries.values()) {
@@ -371,7 +373,10 @@ export class ResourceCache {
     return { mediaType, object: decoded, json: decoded === object && json ? json : this.#jsonOf(decoded) };
   }
 
-  /** Also applied to this server's own writes, which may lack defaults, such as the status of a new custom object. */
+  /**
+   * This is also applied to this server's own writes, which may lack defaults, such as the status of a new custom
+   * object.
+   */
   #normalized(key: string, json: Buffer, revision: number, object: ApiObject, isStale = false): Entry {
     const normalized = this.resource.normalize?.(object) ?? object;
     if (normalized === object) {

@@ -29,7 +29,7 @@ export function writeStored(object: object, mediaType: StorageMediaType = 'appli
 
 export interface StoredObject {
   readonly mediaType: StorageMediaType;
-  /** Only if that is the media type. */
+  /** The value as JSON. It is set only if JSON is the stored media type. */
   readonly json?: Buffer;
   readonly object: ApiObject;
 }

@@ -30,7 +30,7 @@ export function isWithin(object: UnreadableObject, namespace: string | undefined
   return (namespace ?? object.namespace) === object.namespace && (name ?? object.name) === object.name;
 }
 
-/** It has at most one record for each key of the resource. */
+/** The collection has at most one record for each key of the resource. */
 export class UnreadableObjects {
   readonly #byKey = new Map<string, UnreadableObject>();
   /** The keys that have been unreadable since the server's start. Undefined before the first list. */

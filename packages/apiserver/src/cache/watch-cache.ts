@@ -215,7 +215,7 @@ export class WatchCache {
     return this.#includes(0);
   }
 
-  /** For how long the caches have been (re)initializing; undefined while they can serve. */
+  /** How long the caches have been (re)initializing; undefined while they can serve. */
   get notReadyForMs(): number | undefined {
     const { clock } = this.#options;
     if (!this.hasLoaded) {

@@ -35,7 +35,7 @@ export const mediaTypes: Readonly<Record<Encoding, string>> = {
   protobuf: 'application/vnd.kubernetes.protobuf',
 };
 
-/** In order of preference for wildcard media ranges. */
+/** The encodings, in order of preference for wildcard media ranges. */
 const allEncodings: readonly Encoding[] = ['json', 'yaml', 'protobuf'];
 /** The encodings that a watch supports. */
 const streamEncodings: readonly Encoding[] = ['json', 'protobuf'];

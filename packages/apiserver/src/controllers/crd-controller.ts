@@ -52,7 +52,7 @@ export async function runCrdController(
   const wakeups = new Wakeups(clock);
   reader.onChange(resources.customresourcedefinitions, () => wakeups.wake());
   let retryMs = RETRY_MS;
-  /** By UID, when each definition that waits for its objects is looked at again. */
+  /** When each definition that waits for its objects is looked at again, by UID. */
   let polls = new Map<string, number>();
   while (!signal.aborted) {
     let isDone = true;

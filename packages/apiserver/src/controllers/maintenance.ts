@@ -3,7 +3,7 @@ import { NEVER_COMPACTED, type Storage } from '../storage/storage.ts';
 import type { ControllerContext } from './context.ts';
 import { repairAndWarn } from './range-warnings.ts';
 
-/** As long as a request may take: a node port that two repairs find without a Service has leaked. */
+/** The period is as long as a request may take: a node port that two repairs find without a Service has leaked. */
 const REPAIR_PERIOD = declareWait({
   id: 'allocation-repair',
   ms: 60_000,

@@ -7,7 +7,7 @@ import { ExpiredHistory } from './expired-history.ts';
 import { HeldOutput } from './held-output.ts';
 import { type Client, matchesClient, matchesRequest } from './match-client.ts';
 
-/** These stay open, so that a fault of the administrator does not make the server look unhealthy. */
+/** These paths stay open, so that a fault of the administrator does not make the server look unhealthy. */
 const healthPaths = /^\/(healthz|livez|readyz)(\/|$)/;
 const SERVICE_UNAVAILABLE = 503;
 

@@ -2,12 +2,12 @@ import type { ClientFault, FaultRegistry } from '@wherry/daemon';
 import type { RequestInfo } from '../request/request-info.ts';
 import { type Client, matchesClient, matchesRequest } from './match-client.ts';
 
-/** Of more clients and resources, the one that expired first gets its history back. */
+/** Beyond this many pairs of client and resource, the pair that expired first gets its history back. */
 const EXPIRIES_MAX = 1_000;
 
 /** The events that `stall-watch --expire` has dropped. Its client cannot ask for them again after the fault's end. */
 export class ExpiredHistory {
-  /** By client and resource, oldest first. */
+  /** The map has one entry for each client and resource, the oldest first. */
   readonly #expiries = new Map<string, { readonly fault: ClientFault; readonly revision: number }>();
 
   /** @param revision that of the watch cache */

@@ -1,7 +1,7 @@
 import type { Clock, Timer } from '@wherry/daemon';
 import type { StreamOutput } from '../request/exchange.ts';
 
-/** Beyond this the watch has to wait, as for a client that does not read. */
+/** Beyond this many held bytes the watch has to wait, as for a client that does not read. */
 const HELD_BYTES_MAX = 4 << 20;
 
 interface Held {

@@ -58,7 +58,7 @@ export class FlowControl implements RequestLimiter {
   readonly #metrics: FlowMetrics;
   #levels: Levels = noLevels;
   #isStale = true;
-  /** By the queues of a level, which outlast changes of its configuration. */
+  /** The keys are the queues of each level, which outlast changes of its configuration. */
   readonly #retryAfters = new WeakMap<QueueSet, RetryAfter>();
 
   constructor(options: FlowControlOptions) {

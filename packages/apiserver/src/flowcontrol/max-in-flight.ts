@@ -7,7 +7,7 @@ export interface Permit {
   readonly admitted: boolean;
   /** Response headers, also for a rejection. */
   readonly headers: Readonly<Record<string, string>>;
-  /** For a rejection; 1 if absent. */
+  /** The Retry-After of a rejected request. The default is 1. */
   readonly retryAfterSeconds?: number;
   /** Releases the permit; call it once when an admitted request is done. */
   leave(): void;

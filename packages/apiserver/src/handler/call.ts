@@ -37,7 +37,7 @@ export interface Call {
   /** Undefined when auditing is off. */
   readonly audit: AuditContext | undefined;
   readonly latency: LatencyTracker;
-  /** These and the warnings are sent with an error too. */
+  /** These headers and the warnings are sent with an error too. */
   readonly headers: Record<string, string>;
   readonly warnings: string[];
 }
@@ -58,7 +58,7 @@ export interface HandlerOptions {
   /** Undefined when auditing is off. */
   readonly auditor: Auditor | undefined;
   readonly compress?: typeof gzip | undefined;
-  /** --request-timeout */
+  /** The value of --request-timeout. */
   readonly requestMsMax?: number | undefined;
   /** The value of the header Strict-Transport-Security; empty for none. */
   readonly transportSecurity?: string | undefined;

@@ -52,7 +52,7 @@ export const withResponseHeaders: Filter = async ({ transportSecurity }, { heade
   return response;
 };
 
-/** It comes before authentication, so that a request which fails it is recorded too. */
+/** This filter comes before authentication, so that a request which fails it is recorded too. */
 export const withAuditOfResponse: Filter = async (_server, { audit, signal }, next) => {
   const response = await next();
   audit?.finish(response, signal);

@@ -8,7 +8,7 @@ import { isStreamedList } from './sent-list.ts';
 export interface Meter {
   /** Without a limit nothing is paid for. */
   readonly isLimited: boolean;
-  /** Both resolve when the work would be done, and reject with the signal's reason. */
+  /** Both methods resolve when the work would be done, and reject with the signal's reason. */
   serve(signal: AbortSignal): Promise<void>;
   send(size: DataSize, signal: AbortSignal): Promise<void>;
   /** What a request costs before it reaches the handlers. Only the server's requests to itself need this. */

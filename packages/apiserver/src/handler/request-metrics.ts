@@ -31,7 +31,7 @@ const LABEL_SETS_MAX = 10_000;
 const labelNames = ['verb', 'group', 'version', 'resource', 'subresource', 'scope', 'component'];
 
 export interface ObservedRequest {
-  /** Without unknown resources and subresources, which would let clients create labels. */
+  /** The request's info omits unknown resources and subresources, which would let clients create labels. */
   readonly info: RequestInfo;
   readonly request: ApiRequest;
   /** The deprecation warning of the requested API, if any. */
@@ -48,13 +48,13 @@ interface Series {
   readonly deprecated: Readonly<Record<string, string>> | undefined;
   readonly sli: Observer;
   readonly size: Observer | undefined;
-  /** By `dry_run`. */
+  /** The keys are the values of the label `dry_run`. */
   readonly writes: Map<string, DryRunSeries>;
 }
 
 interface DryRunSeries {
   readonly duration: Observer;
-  /** By status code. */
+  /** The keys are HTTP status codes. */
   readonly total: Map<number, Count>;
 }
 

@@ -11,7 +11,7 @@ export const isStreamedList = (response: ApiResponse): response is StreamedList 
 
 export interface Sending {
   readonly clock: Clock;
-  /** On the monotonic clock. After it the response is aborted, as upstream's timeout filter does. */
+  /** At this time of the monotonic clock the response is aborted, as upstream's timeout filter does. */
   readonly endsAtMs: number;
   /** Aborts when the client has gone. */
   readonly signal: AbortSignal;

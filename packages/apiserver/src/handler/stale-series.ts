@@ -87,7 +87,7 @@ class NamedLabel {
     }
   }
 
-  /** For the objects that exist now. */
+  /** Returns a function that tells from the objects that exist now whether a series is stale. */
   check(): IsGone {
     const { label, metrics } = this.#named;
     const kept = new Set(this.#deleted.keys());

@@ -44,7 +44,7 @@ export type Rule = Expression & { readonly message: string };
 export interface JwtIssuer {
   readonly url: string;
   readonly discoveryUrl: string;
-  /** PEM; '' for the host's CAs. */
+  /** The CA as PEM, or '' for the host's CAs. */
   readonly authority: string;
   readonly audiences: readonly string[];
   readonly requiredClaims: readonly (readonly [claim: string, value: string])[];

@@ -31,14 +31,14 @@ const fileShape = {
 } as const;
 
 export interface WebhookSettings {
-  /** Labels its metrics. */
+  /** The name labels the webhook's metrics. */
   readonly name: string;
   readonly kubeconfig: string;
   /** The flag or the field that names the kubeconfig, for messages. */
   readonly namedBy: string;
   readonly version: string;
   readonly timeoutMs: number;
-  /** 0: not cached. */
+  /** With a TTL of 0 the decision is not cached. */
   readonly authorizedTtlMs: number;
   readonly unauthorizedTtlMs: number;
   readonly onFailure: 'deny' | 'noOpinion';

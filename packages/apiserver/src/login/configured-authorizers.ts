@@ -20,7 +20,7 @@ class Unanswered extends Error {
 /** The state of one check. It keeps the chain too, so that a reload does not mix two configurations. */
 interface Attempt {
   readonly chain: AuthorizerChain;
-  /** By the webhook's position and the attributes. They outlast the cache, which may not keep them at all. */
+  /** The answers, by the webhook's position and the attributes. They outlast the cache, which may not keep them. */
   readonly answers: Map<string, Decision>;
 }
 

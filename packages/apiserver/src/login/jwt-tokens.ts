@@ -16,7 +16,7 @@ export const SIGNING_ALGORITHMS = ['ES256', 'ES384', 'ES512', 'PS256', 'PS384', 
 const NOT_BEFORE_LEEWAY_MS = 60_000;
 const INITIALIZE_EVERY_MS = 10_000;
 const LATENCY_BUCKETS = [0.001, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10];
-/** Its tokens may name their issuer without the scheme. */
+/** Google's tokens may name their issuer without the scheme. */
 const GOOGLE = 'accounts.google.com';
 
 type JwtHost = Pick<Host, 'clock' | 'logger' | 'metrics' | 'scope'>;
@@ -152,7 +152,7 @@ function unverifiedClaims(token: string): Claims {
   try {
     return decodeJwt(token);
   } catch {
-    // Not a JWT; the webhook may accept it.
+    // The token is not a JWT; the webhook may accept it.
     return {};
   }
 }

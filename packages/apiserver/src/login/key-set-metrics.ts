@@ -7,7 +7,7 @@ import { type Metrics, metricAtScrape } from '@wherry/daemon';
 export interface Fetches {
   /** When a fetch last had each result, by the wall clock. */
   readonly lastAtMs: Map<'success' | 'failure', number>;
-  /** Of the last key set, byte for byte. */
+  /** The hash of the exact bytes of the last key set. */
   hash?: string;
 }
 

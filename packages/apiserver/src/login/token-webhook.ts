@@ -18,7 +18,7 @@ const reviewShape = {
 export interface TokenWebhookOptions {
   readonly endpoint: Endpoint;
   readonly version: string;
-  /** For accepted and rejected tokens. Errors are not cached. */
+  /** How long accepted and rejected tokens are cached. Errors are not cached. */
   readonly ttlMs: number;
   readonly apiAudiences: readonly string[];
   readonly clock: Clock;

@@ -23,7 +23,7 @@ export interface ApplyRequest {
   /** The live object in the configuration's version; undefined if it does not exist. */
   readonly live: Fields | undefined;
   readonly managed: Entries;
-  /** As the client sent it, validated by `problemsOf`. */
+  /** The configuration as the client sent it, validated by `problemsOf`. */
   readonly config: Fields;
   readonly writer: Writer;
   /** Take over fields that other managers own. */
@@ -31,7 +31,7 @@ export interface ApplyRequest {
 }
 
 export interface Applied {
-  /** Not yet decoded; removals may have left nulls. */
+  /** The object is not decoded yet, and removals may have left nulls. */
   readonly object: Fields;
   readonly managed: Entries;
 }

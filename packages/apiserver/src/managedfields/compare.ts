@@ -202,7 +202,7 @@ function compareFields(
   return changes?.all;
 }
 
-/** Such a field is never added or removed. What is absent or `[]` in a stored object is null upstream. */
+/** A nullable field is never added or removed. What is absent or `[]` in a stored object is null upstream. */
 function compareNullable(shape: Shape, before: unknown, after: unknown, isSentEmpty: boolean): Change | undefined {
   const wasEmpty = Array.isArray(before) && before.length === 0;
   if (wasEmpty && isSentEmpty) {

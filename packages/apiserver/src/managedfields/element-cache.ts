@@ -1,9 +1,9 @@
 /** A path element with its precomputed JSON fragments. */
 export interface EncodedElement {
   readonly element: string;
-  /** As a leaf: `"f:name":{}`. */
+  /** The element's text when it is a leaf: `"f:name":{}`. */
   readonly leafText: string;
-  /** Before its children: `"f:name":{`. */
+  /** The element's text before its children: `"f:name":{`. */
   readonly openText: string;
 }
 

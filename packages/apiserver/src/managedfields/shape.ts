@@ -101,7 +101,7 @@ export interface SetShape {
 /** A list of objects that are identified by key fields (listType map). */
 export interface ListShape {
   readonly kind: 'list';
-  /** Sorted by name. */
+  /** The keys are sorted by name. */
   readonly keys: readonly ListKey[];
   readonly items: Shape;
   readonly elements: ElementCache;

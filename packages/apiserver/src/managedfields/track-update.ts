@@ -25,7 +25,7 @@ import type { Fields } from './values.ts';
 export type Entries = readonly ManagedFieldsEntry[] | undefined;
 
 export interface Writer {
-  /** '' becomes `unknown`. */
+  /** An empty name becomes `unknown`. */
   readonly manager: string;
   /** '' for the object itself. */
   readonly subresource: string;

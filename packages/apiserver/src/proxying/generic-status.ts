@@ -1,7 +1,7 @@
 // Upstream: k8s.io/apimachinery/pkg/api/errors, NewGenericServerResponse.
 import { quote } from '@wherry/api';
 
-/** By status code: the reason, and the message unless the server's own text stands for it. */
+/** Each status code has a reason, and a message unless the server's own text stands for it. */
 const known: Readonly<Record<number, readonly [reason: string, message?: string]>> = {
   400: ['BadRequest', 'the server rejected our request for an unknown reason'],
   401: ['Unauthorized', 'the server has asked for the client to provide credentials'],

@@ -8,7 +8,7 @@ export interface KubeletOptions {
   readonly credentials: ClientCredentials;
   /** Undefined skips verification, upstream's default, since kubelet certificates may be self-signed. */
   readonly authority: string | undefined;
-  /** In order of preference. */
+  /** The types of node address, in order of preference. */
   readonly addressTypes: readonly string[];
   /** The ports of kubelets on 127.0.0.1 that nodes/proxy may reach. */
   readonly loopbackPorts?: readonly string[];

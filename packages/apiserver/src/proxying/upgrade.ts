@@ -13,7 +13,7 @@ import { openRequest } from './send-request.ts';
 import type { SpdyTranslation } from './spdy-translation.ts';
 
 interface Backend extends UpgradeTarget {
-  /** Undefined: plain TCP. */
+  /** Without a TLS client the connection is plain TCP. */
   readonly tls: TlsClient | undefined;
   /** The fallback if the backend rejects the client's WebSocket. */
   readonly translation?: SpdyTranslation | undefined;
@@ -58,7 +58,7 @@ export function upgradeTo(
           outgoing.once('response', (response) => rejected(response, backend));
           outgoing.end();
         } catch (error) {
-          // For instance a pod without a node, or an invalid port.
+          // The cause may be a pod without a node, for instance, or an invalid port.
           failed(error as Error);
         }
       };

@@ -46,7 +46,7 @@ export interface Registry {
   readonly watchSecondsMin: number;
   readonly fillFailure: FillFailure;
   readonly lengthOf: WaitLengths;
-  /** --allow-privileged=false */
+  /** The flag --allow-privileged=false makes this true. */
   readonly deniesPrivileged: boolean;
   readonly gates?: Gates | undefined;
   readonly gatedApi: GatedApi;

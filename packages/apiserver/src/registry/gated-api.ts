@@ -7,7 +7,7 @@ import type { ServedKind } from '../resources/served-kind.ts';
 export class GatedApi {
   readonly #gated: Gated;
   readonly #fields: GatedFields;
-  /** By `group/resource`; undefined for a resource whose feature the server has. */
+  /** The warnings by `group/resource`. A resource whose feature the server has maps to undefined. */
   readonly #warnings = new Map<string, string | undefined>();
 
   constructor({ gates }: Gated) {

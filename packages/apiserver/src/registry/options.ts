@@ -24,7 +24,7 @@ export interface ListOptions {
   /** Undefined when not given: the most recent. */
   readonly resourceVersion: number | undefined;
   readonly match: '' | 'Exact' | 'NotOlderThan';
-  /** 0: no limit. */
+  /** A limit of 0 lists all items. */
   readonly limit: number;
   readonly continueToken: string;
   readonly timeoutSeconds: number | undefined;
@@ -69,7 +69,7 @@ export function parseListOptions(query: URLSearchParams, watch: boolean): ListOp
 }
 
 /**
- * For a watch while the feature gate WatchList is off.
+ * Checks the query of a watch while the feature gate WatchList is off.
  * @throws StatusError Invalid
  */
 export function refuseWatchList(query: URLSearchParams): void {
@@ -179,7 +179,7 @@ export interface WriteOptions {
   readonly fieldValidation: FieldValidation;
   /** '' when the parameter is absent. */
   readonly fieldManager: string;
-  /** For an apply: take over fields that other managers own. */
+  /** Whether an apply takes over fields that other managers own. */
   readonly force: boolean;
 }
 

@@ -6,9 +6,9 @@ import type { ClientCertificate } from '@wherry/daemon';
 /** A request without its socket. The HTTP/1.1 and HTTP/2 transports implement it, and so do tests. */
 export interface ApiRequest {
   readonly method: string;
-  /** As sent, percent-encoded, without the query. */
+  /** The path as the client sent it: percent-encoded, and without the query. */
   readonly path: string;
-  /** Without the question mark. */
+  /** The query string, without the question mark. */
   readonly query: string;
   header(name: string): string | undefined;
   /** All values of a header that may be repeated. */
@@ -20,13 +20,13 @@ export interface ApiRequest {
   /** The body as a stream, for proxied requests. */
   bodyStream(): AsyncIterable<Uint8Array>;
   readonly peer: Peer;
-  /** Over HTTP/2: lets the open requests of the connection finish, and accepts no more. */
+  /** Lets the open requests of an HTTP/2 connection finish, and accepts no more. */
   closeConnection?(): void;
 }
 
 export interface Peer {
   readonly address: string;
-  /** As verified by the client CA. */
+  /** The client's certificate, as verified by the client CA. */
   readonly certificate: ClientCertificate;
   /** The same certificate, as verified by the front proxy's CA. */
   readonly proxyCertificate?: ClientCertificate;

@@ -55,7 +55,7 @@ export interface ServedKind {
   readonly conversion: Conversion | undefined;
   /** Has a `status` subresource. */
   readonly hasStatus: boolean;
-  /** For built-in kinds it works on the storage version, for custom resources on this one. */
+  /** The strategy works on the storage version of a built-in kind, and on this version of a custom resource. */
   readonly strategy: Strategy;
   readonly custom: CustomVersion | undefined;
 }
@@ -63,7 +63,7 @@ export interface ServedKind {
 /** The parts of a served kind that only custom resources have. */
 export interface CustomVersion {
   readonly decoder: CustomResourceDecoder;
-  /** As written in the CustomResourceDefinition. */
+  /** The schema as it is written in the CustomResourceDefinition. */
   readonly schema: JSONSchemaProps | undefined;
   /** The CustomResourceDefinition is being deleted, so creates are rejected. */
   readonly isTerminating: boolean;

@@ -1,6 +1,6 @@
 import type { Clock, Health } from '@wherry/daemon';
 
-/** It waits for the watch caches of all resources, and gives up after upstream's --storage-initialization-timeout. */
+/** This hook waits for the watch caches of all resources, at most for upstream's --storage-initialization-timeout. */
 const STORAGE_READINESS = 'poststarthook/storage-readiness';
 const STORAGE_READINESS_MS_MAX = 60_000;
 

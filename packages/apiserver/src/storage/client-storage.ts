@@ -37,7 +37,7 @@ const LEASE_SHARED_FRACTION = 0.05;
 const LEASE_SHARED_SECONDS_MAX = 60;
 /** Caps the keys per lease, because revoking a lease deletes them all in one revision. */
 const LEASE_KEYS_MAX = 1_000;
-/** Beyond it, the reads of a resource that was first read long ago are briefly not shared. */
+/** Beyond this many resources, the reads of a resource that was first read long ago are briefly not shared. */
 const RESOURCES_MAX = 2_000;
 /** The prefix of all keys inside this server; see `KeyPrefix`. */
 const PREFIX = '/registry';
@@ -55,7 +55,7 @@ export class ClientStorage implements Storage {
   readonly #clock: Clock;
   readonly #failures: StoreFailureParts;
   readonly #leases = new Map<number, { id: Promise<number | bigint>; keys: number; grantedAtMs: number }>();
-  /** By the prefix of a resource. */
+  /** The keys are the prefixes of resources. */
   readonly #revisionReads = new Map<string | undefined, RevisionReads>();
 
   /** @param prefix replaces `/registry` in the store's keys */

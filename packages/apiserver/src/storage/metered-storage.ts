@@ -44,7 +44,7 @@ export class MeteredStorage implements Storage {
   readonly #storage: Storage;
   readonly #clock: Clock;
   readonly #logger: Logger;
-  /** In an outage every request fails. */
+  /** The log is limited, because in an outage every request fails. */
   readonly #logLimit = new RepeatLimit({ burst: 50, refillMs: 1_000 });
   readonly #duration;
   readonly #total;

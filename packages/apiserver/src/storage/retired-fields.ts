@@ -3,7 +3,7 @@
 import type { ApiObject } from '@wherry/api';
 import { isObject } from '@wherry/formats';
 
-/** Its value is a JSON object with each field's path and former value. */
+/** The annotation's value is a JSON object with each field's path and former value. */
 const ANNOTATION = 'wherry.io/retired-fields';
 
 interface Retired {

@@ -44,7 +44,7 @@ export interface ListOptions extends ReadOptions {
   readonly revision: number;
   /** Start at this key (inclusive), if it is not before the prefix. */
   readonly from?: string;
-  /** 0: all. */
+  /** A limit of 0 lists all items. */
   readonly limit: number;
 }
 

@@ -15,7 +15,7 @@ export interface AppOptions {
   readonly handle: Handle;
   readonly sender: ResponseSender;
   readonly logger: Logger;
-  /** Both are absent in tests, which use `inject`. */
+  /** Both fields are absent in tests, which use `inject`. */
   readonly authorities?: ClientAuthorities;
   readonly serverFactory?: FastifyServerFactory;
 }

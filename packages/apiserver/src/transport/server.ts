@@ -35,13 +35,13 @@ export interface ServerOptions {
   /** One address, or several separated by commas. */
   readonly host: string;
   readonly port: number;
-  /** PEM texts. */
+  /** The certificate and the key are PEM texts. */
   readonly certificate: string;
   readonly key: string;
   /** Read for each request, so they may change. */
   readonly authorities: ClientAuthorities;
   readonly tlsPolicy?: TlsPolicy;
-  /** For each HTTP/2 connection; 0 for the default. */
+  /** The limit of concurrent streams on each HTTP/2 connection; 0 stands for the default. */
   readonly streamsMax?: number;
   /** Until this resolves, the port is bound and clients wait in their handshake. */
   readonly opens?: Promise<void>;

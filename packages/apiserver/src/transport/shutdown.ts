@@ -48,5 +48,5 @@ export function gracefulShutdown(watchGraceMs: number): Shutdown {
 /** The mitigation `quick-shutdown`. */
 export const quickShutdown: Shutdown = { graceMs: 5_000, watchIntervalMs: () => 0 };
 
-/** For a server that gives up. */
+/** A shutdown without a grace period, for a server that gives up. */
 export const abruptShutdown: Shutdown = { graceMs: 0, watchIntervalMs: () => 0 };

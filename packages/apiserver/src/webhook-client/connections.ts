@@ -4,7 +4,7 @@ import type { Connections, Outbound } from '../proxying/outbound.ts';
 import type { WebhookAddress } from './address.ts';
 import type { Credentials } from './credentials.ts';
 
-/** Per webhook server, and above the requests that flow control admits. Further calls wait while their timeout runs. */
+/** The limit is per webhook server, above what flow control admits. Further calls wait while their timeout runs. */
 const CONNECTIONS_MAX = 1_000;
 /** Go's idle connection timeout. */
 const IDLE_MS_MAX = 90_000;
@@ -14,7 +14,7 @@ const WEBHOOKS_MAX = 200;
 /** Keep-alive connections to webhooks. HTTP/1.1, as upstream, so that calls spread over a Service's endpoints. */
 export class WebhookConnections {
   readonly #outbound: Outbound;
-  /** By host, CA and user, least recently used first. */
+  /** The pools by host, CA and user. The least recently used one comes first. */
   readonly #pools = new Map<string, Connections>();
 
   constructor(outbound: Outbound) {

@@ -11,7 +11,7 @@ import {
 } from '@wherry/client';
 import { explaining, messageOf } from '@wherry/formats';
 
-/** For one call. */
+/** The credentials for one call of a webhook. */
 export interface Credentials {
   /** Tells the user from those of other kubeconfigs too. */
   readonly id: string;
@@ -20,7 +20,7 @@ export interface Credentials {
   readonly authorization: string | undefined;
 }
 
-/** By `host:port`, `host` (port 443), `*.domain` with or without a port, or `*`. An error fails the call. */
+/** A key is `host:port`, `host` (port 443), `*.domain` with or without a port, or `*`. An error fails the call. */
 export type CredentialsByHost = ReadonlyMap<string, () => Credentials>;
 
 /**

@@ -11,14 +11,14 @@ import { cleanPath } from './address.ts';
 import { ResponseError, readResponse } from './response.ts';
 
 const RESPONSE_BYTES_MAX = 1 << 20;
-/** Per endpoint. Further calls wait for a connection while their timeout runs. */
+/** The limit applies to each endpoint. Further calls wait for a connection while their timeout runs. */
 const CONNECTIONS_MAX = 1_000;
 const IDLE_MS_MAX = 90_000;
 const ATTEMPTS_MAX = 5;
 export const WEBHOOK_TIMEOUT_MS = 30_000;
 
 export interface PostOptions {
-  /** For all attempts together. */
+  /** The timeout covers all attempts together. */
   readonly timeoutMs?: number;
   /** The pause before the second attempt; each further one is half as long again. */
   readonly backoffMs?: number;

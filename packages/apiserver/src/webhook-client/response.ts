@@ -10,7 +10,7 @@ import { noObjectText } from './review-type.ts';
 export class ResponseError extends Error {
   override readonly name = 'ResponseError';
   readonly code: number;
-  /** From the header Retry-After. */
+  /** The delay that the response's Retry-After header asks for. */
   retryAfterMs: number | undefined;
 
   constructor(message: string, code: number) {

@@ -5,7 +5,7 @@ import type { Thresholds } from '../health/backend-health.ts';
 export const BACKENDS_MAX = 64;
 /** A daemon has 10 s to stop. The last second is for closing. */
 const SHUTDOWN_GRACE_MS_MAX = 9_000;
-/** With less, a healthy server on a busy machine would time out. */
+/** With a shorter timeout, a healthy server on a busy machine would time out. */
 const CHECK_TIMEOUT_MS_MIN = 20;
 const CHECK_INTERVAL_MS_MIN = 10;
 

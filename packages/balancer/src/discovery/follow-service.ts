@@ -32,7 +32,7 @@ export function followService(
   return () => (services.hasSynced ? undefined : 'caches have not synced');
 }
 
-/** Of several Services the oldest has the port, as with k3s' ServiceLB. */
+/** If several Services balance the port, the oldest gets it, as with k3s' ServiceLB. */
 export function serviceAddress(services: readonly Service[], port: number): HostPort | undefined {
   const age = ({ metadata }: Service) => `${metadata?.creationTimestamp} ${metadata?.namespace}/${metadata?.name}`;
   const candidates = services.filter((service) => balancesPort(service, port));

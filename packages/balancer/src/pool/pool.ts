@@ -19,7 +19,7 @@ export interface PooledStream {
   backendDied(end: boolean): void;
 }
 
-/** Only the pool changes it. */
+/** A backend's state, which only the pool changes. */
 export interface Backend {
   readonly address: HostPort;
   readonly streams: Set<PooledStream>;

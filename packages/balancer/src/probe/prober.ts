@@ -3,7 +3,7 @@ import type { CheckResult } from '../health/backend-health.ts';
 
 /** The least time between the starts of two checks, however often `suspect` is called. */
 const INTERVAL_MS_MIN = 50;
-/** As HAProxy's `fastinter` and `downinter`. A backend that starts is used soon, however long the usual interval is. */
+/** Like HAProxy's `fastinter` and `downinter`, this limit gets a starting backend used soon, whatever the interval. */
 const UNHEALTHY_INTERVAL_MS_MAX = 250;
 
 export interface ProberOptions {

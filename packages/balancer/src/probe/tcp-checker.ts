@@ -1,7 +1,7 @@
 import { connect } from 'node:net';
 import type { Answer, Checker } from './https-checker.ts';
 
-/** For backends that are not API servers: a backend is ready when it accepts a connection on this port. */
+/** Checks backends that are not API servers: a backend is ready when it accepts a connection on this port. */
 export function tcpChecker(host: string, port: number): Checker {
   return {
     ask: (_path, signal) =>

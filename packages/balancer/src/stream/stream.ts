@@ -7,7 +7,7 @@ import { type Opening, openWith } from './opening.ts';
 import { abort, passOnEnd, relay } from './relay.ts';
 
 export interface StreamOptions {
-  /** Still paused: nothing has been read from it. */
+  /** The socket is still paused: nothing has been read from it. */
   readonly client: Socket;
   readonly pool: Pool;
   readonly clock: Clock;

@@ -69,7 +69,7 @@ class Checker {
   readonly #calls = new Map<Call, ResolvedCall>();
   readonly #names = new Map<Expression, string>();
   readonly #issues: Issue[] = [];
-  /** Innermost last. */
+  /** The innermost scope comes last. */
   readonly #scopes: ReadonlyMap<string, Type>[] = [];
   readonly #bindings = new Map<string, Type>();
   #fresh = 0;

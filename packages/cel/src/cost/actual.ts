@@ -56,7 +56,7 @@ const comparesPairs =
   (times: number): CallCost =>
   ([one, other]) =>
     size(one) * size(other) * times + 1;
-/** For functions that build lists. Upstream charges `distinct` and the sorts by the square of the length. */
+/** The cost of functions that build lists. Upstream charges `distinct` and the sorts by the square of the length. */
 const buildsList: CallCost = ([first], result) =>
   Math.max(1, first instanceof ListValue ? first.size : 1, size(result));
 

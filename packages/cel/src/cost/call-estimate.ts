@@ -51,7 +51,7 @@ const isStringOrBytes = (type: Type | undefined): boolean => type?.kind === 'str
 
 type Estimate = (call: CallToEstimate) => CallEstimate | undefined;
 
-/** For functions that traverse their receiver string. */
+/** The estimate for functions that traverse their receiver string. */
 const readsReceiver: Estimate = ({ receiver }) =>
   receiver === undefined ? undefined : { cost: stringCost(size(receiver)), size: size(receiver) };
 const readsArgument: Estimate = ({ args }) => ({ cost: stringCost(size(args[0])) });
@@ -148,7 +148,7 @@ const everyPair =
   (times: number): Estimate =>
   ({ args: [one, other] }) => ({ cost: add(scale(multiply(size(one), size(other)), times), ONE) });
 
-/** For a function that makes a list of at most `length` elements, at `factor` units each. */
+/** The estimate for a function that makes a list of at most `length` elements, at `factor` units each. */
 const makingList = (length: Range, factor = 1): CallEstimate => ({
   cost: add(scale(length, factor), ONE, exactly(LIST)),
   size: length,

@@ -19,7 +19,7 @@ const costForCount = (count: number): number => (count > VALUES_FREE ? Math.floo
 const costForSteps = (steps: number): number => Math.floor((steps * UNITS_MAX) / SEARCH_STEPS_MAX);
 
 /**
- * For a deep traversal. Lists can share elements, so forty nested `[x, x]` take little memory but 2^40 steps to walk.
+ * Charges a deep traversal. Lists can share elements: forty nested `[x, x]` are small, but take 2^40 steps to walk.
  */
 export function walkSurcharge(values: readonly Value[]): number {
   let count = 0;
@@ -81,7 +81,7 @@ const replacing: Surcharge = ([text, old, by, limit]) => {
 const joining: Surcharge = ([list = null, separator = '']) =>
   walkSurcharge([list]) + costForCount(sizeOf(list) * sizeOf(separator) * CHARACTER);
 
-/** For functions that read a whole string, although upstream charges one unit. */
+/** The surcharge for functions that read a whole string, although upstream charges one unit. */
 const readingString: Surcharge = (args) =>
   costForCount((args.find((value) => typeof value === 'string')?.length ?? 0) * CHARACTER);
 

@@ -29,7 +29,7 @@ const size = (value: Value): Value => BigInt(sizeOf(value));
 const conversionError = (from: string, to: string): Failure =>
   new Failure(`type conversion error from '${from}' to '${to}'`);
 
-/** As Go's `%g`: the shortest form, with an exponent for very large and very small values. */
+/** Formats as Go's `%g` does: the shortest form, with an exponent for very large and very small values. */
 export function formatDouble(value: number): string {
   if (!Number.isFinite(value)) {
     return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';

@@ -7,7 +7,7 @@ export interface Clause {
   readonly precision: number | undefined;
 }
 
-/** For each clause: the names of the types that it accepts, and upstream's message for any other. */
+/** Each clause has the names of the types that it accepts, and upstream's message for any other type. */
 const CLAUSES: Readonly<Record<string, { readonly accepts: readonly string[]; readonly message: string }>> = {
   s: {
     accepts: [

@@ -40,7 +40,7 @@ export function formatIssues(source: string, issues: readonly Issue[]): string {
 
 interface Position {
   readonly line: number;
-  /** In code points. */
+  /** The column is counted in code points. */
   readonly column: number;
   /** The whole line, and its part before the column. */
   readonly text: string;

@@ -155,7 +155,7 @@ class Parser {
     }
   }
 
-  /** As ANTLR: the next token is "extraneous" if the one after it is expected, else "mismatched". */
+  /** As in ANTLR, the next token is "extraneous" if the one after it is expected, else "mismatched". */
   #unexpected(expected: string, isExpected: (token: Token) => boolean): never {
     const after = this.#tokens[this.#position + 1];
     const problem = after !== undefined && isExpected(after) ? 'extraneous' : 'mismatched';

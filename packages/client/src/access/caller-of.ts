@@ -4,7 +4,7 @@ import { clientCertificate } from '@wherry/daemon';
 import type { Access } from './delegated-access.ts';
 import { bearerToken, type Caller, certificateUser, type FrontProxy, proxiedUser } from './request-user.ts';
 
-/** Whose client certificates a server trusts. */
+/** The CAs whose client certificates a server trusts. */
 export interface Authorities {
   /** The client CA, as PEM. */
   readonly clients: string | undefined;

@@ -18,9 +18,9 @@ export interface RequestHeaders {
 
 /** How an authenticating proxy or the aggregator is recognized, and the headers in which it passes the user. */
 export interface FrontProxy {
-  /** PEM. Its certificates are proxies, never users. */
+  /** The CA as PEM. The certificates that it signs are proxies, never users. */
   readonly authority: string;
-  /** Empty: any common name. */
+  /** An empty list allows any common name. */
   readonly allowedNames: readonly string[];
   readonly userHeaders: readonly string[];
   readonly uidHeaders: readonly string[];

@@ -56,7 +56,7 @@ export class ApiClient {
     return { ...list, items: (list.items ?? []).map((item) => listedObject(resource, item)) };
   }
 
-  /** As `list`, but passes each item to `onItem` as it arrives. The list is valid only if the call succeeds. */
+  /** Like `list`, but passes each item to `onItem` as it arrives. The list is valid only if the call succeeds. */
   async listEach<T extends ApiObject>(
     resource: Resource<T>,
     options: ListOptions & Pick<WatchOptions, 'skipsManagedFields'> & Pick<ApiRequest, 'isInformerList'>,
@@ -263,7 +263,7 @@ function deleteBody(options: DeleteOptions): unknown {
   };
 }
 
-/** Of a response that is no Status. All checks of /readyz fit, since the one that fails may be the last. */
+/** An error quotes this much of a body that is no Status. All checks of /readyz fit, since the last one may fail. */
 const ERROR_CHARACTERS_MAX = 4_096;
 
 async function readStatusError(response: ApiResponse, request: ApiRequest): Promise<StatusError> {

@@ -3,7 +3,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
 }
 export interface ScopedOptions extends RequestOptions {
-  /** For namespaced resources; a list without it covers all namespaces. */
+  /** The namespace of a namespaced resource. A list without it covers all namespaces. */
   readonly namespace?: string;
 }
 export interface GetOptions extends ScopedOptions {
@@ -35,7 +35,7 @@ export interface WatchOptions extends ScopedOptions {
 export interface WriteOptions extends ScopedOptions {
   readonly subresource?: string;
   readonly dryRun?: boolean;
-  /** As for a watch, for the object in the response. */
+  /** Saves parsing the `managedFields` of the object in the response, as the same option of a watch does. */
   readonly skipsManagedFields?: boolean;
   readonly fieldManager?: string;
   /**

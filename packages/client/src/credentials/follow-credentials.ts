@@ -10,11 +10,12 @@ import { TokenFile } from './token-file.ts';
 
 export type CredentialsHost = Pick<Host, 'clock' | 'logger' | 'scope' | 'mitigations'>;
 
-/** As client-go's cache of transports: a daemon follows each pair once, however often it loads a kubeconfig that names it. */
+/** As with client-go's cache of transports, a daemon follows each pair once, however often it loads a kubeconfig. */
 const certificates = new WeakMap<Scope, Map<string, ClientCertificate>>();
 
 /**
- * It starts with what `readCredentials` gives a command. After that a token's file, and a pair that is wholly in files, are read again until the scope closes.
+ * The credentials start as what `readCredentials` gives a command. After that a token's file, and a pair that is
+ * wholly in files, are read again until the scope closes.
  * @param folder that of relative paths
  * @throws Error for a file that cannot be read, an empty token, or a wrong pair that will not be read again
  */

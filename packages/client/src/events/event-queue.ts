@@ -4,13 +4,13 @@ import type { Logger, Scope } from '@wherry/daemon';
 export interface EventLimits {
   /** Events are best effort: beyond this many unsent ones, new events are dropped and counted. */
   readonly pendingMax: number;
-  /** With more than one, events may be written out of order. */
+  /** With more than one writer, events may be written out of order. */
   readonly writersMax: number;
   /** While this holds, few events are written at once, so that the client's other requests go first. */
   readonly isBusy?: (() => boolean) | undefined;
 }
 
-/** As client-go's recorder of core/v1 Events. */
+/** The limits of client-go's recorder of core/v1 Events. */
 const SEQUENTIAL: EventLimits = { pendingMax: 1_000, writersMax: 1 };
 /** Each writer stands for this many unsent events. */
 const PENDING_PER_WRITER = { idle: 8, busy: 500 };

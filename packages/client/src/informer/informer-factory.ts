@@ -46,7 +46,7 @@ export interface InformerFactoryOptions extends Mitigated {
   readonly logger: Logger;
   /** Owns the reflectors. */
   readonly scope: Scope;
-  /** Only the host of a simulated daemon has it, so that the lab can compare each cache with the store. */
+  /** Only the host of a simulated daemon has this callback, so that the lab can compare each cache with the store. */
   readonly onReflect?: (reflected: ReflectedCache) => void;
 }
 

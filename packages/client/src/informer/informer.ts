@@ -136,7 +136,7 @@ export class InformerCache<T extends ApiObject> implements Informer<T> {
     return isCached ? cached : this.#project(item);
   }
 
-  /** As `replace`, for results of `project`. A long list is projected as it arrives, and never held whole. */
+  /** Like `replace`, for results of `project`. A long list is projected as it arrives, and never held whole. */
   replaceProjected(items: readonly T[], resourceVersion: string): void {
     // As with upstream's AtomicFIFO, the cache has the whole list before any handler is called.
     const changes: Change<T>[] = [];

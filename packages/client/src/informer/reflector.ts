@@ -50,7 +50,7 @@ export interface ReflectorOptions<T extends ApiObject> extends Selection {
   readonly random: Random;
   readonly logger: Logger;
   readonly reconnect: Reconnect;
-  /** For a cache that drops them. */
+  /** Saves parsing `managedFields`, for a cache that drops them anyway. */
   readonly skipsManagedFields?: boolean;
   /** See `InformerOptions`. */
   readonly incremental?: boolean;
@@ -135,7 +135,8 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
         watches: resource.resource,
         isCancelled: true,
       });
-      // As after a restart. A server that has just started would end a resumed watch with 410, and so cause another back-off.
+      // List again, as after a restart. A server that has just started would end a resumed watch with 410, and so cause
+      // another back-off.
       reconnect.reset();
       needsList = true;
     }
@@ -153,7 +154,7 @@ function logWaits<T extends ApiObject>(
   logWaitFromNow(logger, { ...REFLECTOR_BACKOFF, ms: waitMs, watches });
 }
 
-/** For how long a failed attempt has waited for the server. */
+/** How long a failed attempt has waited for the server. */
 function unansweredMs({ during, error, startedMs, endedMs }: Ending): number {
   if (during === 'stream') {
     return isTimeout(error) ? Math.min(endedMs - startedMs, UNANSWERED_PING.ms) : 0;

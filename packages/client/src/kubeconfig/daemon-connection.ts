@@ -9,7 +9,7 @@ import { followConnection } from './read-connection.ts';
 const ACCOUNT_FOLDER = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 export interface ConnectionSource {
-  /** --master */
+  /** The value of --master. */
   readonly master?: string | undefined;
   readonly environment?: Readonly<Record<string, string | undefined>>;
 }

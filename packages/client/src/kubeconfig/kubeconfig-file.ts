@@ -67,8 +67,8 @@ export function checkKubeconfigKind(value: unknown): void {
 }
 
 /**
- * For a file that is about to be written anew. It is stricter than kubectl, which drops further documents, and takes any
- * file without a kind for a kubeconfig.
+ * Checks a file that is about to be rewritten. It is stricter than kubectl, which drops further documents, and takes
+ * any file without a kind for a kubeconfig.
  * @throws Error that says why it is none
  */
 export function checkIsKubeconfig(source: Source): void {

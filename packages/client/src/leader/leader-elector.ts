@@ -108,7 +108,7 @@ export class LeaderElector {
     return this.#leading;
   }
 
-  /** For the health check `leaderElection`. */
+  /** The problem that is reported by the health check `leaderElection`. */
   get problem(): string | undefined {
     const isStuck = this.#leading && this.#isExpired(UNHEALTHY_AFTER_MS);
     return isStuck ? `failed election to renew leadership on lease ${this.#options.name}` : undefined;

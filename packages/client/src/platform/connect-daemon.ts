@@ -6,7 +6,7 @@ import { type ServerConnection, tokenOf } from '../transport/undici-transport.ts
 
 export interface DaemonClient {
   readonly client: ApiClient;
-  /** With the token that holds now. */
+  /** Returns the connection with the token that is current now. */
   connection(): ServerConnection;
 }
 

@@ -9,7 +9,7 @@ import type { Platform } from './platform.ts';
 
 export function nodePlatform(host: Host, source: ConnectionSource = {}): Platform {
   const { scope, faults, logger, clock, random } = host;
-  /** By kubeconfig. Each is read once, and its clients share its credentials. */
+  /** The connections by kubeconfig. Each kubeconfig is read once, and its clients share its credentials. */
   const connections = new Map<string, ServerConnection>();
   return {
     hostname: hostname(),

@@ -17,7 +17,7 @@ const LOOKUP_FAILED = 'Error looking up in-cluster authentication configuration'
 
 const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
 
-/** For --require-https without a kubeconfig for reviews. */
+/** These rules apply with --require-https if there is no kubeconfig for reviews. */
 const onlyMasters: Access = {
   authenticate: async () => undefined,
   permit: async ({ groups }) =>

@@ -150,7 +150,7 @@ export function checkHttp2Suites(
   );
 }
 
-/** Those that the scheduler and the controller manager share. */
+/** The fixed flags that the scheduler and the controller manager share. */
 export const fixedLeaderFlags: FixedFlags = {
   ignored: {
     ...omit(fixedServerFlags.ignored, 'profiling'),

@@ -14,7 +14,7 @@ interface WorkerHooks {
 interface Measured {
   readonly name: string;
   readonly queue: WorkQueue;
-  /** For how long each busy worker has had its key. */
+  /** How long each busy worker has had its key. */
   readonly runningMs: () => readonly number[];
 }
 

@@ -38,7 +38,7 @@ interface Entry {
   readonly addedMs: number;
 }
 
-/** For how long a backlog is handed out before timers and I/O get their turn. */
+/** How long a backlog is handed out before timers and I/O get their turn. */
 const SLICE_MS = 20;
 
 /**
@@ -58,7 +58,7 @@ export class WorkQueue {
   readonly #dirty = new Map<string, Entry>();
   readonly #delayed = new Map<string, { readonly atMs: number; readonly timer: Timer }>();
   readonly #failures = new Map<string, number>();
-  /** Invariant: while there is one, `#queue` is empty. */
+  /** Invariant: while a worker is idle, `#queue` is empty. */
   readonly #idleWorkers: ((key: string | undefined) => void)[] = [];
   #closed = false;
   #adds = 0;

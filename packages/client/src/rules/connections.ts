@@ -1,4 +1,4 @@
-// Which connections carry a daemon's requests.
+// These rules decide which connections carry a daemon's requests.
 import type { Transport } from '../transport/transport.ts';
 
 export interface ConnectionUse {

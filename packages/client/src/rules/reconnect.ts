@@ -15,7 +15,7 @@ export interface Ending {
   /** Whether the attempt began with a list that succeeded. */
   readonly hasListed: boolean;
   readonly hadEvents: boolean;
-  /** On the monotonic clock. */
+  /** The start and the end are times of the monotonic clock. */
   readonly startedMs: number;
   readonly endedMs: number;
 }

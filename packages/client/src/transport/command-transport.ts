@@ -22,7 +22,7 @@ import {
 } from './undici-transport.ts';
 
 /**
- * For a command that ends after a few requests. Loading undici and compiling its parser costs more than all of those
+ * The transport of a command that makes few requests. Loading undici and compiling its parser costs more than those
  * requests, so plain GETs use node:https until some other request has loaded it.
  */
 export function commandTransport(connection: ServerConnection): Transport {

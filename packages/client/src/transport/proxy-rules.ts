@@ -25,7 +25,7 @@ export function addressOf({ protocol, hostname, port }: URL): Address {
 }
 
 /**
- * By $HTTPS_PROXY, $HTTP_PROXY and $NO_PROXY, or else their names in lower case. Loopback is always reached directly.
+ * Reads $HTTPS_PROXY, $HTTP_PROXY and $NO_PROXY, or else their lower-case names. Loopback is never proxied.
  * @returns the proxy's URL, or undefined for a direct connection
  * @throws Error if the variable that applies is not a URL
  */
@@ -75,7 +75,7 @@ function matches(entry: string, { host, port }: Address): boolean {
   if (ip !== undefined) {
     return canonicalIp(name) === canonicalIp(host);
   }
-  // With a leading dot it stands only for the names below the domain.
+  // An entry with a leading dot stands only for the names below the domain.
   const suffix = name.replace(/^\*\./, '.');
   if (suffix.startsWith('.')) {
     return host.endsWith(suffix);

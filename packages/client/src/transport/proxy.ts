@@ -14,7 +14,7 @@ interface ProxyOptions {
   /** As in Go, a proxy with TLS is verified by the same settings as the server. */
   readonly tls: TlsClient;
   readonly faults?: FaultInjector | undefined;
-  /** For connecting to the proxy and for its answer. */
+  /** The timeout covers connecting to the proxy and its answer. */
   readonly timeoutMs: number;
 }
 
@@ -36,7 +36,7 @@ export class ProxyDialer {
       : undefined;
   }
 
-  /** For each request that the proxy itself reads. */
+  /** The headers for each request that the proxy itself reads. */
   get headers(): Readonly<Record<string, string>> {
     if (this.#credentials === undefined) {
       return {};

@@ -6,7 +6,7 @@ import { SessionPool } from './session-pool.ts';
 import { Http2Unsupported, SocketLink, type SocketLinkOptions, STREAMS_MAX } from './socket-link.ts';
 import { type ApiRequest, type ApiResponse, connectionError } from './transport.ts';
 
-/** As Go's client. */
+/** A refused request is tried this many times at most, as in Go's client. */
 const REFUSED_ATTEMPTS_MAX = 8;
 
 type Http2Request = Omit<ApiRequest, 'headers'> & { readonly headers?: OutgoingHttpHeaders };

@@ -19,7 +19,7 @@ const CONNECTION_WINDOW_BYTES = STREAMS_MAX * STREAM_WINDOW_BYTES;
 const SESSION_MEGABYTES_MAX = 2 * (CONNECTION_WINDOW_BYTES >> 20);
 
 export interface SocketLinkOptions {
-  /** For example `https://127.0.0.1:6443`. */
+  /** The server's URL, for example `https://127.0.0.1:6443`. */
   readonly server: string;
   readonly tls: TlsClient;
   readonly proxy?: ProxyDialer | undefined;

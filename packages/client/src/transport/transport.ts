@@ -12,7 +12,7 @@ export interface ApiRequest {
   readonly signal?: AbortSignal;
   /** The request may share an HTTP/2 connection with others. It pays for GETs that are numerous or long-lived. */
   readonly multiplexed?: boolean;
-  /** For a multiplexed request: a dial may take 30 s, and the response's headers any time. */
+  /** Whether a multiplexed request has client-go's timeouts: 30 s for a dial, and none for the response's headers. */
   readonly hasClientGoTimeouts?: boolean;
   /** The body is not a stream, so a long pause in it means that the connection is broken. */
   readonly whole?: boolean;
@@ -28,7 +28,7 @@ export interface ApiRequest {
 
 export interface ApiResponse {
   readonly status: number;
-  /** Lower-case names. */
+  /** The names of the headers are in lower case. */
   readonly headers: Readonly<Record<string, string | readonly string[] | undefined>>;
   /** The streamed body. Read it once, or abort the request's signal to discard it. */
   readonly body: AsyncIterable<Uint8Array>;

@@ -18,9 +18,9 @@ export interface ClientCredentials {
 }
 
 export interface ServerConnection extends ClientCredentials {
-  /** For example `https://127.0.0.1:6443`. */
+  /** The server's URL, for example `https://127.0.0.1:6443`. */
   readonly server: string;
-  /** PEM. */
+  /** The CA bundle as PEM. */
   readonly ca?: string;
   /** Gives the CAs that are trusted now, in the place of `ca`. */
   readonly caSource?: () => string;

@@ -16,7 +16,7 @@ import { decodeText, type Source } from './encoding.ts';
 import { readYaml, YAML_STRICT_ERRORS, type YamlDocument } from './yaml.ts';
 
 export interface FileFormat<S extends Shape> extends KindForms {
-  /** Without `apiVersion` and `kind`. */
+  /** The shape of the file's fields, without `apiVersion` and `kind`. */
   readonly shape: S;
 }
 
@@ -73,7 +73,7 @@ export function decodeStrictFile<const S extends { readonly [field: string]: Sha
   return decodeStrictly(parseTypedFile(source), { forms, shape });
 }
 
-/** As `decodeTypedFile`, but unknown and repeated keys are errors. */
+/** Like `decodeTypedFile`, but unknown and repeated keys are errors. */
 export function decodeStrictly<const S extends { readonly [field: string]: Shape }>(
   { value, repeatedKeys }: YamlDocument,
   format: FileFormat<S>,

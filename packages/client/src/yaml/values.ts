@@ -16,7 +16,7 @@ const REPEATED_KEYS_MAX = 100;
 type Mapping = Record<string, unknown>;
 
 export interface RepeatedKey {
-  /** As Go's `%#v` prints it. */
+  /** The key as Go's `%#v` prints it. */
   readonly key: string;
   /** Offset of its value in the text. */
   readonly position: number;

@@ -16,9 +16,9 @@ export const LEASE_NAMESPACE = 'kube-node-lease';
 
 export interface CheckedNode {
   readonly name: string;
-  /** Its grace period has passed. */
+  /** Whether the node's grace period has passed. */
   readonly isSilent: boolean;
-  /** That of the Lease whose renewal was last seen. */
+  /** The resourceVersion of the Lease whose renewal was last seen. */
   readonly leaseVersion: string | undefined;
 }
 

@@ -108,7 +108,7 @@ async function deleteObjects(sync: Sync, resource: Resource, objects: readonly S
   }
 }
 
-/** Without a limit, as upstream. So a resource whose watch cache cannot be filled holds every namespace. */
+/** As upstream, the list has no limit. So a resource whose watch cache cannot be filled holds every namespace. */
 async function listAll({ context, key: namespace, signal }: Sync, resource: Resource): Promise<readonly Stored[]> {
   return (await context.client.list(resource, { namespace, signal })).items;
 }

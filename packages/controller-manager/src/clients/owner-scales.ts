@@ -79,7 +79,7 @@ export class OwnerScales {
     const resource = await this.#resourceOf(owner, signal);
     const options = { namespace, subresource: 'scale', signal };
     const scale = await client.get(resource, owner.name, options).catch((error: unknown) => {
-      // Its CustomResourceDefinition may have changed, so the next attempt asks discovery again.
+      // The owner's CustomResourceDefinition may have changed, so the next attempt asks discovery again.
       this.#scalable.delete(`${owner.apiVersion} ${owner.kind}`);
       if (isNotFound(error)) {
         return undefined;

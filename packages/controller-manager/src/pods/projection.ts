@@ -62,7 +62,7 @@ function projectVolume({ name, persistentVolumeClaim, ephemeral }: Volume): read
   return ephemeral === undefined ? [] : [{ name, ephemeral: {} }];
 }
 
-/** Of inter-pod affinity, keeps only the cross-namespace terms, which a quota scope can match. */
+/** Keeps node affinity, and only the cross-namespace terms of inter-pod affinity, which a quota scope can match. */
 function projectAffinity({ nodeAffinity, podAffinity, podAntiAffinity }: Affinity): Affinity {
   return {
     ...(nodeAffinity !== undefined && { nodeAffinity }),

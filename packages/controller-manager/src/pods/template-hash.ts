@@ -13,7 +13,7 @@ export function templateHash(template: PodTemplateSpec, collisionCount: number |
   return safeHash(canonicalJson(template) + (collisionCount === undefined ? '' : `#${collisionCount}`));
 }
 
-/** It tells which values of a template are quantities. */
+/** The schema tells which values of a template are quantities. */
 export function templateSchema(): SchemaNode {
   const node = facts.definition('io.k8s.api.core.v1.PodTemplateSpec')?.node;
   assert(node !== undefined, () => 'There is no schema of PodTemplateSpec');

@@ -69,7 +69,7 @@ export interface RuntimeContext extends SyncContext {
 }
 
 export interface Retries extends BackoffLimits {
-  /** After so many, upstream's controller drops a key, and its object stays as it is until it changes. */
+  /** After this many retries, upstream's controller drops a key, and its object stays as it is until it changes. */
   readonly retriesMax?: number | undefined;
   /** The declaration under which a back-off is logged, if it is not that of every work queue. */
   readonly backOff?: WaitName;
@@ -118,7 +118,7 @@ export class Controller {
   readonly #context: RuntimeContext;
   /** The resourceVersions of the changes that queued each waiting key. */
   readonly #queuedCauses = new Map<string, string[]>();
-  /** Those causes, moved here while the key is being reconciled, and when that began. */
+  /** The causes of each key that is being reconciled, moved here from `#queuedCauses`, and when that began. */
   readonly #active = new Map<string, { readonly causes: readonly string[]; readonly startedMs: number }>();
   readonly #retries: Retries;
   readonly #waits: RequeueWaits;

@@ -33,7 +33,7 @@ export interface ControllerDescriptor<Name extends string = string, Flag extends
   readonly clientCount?: number;
   /** Upstream's constructor of the controller sends a request, so no controller starts before this one has its token. */
   readonly needsTokenToStart?: boolean;
-  /** These multiply `--kube-api-qps` and `--kube-api-burst` for the controller's client. */
+  /** These factors multiply `--kube-api-qps` and `--kube-api-burst` for the controller's client. */
   readonly limitFactors?: RequestLimit;
   /** The declaration under which a wait for that limit is logged, if it is not that of every client. */
   readonly limitWait?: WaitName;

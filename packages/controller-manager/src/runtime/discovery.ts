@@ -4,7 +4,7 @@ import { type ApiClient, readBody } from '@wherry/client';
 /** A resource from discovery, in the most preferred version that serves it. */
 export interface DiscoveredResource extends Resource {
   readonly verbs: readonly string[];
-  /** It has a scale subresource. */
+  /** Whether the resource has a scale subresource. */
   readonly scales: boolean;
 }
 

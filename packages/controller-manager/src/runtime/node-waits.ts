@@ -22,7 +22,7 @@ export class NodeWaits {
   readonly #clock: Clock;
   readonly #options: ControllerContext['options'];
   readonly #countdowns: Countdowns;
-  /** Since when each node has waited for its NoExecute taint. */
+  /** The time since which each node has waited for its NoExecute taint. */
   readonly #queuedMs = new Map<string, number>();
 
   constructor({ controller, clock, options }: ControllerContext) {

@@ -18,7 +18,7 @@ export interface Options {
   readonly largeClusterSizeThreshold: number;
   readonly terminatedPodGcThreshold: number;
   readonly rootCa: string | undefined;
-  /** PEM. */
+  /** The key as PEM. */
   readonly serviceAccountKey: string | undefined;
   /** The CA of each signer. It is replaced when its files change. */
   readonly clusterSigning: ReadonlyMap<string, { readonly cert: string; readonly key: string }> | undefined;

@@ -9,7 +9,7 @@ export interface Words {
   readonly queue?: string;
   /** @default 'Unhandled Error' */
   readonly message?: string;
-  /** It replaces `message` for a key that begins with one of these kinds and a space. */
+  /** An entry replaces `message` for a key that begins with one of these kinds and a space. */
   readonly messageByKind?: Readonly<Record<string, string>>;
   /** The words before the error. */
   readonly prefix?: (key: string) => string;

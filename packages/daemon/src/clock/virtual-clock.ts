@@ -12,7 +12,7 @@ const SETTLE_TURNS = 50;
 export class VirtualClock implements Clock {
   #nowMs: number;
   readonly #startMs: number;
-  /** In order of creation. */
+  /** The timers are kept in order of creation. */
   readonly #timers = new Set<Pending>();
 
   constructor(startMs = Date.UTC(2025, 0, 1)) {

@@ -17,9 +17,9 @@ export interface RecordedFault {
   readonly endsAt: number;
 }
 
-/** It outlasts the daemon's processes. */
+/** These records outlast the daemon's processes. */
 export interface FaultRecords {
-  /** Oldest first. */
+  /** Returns the faults in force, the oldest first. */
   inForce(): readonly RecordedFault[];
   /** @returns undefined if nothing was counted */
   readTally(id: string): Tally | undefined;

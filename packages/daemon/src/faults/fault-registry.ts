@@ -6,7 +6,7 @@ import { type ActiveFault, type Direction, FAULT_MS_MAX, type Fault, type FaultK
 import type { FaultRecords, RecordedFault } from './fault-records.ts';
 
 const FAULTS_MAX = 100;
-/** It is no wait of upstream's, and so has no declaration. */
+/** This delay is not one of upstream's waits, and so has no declaration. */
 const DELAY = { id: 'fault-delay', kind: 'fault', reason: 'the fault delayed it', setting: 'delay' } as const;
 
 type OfKind<K extends FaultKind> = Extract<Fault, { readonly kind: K }>;
@@ -14,7 +14,7 @@ type OfKind<K extends FaultKind> = Extract<Fault, { readonly kind: K }>;
 interface Entry {
   readonly fault: Fault;
   readonly owner: string;
-  /** On the wall clock. */
+  /** When the fault started, on the wall clock. */
   readonly startedAt: number;
   endsAtMs: number;
   timer: Timer;

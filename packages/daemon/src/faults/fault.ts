@@ -15,7 +15,10 @@ export type ClientEffect =
   /** With `expire`, the watch gets 410 when the fault ends, and never the events that were held. */
   | { readonly effect: 'stall-watch'; readonly expire: boolean }
   | { readonly effect: 'delay'; readonly delayMs: number }
-  /** Both answer with `status`, but `lose-response` serves the write first. With `times` they hit only the first requests. */
+  /**
+   * Both effects answer with `status`, but `lose-response` serves the write first. With `times` they hit only the first
+   * requests.
+   */
   | { readonly effect: 'refuse' | 'lose-response'; readonly status: number; readonly times?: number | undefined }
   /** After this many matching writes, every request of the client is refused and its watches stall. */
   | { readonly effect: 'cut-off'; readonly writes: number };

@@ -18,13 +18,13 @@ import type { FlagSpec } from './flags.ts';
 export interface FieldText {
   readonly path: string;
   readonly field: FlagField;
-  /** As if the flag had been given once for each. */
+  /** The field acts as if its flag had been given once with each of these texts. */
   readonly texts: readonly string[];
 }
 
 export interface ReadFields {
   readonly set: readonly FieldText[];
-  /** Those of all known fields that have a value. */
+  /** The paths of all known fields that have a value. */
   readonly paths: readonly string[];
   /** One for each field that has no effect. */
   readonly warnings: readonly string[];

@@ -30,7 +30,7 @@ export type ReadBytes = (path: string, bytesMax: number) => Buffer;
 
 export interface ReadFiles extends Omit<ReadFields, 'paths'> {
   readonly merged: JsonObject;
-  /** By the path of a field, the last file that sets it. */
+  /** Maps the path of each field to the last file that sets it. */
   readonly origins: ReadonlyMap<string, string>;
 }
 
@@ -127,7 +127,7 @@ function withAbsolutePaths(format: ConfigFormat, spec: FlagSpec, fields: JsonObj
   return result as JsonObject;
 }
 
-/** In the order of Go's WalkDir: by name, with a subfolder's files in its place. Links to folders are not followed. */
+/** Lists files as Go's WalkDir does: by name, a subfolder's files in its place. Links to folders are not followed. */
 function filesBelow(directory: string, owner: string): readonly string[] {
   try {
     return readdirSync(directory, { withFileTypes: true })

@@ -3,7 +3,7 @@ import { applyMergePatch, formatDuration, type Gated, type Json, type JsonObject
 import type { FlagSpec, FlagValue } from './flags.ts';
 
 interface Field {
-  /** By default it follows from the flag's kind, or from `always`. */
+  /** By default the shape follows from the flag's kind, or from `always`. */
   readonly shape?: Shape;
   /** 0 or "" is a value. Otherwise it means the default, as Go's zero values do. */
   readonly keepsZero?: true;
@@ -47,7 +47,7 @@ export interface ConfigFormat {
   readonly owner: string;
   /** What upstream's program writes before the reason why it cannot load the file. */
   readonly errorPrefix?: string;
-  /** By path, such as `authentication.x509.clientCAFile`. */
+  /** The keys are the paths of the fields, such as `authentication.x509.clientCAFile`. */
   readonly fields: Readonly<Record<string, FlagField | FixedField>>;
   /** Reads YAML or JSON. */
   parse(source: Uint8Array): { readonly value: unknown; readonly repeatedKeys: string | undefined };

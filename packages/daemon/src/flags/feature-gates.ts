@@ -15,7 +15,7 @@ import {
 import { NOT_IMPLEMENTED } from './fixed-flags.ts';
 import { parseBoolean } from './upstream-syntax.ts';
 
-/** By name, with `AllAlpha` and `AllBeta`, the last value of each gate that was given. */
+/** The last value of each gate that was given, by name. The names include `AllAlpha` and `AllBeta`. */
 type Given = ReadonlyMap<string, boolean>;
 
 interface ReadGates {

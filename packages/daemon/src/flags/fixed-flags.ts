@@ -1,7 +1,7 @@
 import { KUBERNETES_MINOR, parseDuration } from '@wherry/formats';
 import { type Flag, FlagError, type FlagSpec } from './flags.ts';
 
-/** By flag, the value that describes what the daemon does anyway. Giving that value is always right. */
+/** Maps each flag to the value that describes what the daemon does anyway. Giving that value is always right. */
 type FixedValues = Readonly<Record<string, string | number | boolean>>;
 
 /** A setting whose other values restrict in one direction only. */
@@ -27,7 +27,7 @@ export const whyRefused = (lacks: string | undefined): string =>
 
 /** Flags of upstream's program that cannot change what the daemon does. */
 export interface FixedFlags {
-  /** They only tune upstream's implementation, or add diagnostics. Another value gets a warning. */
+  /** These flags only tune upstream's implementation, or add diagnostics. Another value gets a warning. */
   readonly ignored: FixedValues;
   /** Another value would restrict access or change where data goes, so the daemon does not start with it. */
   readonly refused: FixedValues;
@@ -49,7 +49,7 @@ export const fixedLoggingFlags: FixedValues = {
   'log-text-split-stream': false,
 };
 
-/** Those that the API server, the scheduler and the controller manager share. */
+/** The fixed flags that the API server, the scheduler and the controller manager share. */
 export const fixedServerFlags: FixedFlags = {
   ignored: {
     profiling: false,
@@ -74,7 +74,7 @@ export function fixedValues({ ignored, refused, oneWay }: FixedFlags): FixedValu
   return { ...ignored, ...refused, ...valuesOf(oneWay) };
 }
 
-/** For the parser. */
+/** Describes the fixed flags to the flag parser. */
 export function specOfFixed(flags: FixedFlags): FlagSpec {
   const flagOf = (value: FixedValues[string]): Flag => {
     const common = { optional: true, help: '' } as const;
@@ -109,7 +109,7 @@ export function checkFixed(flags: FixedFlags, values: Readonly<Record<string, un
 
 const comparable = (value: unknown): unknown => parseDuration(String(value)) ?? value;
 
-/** For the end of --help. */
+/** Describes the fixed flags for the end of --help. */
 export function describeFixed({ ignored, refused, oneWay }: FixedFlags): string {
   const section = (title: string, fixed: FixedValues): string[] => {
     const lines = Object.entries(fixed).map(([name, value]) => `    --${name}=${value}`);

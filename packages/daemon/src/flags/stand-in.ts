@@ -6,7 +6,7 @@ export interface StandIn {
   readonly program: string;
   /** What `--version` prints, if not the version of Kubernetes. */
   version?(): string;
-  /** That program's defaults, where they differ from the daemon's own. */
+  /** The defaults of upstream's program, where they differ from the daemon's own. */
   defaults?(given: GivenFlags): Readonly<Record<string, FlagValue>>;
   /**
    * Refuses a command line that this program refuses, and that the daemon itself would take or refuse in other words.

@@ -20,7 +20,7 @@ interface Syntax {
   unknown(name: string): Error;
   withoutValue(name: string): Error;
   invalid(name: string, flag: Flag, text: string): Error;
-  /** For arguments that are not flags. */
+  /** Returns the error for arguments that are not flags. */
   stray(words: readonly string[]): Error;
 }
 

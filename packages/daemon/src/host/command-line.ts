@@ -16,9 +16,9 @@ import { systemClock } from './system-clock.ts';
 
 export interface CommandLine<S extends FlagSpec> extends Configurable {
   readonly flags: S;
-  /** Without it the daemon has no `--stand-in`. */
+  /** Without this field the daemon has no `--stand-in`. */
   readonly standIn?: StandIn;
-  /** Its `--feature-gates` are not those of Kubernetes, so it reads them itself. */
+  /** The daemon's `--feature-gates` are not those of Kubernetes, so it reads them itself. */
   readonly readsFeatureGates?: true;
   readonly fixedFlags?: FixedFlags;
   /**

@@ -16,7 +16,7 @@ export interface FollowedFiles {
   /** Upstream's name of their purpose, for example `serving-cert`. */
   readonly purpose: string;
   readonly paths: readonly string[];
-  /** Their contents when they were first read. */
+  /** The contents of the files when they were first read. */
   readonly texts: readonly string[];
   /** @throws Error if the new contents cannot be used */
   apply(texts: readonly string[]): void;
@@ -99,7 +99,7 @@ function open<T>(
   };
 }
 
-/** For a daemon's platform, since a simulation has no files of certificates. */
+/** These functions belong to a daemon's platform, since a simulation has no files of certificates. */
 export const certificateFiles = { openBundle, openKeyPair };
 
 export type CertificateFiles = typeof certificateFiles;

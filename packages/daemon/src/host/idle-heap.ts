@@ -10,7 +10,7 @@ const BUSY_RATIO_MAX = 0.05;
 const GARBAGE_BYTES_MIN = 2 << 20;
 /** A full collection of this heap size pauses for about 30 ms. Larger heaps are left to V8. */
 const HEAP_BYTES_MAX = 48 << 20;
-/** The same for a daemon that no request waits for, and the interval of its checks above `HEAP_BYTES_MAX`. */
+/** The heap limit of a daemon that no request waits for, and the interval of its checks above `HEAP_BYTES_MAX`. */
 const PATIENT_HEAP_BYTES_MAX = 256 << 20;
 const LARGE_CHECK_MS = 10_000;
 /** The share of garbage that is worth the collection of a large heap. */

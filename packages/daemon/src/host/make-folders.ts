@@ -5,7 +5,7 @@ import { mkdir } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { hasCode } from '@wherry/formats';
 
-/** Before the umask, as for mkdir(1). */
+/** The mode before the umask is applied, as for mkdir(1). */
 const MODE_DEFAULT = 0o777;
 
 /**

@@ -8,7 +8,7 @@ import type { Clock } from '../clock/clock.ts';
 import type { Logger } from '../logging/logger.ts';
 import type { Scope } from '../scope/scope.ts';
 
-/** So many descriptors are kept for the daemon itself, and at most a quarter of all. */
+/** This many descriptors are kept for the daemon itself, and at most a quarter of all. */
 const RESERVED_MAX = 64;
 const RESERVED_SHARE_MAX = 0.25;
 /** How long a reading of the limit is used, and how often a shortage is looked at again. */

@@ -48,7 +48,7 @@ export function createLogger(
   return logger;
 }
 
-/** For the log, in the place of an error that is no bug: its stack trace would only hide its message. */
+/** Returns what is logged in the place of an error that is no bug: its stack trace would only hide its message. */
 export function withoutStack(error: unknown): unknown {
   if (!(error instanceof Error) || levelOfFailure(error) === 'error') {
     return error;

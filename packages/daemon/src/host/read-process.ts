@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 
 export interface ProcessInfo {
-  /** In an OS-specific unit, like `cpuTime`; both are only compared for equality. */
+  /** The start time has an OS-specific unit, like `cpuTime`; both are only compared for equality. */
   readonly startTime: string;
   /** The letter that `ps` shows. */
   readonly state: string;

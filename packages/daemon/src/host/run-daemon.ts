@@ -51,13 +51,16 @@ export interface Host extends Mitigated, Gated {
 export interface Daemon<S extends FlagSpec> extends CommandLine<S> {
   /** The fault kinds that it supports in addition to `link` and `clock`. */
   readonly faultKinds?: readonly FaultKind[];
-  /** It keeps every pod of the cluster in memory, so its heap may get large. With `serving`, requests wait during its pauses. */
+  /**
+   * The daemon keeps every pod of the cluster in memory, so its heap may get large. With `serving`, requests wait
+   * during its garbage collections.
+   */
   readonly cachesPods?: true | 'serving';
-  /** Its metrics include `kubernetes_build_info`, as those of upstream's components do. */
+  /** The daemon's metrics include `kubernetes_build_info`, as those of upstream's components do. */
   readonly hasBuildInfo?: true;
-  /** As upstream's program, it tells a systemd unit of the type `notify` when it has started. */
+  /** Like upstream's program, the daemon tells a systemd unit of the type `notify` when it has started. */
   readonly notifiesSystemd?: true;
-  /** For a daemon that has a flag for it besides `--v`. */
+  /** Returns the log level of a daemon that has a flag for it besides `--v`. */
   logLevel?(flags: FlagValues<S>): LogLevel;
   start(flags: FlagValues<S>, host: Host): Promise<void>;
 }

@@ -23,7 +23,7 @@ interface CachedResult {
   readonly untilMs: number;
 }
 
-/** By connection and CA bundle. */
+/** The results are cached by connection and then by CA bundle. */
 const results = new WeakMap<TLSSocket, Map<string, CachedResult>>();
 
 /** A certificate that is not trusted may become valid, so it is verified again after this time. */

@@ -9,16 +9,16 @@ import { PeerKeyError } from '../tls/peer-keys.ts';
 import { expiryOf, poolOf, verifyPeer } from '../tls/verify-peer.ts';
 import { systemClock } from './system-clock.ts';
 
-/** As in a kubeconfig; `ca`, `cert` and `key` are PEM. */
+/** The TLS settings of a client, as in a kubeconfig; `ca`, `cert` and `key` are PEM. */
 export interface TlsSettings extends OwnCertificate {
-  /** Without it, the machine's CAs are trusted. */
+  /** Without `ca`, the machine's CAs are trusted. */
   readonly ca?: string | undefined;
-  /** In the place of `ca`, for CAs that may change from one connection to the next. */
+  /** This takes the place of `ca`, for CAs that may change from one connection to the next. */
   readonly caSource?: (() => string) | undefined;
   /** The name that the server's certificate must have, in place of the host's. */
   readonly tlsServerName?: string | undefined;
   readonly insecureSkipTlsVerify?: boolean | undefined;
-  /** In the place of `cert` and `key`. */
+  /** This takes the place of `cert` and `key`. */
   readonly certificateSource?: CertificateSource | undefined;
 }
 
@@ -33,7 +33,7 @@ export interface CertificateSource {
   track(server: string, socket: Duplex): void;
 }
 
-/** For a library that opens the socket itself. They verify nothing. */
+/** The options for a library that opens the socket itself. They verify nothing. */
 interface SocketOptions {
   readonly secureContext: SecureContext;
   readonly rejectUnauthorized: false;
@@ -62,9 +62,9 @@ const alerts = new TlsAlerts('client');
 export class TlsClient {
   readonly #settings: TlsSettings;
   readonly #context: Pick<ConnectionOptions, 'minVersion' | 'ecdhCurve'>;
-  /** For the last pair of `certificateSource`. */
+  /** The last pair of `certificateSource`, and the options that were built for it. */
   #current: { readonly pair: OwnCertificate; readonly options: SocketOptions } | undefined;
-  /** Without the pair of `certificateSource`. Pass the socket to `verify`, or use `open`. */
+  /** These options lack the pair of `certificateSource`. Pass the socket to `verify`, or use `open`. */
   readonly options: SocketOptions;
 
   /** @throws Error with Go's message for a CA bundle or a pair that cannot be used */

@@ -11,7 +11,7 @@ export interface DeclaredWait {
     readonly length: string;
   };
   readonly standing: WaitStanding;
-  /** Its length, if that is a constant. */
+  /** The length of the wait, if that is a constant. */
   readonly ms?: number;
   /** The most that it takes with the mitigation `prompt-controllers` or `prompt-kubelet`. Absent: it is not shortened. */
   readonly promptMs?: number;
@@ -21,9 +21,9 @@ export interface DeclaredWait {
 export type WaitStanding =
   /** The simulation takes as long as the official programs did in that experiment of tests/oracles/times. */
   | { readonly kind: 'checked'; readonly experiment: string }
-  /** It follows upstream's source, and is shorter than a second, which a comparison of runs cannot resolve. */
+  /** The wait follows upstream's source, and is shorter than a second, which a comparison of runs cannot resolve. */
   | { readonly kind: 'short' }
-  /** It follows upstream's source, but no experiment shows it on the official programs. */
+  /** The wait follows upstream's source, but no experiment shows it on the official programs. */
   | { readonly kind: 'unchecked'; readonly why: string }
   /** Wherry waits otherwise, or not at all. */
   | { readonly kind: 'differs'; readonly why: string };

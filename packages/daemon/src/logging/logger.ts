@@ -7,7 +7,7 @@ export interface Logger {
   info(fields: LogFields, message: string): void;
   warn(fields: LogFields, message: string): void;
   error(fields: LogFields, message: string): void;
-  /** For the last line of a stand-in, where upstream's program has this level. It does not end the process. */
+  /** Logs the last line of a stand-in, where upstream's program has this level. It does not end the process. */
   fatal?(fields: LogFields, message: string): void;
   /** A logger that adds `bindings` to each of its lines. */
   child(bindings: LogFields): Logger;

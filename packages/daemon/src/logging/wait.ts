@@ -30,7 +30,7 @@ export type WaitKind = 'delay' | 'silence' | 'period' | 'retry' | 'timeout' | 'q
 export type Awaited = 'api' | 'store' | 'network' | 'runtime' | 'node' | 'peer' | readonly string[];
 
 export interface WaitName {
-  /** That of its declaration; see `declareWait`. */
+  /** The ID of the wait's declaration; see `declareWait`. */
   readonly id: string;
   readonly kind: WaitKind;
   /** Absent if it waits only for its own end. */
@@ -42,29 +42,29 @@ export interface WaitName {
 }
 
 export interface Wait extends WaitName {
-  /** Its whole length. */
+  /** The whole length of the wait. */
   readonly ms: number;
   /**
    * How much of that is still to come; negative if it ended that long ago.
    * @default 0
    */
   readonly leftMs?: number;
-  /** Whose work it holds up, as in a plan's record. Without either, that of the whole daemon. */
+  /** These two name whose work the wait holds up, as in a plan's record. Without either, the whole daemon waits. */
   readonly controller?: string | undefined;
   readonly key?: string | undefined;
-  /** For the waits of a watch, its resource. */
+  /** The watched resource, if the wait belongs to a watch. */
   readonly watches?: string;
-  /** For a wait of one of a pod's containers, its name. */
+  /** The container's name, if the wait belongs to one of a pod's containers. */
   readonly container?: string;
-  /** For a wait of one of that container's probes, its kind. */
+  /** The probe's kind, if the wait belongs to one of that container's probes. */
   readonly probe?: string;
-  /** For what an API server has held back from one client, that user. */
+  /** The client's user, if an API server has held something back from one client. */
   readonly client?: string;
   /** The resourceVersions of the changes that started it. */
   readonly causes?: readonly string[] | undefined;
-  /** For a map: beside what it counts down, and what happens at its end, as in `NotReady` or `evicted`. */
+  /** Where a map shows the countdown, and what happens at its end, such as `NotReady` or `evicted`. */
   readonly countdown?: { readonly beside: 'pod' | 'node' | 'daemon'; readonly outcome: string };
-  /** It has been reset or given up, with `leftMs` to go. */
+  /** The wait has been reset or given up, with `leftMs` to go. */
   readonly isCancelled?: true;
 }
 

@@ -8,7 +8,7 @@ export interface IptablesTable {
   readonly jumps: readonly string[];
 }
 
-/** By table: `nat`, `filter`. */
+/** The keys are the names of the tables: `nat`, `filter`. */
 export type IptablesRules = ReadonlyMap<string, IptablesTable>;
 
 const EMPTY: IptablesTable = { chains: new Map(), jumps: [] };

@@ -2,7 +2,7 @@ import { IP_FAMILIES, type IpFamily } from '@wherry/formats';
 import { type ChainPrefix, type IptablesRules, isComplete, parseSaved, restoreScript } from './iptables-script.ts';
 import { type CommandResult, isUnavailable, type Refusal, type RunCommand, refusalOf } from './run-command.ts';
 
-/** In probing order. The machine's default backend comes first. */
+/** The variants are probed in this order. The machine's default backend comes first. */
 const VARIANTS = ['iptables', 'iptables-nft', 'iptables-legacy'] as const;
 export type IptablesVariant = (typeof VARIANTS)[number];
 

@@ -64,7 +64,7 @@ export function isUnavailable(result: CommandResult): boolean {
 /** Why a program cannot be used. */
 export interface Refusal {
   readonly isInstalled: boolean;
-  /** One line. */
+  /** The reason is one line of text. */
   readonly reason: string;
 }
 

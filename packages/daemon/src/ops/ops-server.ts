@@ -17,7 +17,7 @@ export interface OpsServerOptions {
   /** 0 lets the system choose; see `OpsServer.address`. */
   readonly port: number;
   readonly health: Health;
-  /** Undefined: only health is served. */
+  /** Without metrics, only health is served. */
   readonly metrics: Metrics | undefined;
   readonly zPages?: ZPages | undefined;
   /** PEM texts. Without them the server uses plain HTTP. */

@@ -12,7 +12,7 @@ export interface Observer {
 class Series implements Observer {
   readonly labels: Labels;
   readonly bounds: readonly number[];
-  /** For each bucket, not cumulative. */
+  /** The count of each bucket. The counts are not cumulative. */
   readonly counts: number[];
   sum = 0;
 

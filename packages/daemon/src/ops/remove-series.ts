@@ -7,7 +7,7 @@ export type IsGone = (labels: Readonly<Partial<Record<string, string | number>>>
 
 const removers = new WeakMap<Registry, ((isGone: IsGone) => void)[]>();
 
-/** For whatever holds series: each kind of metric, and code that keeps them for a hot path. */
+/** Registers a holder of series for removals: each kind of metric, and code that keeps series for a hot path. */
 export function onSeriesRemoval(registry: Registry, remove: (isGone: IsGone) => void): void {
   getOrInsert(removers, registry, () => []).push(remove);
 }

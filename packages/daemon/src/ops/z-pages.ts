@@ -32,7 +32,7 @@ const WARNING =
   'Warning: This endpoint is not meant to be machine parseable, has no formatting compatibility guarantees and is for debugging purposes only.';
 
 export class ZPages {
-  /** Those of the two whose gate is on. */
+  /** The paths `/flagz` and `/statusz`, each only if its feature gate is on. */
   readonly paths: readonly string[];
   readonly #options: ZPagesOptions;
   readonly #startedMs: number;

@@ -19,7 +19,7 @@ export type OnFailure = (name: string, error: unknown) => void;
  * reverse order.
  */
 export class Scope {
-  /** For a daemon's own scope: if `close` takes longer, its host ends the process. */
+  /** If `close` of a daemon's own scope takes longer than this, the host ends the process. */
   shutdownMsMax = SHUTDOWN_MS_MAX;
   readonly #name: string;
   readonly #logger: Logger;

@@ -45,7 +45,7 @@ export class Endpoint {
   #heardMs: number;
   /** When the last message was read. */
   #readMs = Number.NEGATIVE_INFINITY;
-  /** It answers what it reads, so an acknowledgement waits to go with the answer (Linux's ping-pong mode). */
+  /** This side answers what it reads, so an acknowledgement waits to go with the answer (Linux's ping-pong mode). */
   #isInteractive = false;
   /** Set in a server until the client's first packet. */
   #synAckMs: number | undefined;

@@ -17,7 +17,7 @@ export interface TcpPath {
   isUnplugged?(side: TcpSide): boolean;
   /** Calls `arrive` later, and in the order of the calls for that side. */
   carry(from: TcpSide, arrive: () => void): void;
-  /** That side's kernel has ended the connection. */
+  /** Called when the kernel of `side` has ended the connection. */
   onError(side: TcpSide, code: TcpError): void;
   /** A wait has just ended. */
   onWait(wait: Wait): void;

@@ -3,7 +3,7 @@ import { RETRANSMISSION } from './waits.ts';
 
 export const RTO_MS_MIN: number = RETRANSMISSION.ms;
 const RTO_MS_MAX = 120_000;
-/** Of a local network. A connection has measured it before its first loss. */
+/** The round-trip time of a local network. A connection has measured it before its first loss. */
 const LOCAL_RTT_MS = 0.1;
 
 /** How long a sender waits for an acknowledgement: the RTO. */

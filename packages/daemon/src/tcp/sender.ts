@@ -16,7 +16,7 @@ interface Segment {
   readonly start: number;
   end: number;
   sentMs: number;
-  /** Its last transmission's place among all. */
+  /** The position of the segment's last transmission among all transmissions. */
   order: number;
   isRetransmitted: boolean;
   state: 'in flight' | 'lost' | 'selected';
@@ -47,7 +47,7 @@ export class Sender {
   readonly #parts: SenderParts;
   readonly #timer: KernelTimer;
   #written = 0;
-  /** Those that are not acknowledged in order, the oldest first. */
+  /** The segments that are not yet cumulatively acknowledged, the oldest first. */
   #segments: Segment[] = [];
   #transmissions = 0;
   #window = WINDOW;
@@ -169,7 +169,7 @@ export class Sender {
     }
   }
 
-  /** It takes the segments that follow with it, up to one that has arrived. */
+  /** A retransmission includes the segments that follow, up to one that has arrived. */
   #retransmit(segment: Segment): void {
     const index = this.#segments.indexOf(segment);
     let following = this.#segments[index + 1];

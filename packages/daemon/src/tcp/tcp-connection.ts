@@ -77,7 +77,9 @@ export class TcpConnection {
     }
   }
 
-  /** That side forgets the connection, and what it has not sent. If its RST is lost, the peer's next packet gets another. */
+  /**
+   * Makes `side` forget the connection and its unsent data. If its RST is lost, the peer's next packet gets another.
+   */
   abort(side: TcpSide): void {
     if (this.isDialing) {
       this.stop();

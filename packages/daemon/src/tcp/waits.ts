@@ -39,7 +39,7 @@ export const RETRANSMISSION_UNDER_LOSS = declareWait({
   },
 });
 
-/** Its length is `retrans_time_ms` of ARP. */
+/** The length of this wait is `retrans_time_ms` of ARP. */
 export const WITHOUT_NEIGHBOUR = declareWait({
   id: 'tcp-without-neighbour',
   ...RETRANSMITS,
@@ -54,7 +54,7 @@ export const WITHOUT_NEIGHBOUR = declareWait({
   },
 });
 
-/** Its length is what a tail loss probe waits beyond two round trips, if several segments are in flight. */
+/** A tail loss probe waits this long beyond two round trips, if several segments are in flight. */
 export const LOSS_PROBE = declareWait({
   id: 'tcp-loss-probe',
   ms: 2,
@@ -98,7 +98,7 @@ export const KEEPALIVE = declareWait({
   },
 });
 
-/** Its length is what `tcp_retries2` of 15 amounts to. */
+/** The length of this wait is what `tcp_retries2` of 15 amounts to. */
 export const RETRIES = declareWait({
   id: 'tcp-retries',
   ...GIVES_UP,

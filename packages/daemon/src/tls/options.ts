@@ -51,7 +51,7 @@ export function tlsDefaults(): SecureContextOptions {
 }
 
 /**
- * For `createSecureContext`.
+ * Builds the options for `createSecureContext`.
  * @throws Error with Go's message for a pair that cannot be used
  */
 export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureContextOptions {
@@ -65,8 +65,8 @@ export function contextOptions({ cert = '', key = '' }: OwnCertificate): SecureC
 }
 
 /**
- * For a server. The handshake succeeds with any client certificate or none, so that a bad one can get a 401. OpenSSL gets
- * no CA, since Node discards the intermediates of a chain that OpenSSL has verified.
+ * Builds a server's options. The handshake succeeds with any client certificate or none, so that a bad one can get a
+ * 401. OpenSSL gets no CA, since Node discards the intermediates of a chain that OpenSSL has verified.
  * @param clientAuthorities CA bundles; without any, no certificate is asked for
  * @throws Error for a bundle without a certificate
  */

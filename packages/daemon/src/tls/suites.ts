@@ -1,7 +1,7 @@
 // The cipher suites of Go 1.25, in its order of preference, which no setting changes.
 // Upstream: Go's crypto/tls, cipher_suites.go and defaults.go.
 
-/** These are always allowed. IANA and OpenSSL have the same names for them. */
+/** These cipher suites are always allowed. IANA and OpenSSL have the same names for them. */
 export const suitesOfTls13: readonly string[] = [
   'TLS_AES_128_GCM_SHA256',
   'TLS_AES_256_GCM_SHA384',

@@ -38,7 +38,7 @@ interface Connection {
 }
 
 const pools = new Map<string, CertificatePool>();
-/** By leaf, for when the peer's cannot be read: a resumed session holds only the leaf. */
+/** The intermediates by leaf, for when the peer's cannot be read: a resumed session holds only the leaf. */
 const verifiedIntermediates = new Map<string, readonly Uint8Array[]>();
 const connections = new WeakMap<TLSSocket, Connection>();
 let unfreedBytes = 0;

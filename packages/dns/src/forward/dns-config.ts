@@ -5,7 +5,7 @@ import type { Upstream } from './upstreams.ts';
 
 /** The resolvers for names outside the cluster, from the ConfigMap `kube-system/kube-dns`. */
 export interface DnsConfig {
-  /** By domain, in lower case. */
+  /** The keys are the domains, in lower case. */
   readonly stubDomains: ReadonlyMap<string, readonly Upstream[]>;
   /** Replace the host's resolvers; undefined when not configured. */
   readonly upstreamNameservers: readonly Upstream[] | undefined;

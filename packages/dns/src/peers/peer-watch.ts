@@ -22,7 +22,7 @@ const ANSWER_MS_MAX = 1_000;
 /** Consecutive failed probes before a peer is removed. A busy machine may miss one. */
 const FAILURES_MAX = 3;
 
-/** Its length is that of three failed readiness probes. */
+/** This wait is as long as three failed readiness probes. */
 export const SILENT_PEER = declareWait({
   id: 'dns-readiness',
   kind: 'silence',

@@ -17,7 +17,7 @@ const DATAGRAMS_MAX = 4096;
 
 export interface DnsServerOptions {
   readonly host: string;
-  /** With 0 the kernel chooses; see `DnsServer.port`. */
+  /** With 0 the kernel chooses the port; see `DnsServer.port`. */
   readonly port: number;
   readonly handle: (request: Buffer, protocol: Protocol) => Promise<Buffer | undefined>;
   readonly clock: Clock;

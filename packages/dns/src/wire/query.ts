@@ -17,7 +17,7 @@ export interface Query {
 export type ParsedQuery =
   | { readonly kind: 'query'; readonly query: Query }
   | { readonly kind: 'refused'; readonly rcode: number; readonly query: Query | undefined; readonly header: Header }
-  /** Not a query. Answering a response could start an endless exchange. */
+  /** The message is not a query. Answering a response could start an endless exchange. */
   | { readonly kind: 'ignored' };
 
 export interface Header {

@@ -9,7 +9,7 @@ export interface Scanned {
 }
 
 export interface ScannedQuestion {
-  /** In the case that the client sent. */
+  /** The labels keep the letter case that the client sent. */
   readonly labels: readonly string[];
   readonly type: number;
   readonly class: number;
@@ -19,7 +19,7 @@ export interface ScannedRecord {
   readonly section: 'answer' | 'authority' | 'additional';
   readonly start: number;
   readonly type: number;
-  /** In an OPT record, the sender's UDP size limit. */
+  /** In an OPT record, this field holds the sender's UDP size limit. */
   readonly class: number;
   readonly ttlOffset: number;
   readonly ttl: number;

@@ -15,7 +15,7 @@ export interface ZoneQuestion {
 }
 
 export interface ZoneConfig {
-  /** For example `cluster.local`. */
+  /** The cluster's domain, for example `cluster.local`. */
   readonly clusterDomain: string;
   readonly ttlSeconds: number;
   /** This server's addresses, which are those of `ns.dns.<zone>`. */

@@ -15,7 +15,7 @@ interface GatedApi {
   readonly fields?: readonly string[];
   /** Fields of the feature that upstream does not simply drop. */
   readonly otherFields?: readonly string[];
-  /** Each `group/resource`. */
+  /** Each entry has the form `group/resource`. */
   readonly resources?: readonly string[];
   /** The daemons that refuse the value that is not the default, since upstream's restrict something with it. */
   readonly refusedIn?: readonly GatedComponent[];
@@ -27,15 +27,15 @@ export interface WorkingGate extends GatedApi {
   readonly test: string;
   /** The daemons that obey either value. In the others the feature keeps its default. */
   readonly switchedIn?: readonly GatedComponent[];
-  /** For the manual: what the other value does. */
+  /** A text for the manual that says what the other value does. */
   readonly otherwise?: string;
-  /** For the manual: the part of the feature that is missing. */
+  /** A text for the manual that names the part of the feature that is missing. */
   readonly lacks?: string;
 }
 
 export interface AbsentGate extends GatedApi {
   readonly state: 'absent';
-  /** For the manual: what a user of the feature sees. Required if upstream has the gate on. */
+  /** The manual's text on what a user of the feature sees. It is required if upstream has the gate on. */
   readonly notice?: string;
   /**
    * The API server can validate and store the feature's fields, and does while the gate is on. With either value it serves

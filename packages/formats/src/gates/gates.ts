@@ -10,7 +10,7 @@ export type Gates = ReadonlyMap<GateName, boolean>;
 
 /** The part of a `Host`, or of some options, that has the gates. */
 export interface Gated {
-  /** Undefined: every gate has its default. */
+  /** If this is undefined, every gate has its default. */
   readonly gates?: Gates | undefined;
 }
 

@@ -26,14 +26,14 @@ export function hasCode(error: unknown, ...codes: readonly string[]): boolean {
   return error instanceof Error && 'code' in error && codes.some((code) => error.code === code);
 }
 
-/** For a promise's `catch`: puts the words before the error's message. */
+/** Returns a handler for a promise's `catch` that puts the words before the error's message. */
 export function explained(words: string): (cause: unknown) => never {
   return (cause) => {
     throw new Error(`${words}: ${messageOf(cause)}`, { cause });
   };
 }
 
-/** The same for synchronous work. */
+/** Like `explained`, for synchronous work. */
 export function explaining<T>(words: string, work: () => T): T {
   try {
     return work();

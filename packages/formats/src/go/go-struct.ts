@@ -45,7 +45,7 @@ type ZeroedFields<S> = { readonly [K in keyof S as K extends `${infer Name}!` ? 
 export interface DecodeOptions {
   /** Gets the path of each field that the shape lacks. Such fields are left out. */
   readonly onUnknownField?: (path: string, key: string) => void;
-  /** As Go's encoding/json. The decoder of Kubernetes' kinds does not. */
+  /** Whether field names match in any case, as in Go's encoding/json. The decoder of Kubernetes' kinds is exact. */
   readonly ignoresCase?: boolean;
   /** With the name of Go's struct, errors have Go's wording, which shows an invalid duration or quantity. */
   readonly structName?: string;

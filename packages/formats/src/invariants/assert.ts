@@ -15,7 +15,7 @@ export function assert(condition: boolean, describe: () => string): asserts cond
   }
 }
 
-/** For a `catch` that would retry or go on. */
+/** Call this in a `catch` that would retry or go on. */
 export function rethrowBrokenInvariant(error: unknown): void {
   if (error instanceof BrokenInvariant) {
     throw error;

@@ -16,7 +16,7 @@ export function goJson(value: unknown, indent = 0): string {
   return goEscaped(sortedJson(value, ' '.repeat(indent), indent === 0 ? '' : '\n'));
 }
 
-/** Not `JSON.stringify` of a sorted copy, since an object keeps keys such as `9` and `10` first and in numeric order. */
+/** `JSON.stringify` of a sorted copy would not do: an object keeps keys such as `9` and `10` first, by number. */
 function sortedJson(value: unknown, step: string, newLine: string): string {
   if (typeof value !== 'object' || value === null) {
     return JSON.stringify(value ?? null);

@@ -7,7 +7,7 @@ export type IpFamily = 'IPv4' | 'IPv6';
 export const IP_FAMILIES = ['IPv4', 'IPv6'] as const;
 
 export interface Cidr {
-  /** As written: bits beyond the prefix may be set. */
+  /** The address is kept as written, so bits beyond the prefix may be set. */
   readonly address: IpBytes;
   readonly prefixLength: number;
 }

@@ -8,7 +8,7 @@ import { encode, encodeAll, Tag, text } from './der-writer.ts';
 export interface AlternativeNames {
   readonly dnsNames: readonly string[];
   readonly emailAddresses: readonly string[];
-  /** As Go prints them. */
+  /** The addresses as Go prints them. */
   readonly ipAddresses: readonly string[];
   readonly uris: readonly string[];
 }

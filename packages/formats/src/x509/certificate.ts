@@ -38,9 +38,9 @@ interface ExtensionFields {
   readonly isAuthority: boolean | undefined;
   /** How many CAs may stand between this one and a leaf. */
   readonly intermediatesMax: number;
-  /** By their names in Kubernetes' API. Empty allows all. */
+  /** The usages have their names in Kubernetes' API. An empty list allows all usages. */
   readonly keyUsages: readonly string[];
-  /** Object identifiers. Empty allows all. */
+  /** The usages are object identifiers. An empty list allows all usages. */
   readonly extendedUsages: readonly string[];
   readonly subjectKeyId: Uint8Array | undefined;
   readonly authorityKeyId: Uint8Array | undefined;

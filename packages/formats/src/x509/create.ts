@@ -17,7 +17,7 @@ export interface CertificateTemplate {
   readonly publicKey: Uint8Array;
   readonly notBeforeMs: number;
   readonly notAfterMs: number;
-  /** As in a CertificateSigningRequest: `digital signature`, `client auth`. */
+  /** The usages are named as in a CertificateSigningRequest: `digital signature`, `client auth`. */
   readonly usages: readonly string[];
   readonly isAuthority?: boolean;
   readonly subjectKeyId?: Uint8Array;

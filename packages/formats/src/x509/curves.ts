@@ -2,7 +2,7 @@
 import { hex } from './der-reader.ts';
 
 export interface Curve {
-  /** Of a coordinate. */
+  /** The size of one coordinate. */
   readonly sizeBytes: number;
   readonly p: bigint;
   readonly b: bigint;
@@ -11,7 +11,7 @@ export interface Curve {
 /** The first byte of an elliptic curve point that has both coordinates (SEC 1, section 2.3.3). */
 export const UNCOMPRESSED_POINT = 4;
 
-/** By object identifier. */
+/** The keys are the object identifiers of the curves. */
 export const curves: Readonly<Record<string, Curve>> = {
   '1.3.132.0.33': {
     sizeBytes: 28,

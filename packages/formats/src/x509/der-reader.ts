@@ -4,7 +4,7 @@ import { Tag } from './der-writer.ts';
 export interface Element {
   readonly tag: number;
   readonly contents: Uint8Array;
-  /** With tag and length. */
+  /** The element's bytes, including tag and length. */
   readonly raw: Uint8Array;
 }
 
@@ -119,7 +119,7 @@ export class DerReader {
     return BigInt.asIntN(digits.length * 4, BigInt(`0x${digits}`));
   }
 
-  /** In dotted form. */
+  /** Reads an object identifier, and returns it in dotted form. */
   objectIdentifier(problem = this.#problem): string {
     const { contents } = this.read(Tag.objectIdentifier, problem);
     const arcs: number[] = [];

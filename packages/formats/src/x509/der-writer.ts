@@ -58,7 +58,7 @@ export function text(tag: number, value: string): Uint8Array {
   return encode(tag, new TextEncoder().encode(value));
 }
 
-/** In whole seconds. Years before 2050 have two digits (RFC 5280, section 4.1.2.5). */
+/** Encodes a time in whole seconds. Years before 2050 have two digits (RFC 5280, section 4.1.2.5). */
 export function time(ms: number): Uint8Array {
   const digits = new Date(ms).toISOString().replace(/[-T:]|\.\d+/g, '');
   const hasShortYear = digits < '2050';

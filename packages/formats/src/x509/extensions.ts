@@ -33,7 +33,7 @@ export const keyUsageBits: Readonly<Record<string, number>> = {
   'decipher only': 8,
 };
 
-/** In the order in which upstream's signer writes them. */
+/** The usages are listed in the order in which upstream's signer writes them. */
 export const extendedUsageIds: Readonly<Record<string, string>> = {
   any: '2.5.29.37.0',
   'server auth': '1.3.6.1.5.5.7.3.1',

@@ -14,14 +14,14 @@ export interface PublicKey {
   readonly raw: Uint8Array;
   /** What tells it from other keys of its type: the modulus or the point, in hexadecimal. */
   readonly value: string;
-  /** Only for RSA. */
+  /** Only an RSA key has these numbers. */
   readonly rsa?: RsaNumbers;
 }
 
 interface RsaNumbers {
   readonly modulus: bigint;
   readonly exponent: bigint;
-  /** Of the modulus. */
+  /** The length of the modulus. */
   readonly bits: number;
 }
 

@@ -2,7 +2,7 @@
 import { latin1 } from './der-reader.ts';
 
 export interface PemBlock {
-  /** For example `CERTIFICATE`. */
+  /** The block's label, for example `CERTIFICATE`. */
   readonly type: string;
   readonly hasHeaders: boolean;
   readonly bytes: Uint8Array;

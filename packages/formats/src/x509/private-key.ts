@@ -6,10 +6,10 @@ import { type KeyType, keyTypes } from './keys.ts';
 import { decodePem, encodePem } from './pem.ts';
 
 export interface PrivateKey {
-  /** With nothing else in it, and with the label of its format. */
+  /** The key as PEM with nothing else in it, and with the label of its format. */
   readonly pem: string;
   readonly type: KeyType | undefined;
-  /** As `PublicKey.value`. Undefined where it is not known. */
+  /** The public key in the form of `PublicKey.value`, or undefined if it is not known. */
   readonly publicValue: string | undefined;
 }
 

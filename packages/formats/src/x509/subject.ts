@@ -5,7 +5,7 @@ import { DerReader, type Element, latin1, x509Error } from './der-reader.ts';
 import { encodeAll, objectIdentifier, sequence, Tag, text } from './der-writer.ts';
 
 export interface Subject {
-  /** Of several, the last. */
+  /** If the subject has several common names, this is the last. */
   readonly commonName: string;
   readonly organizations: readonly string[];
   /** The values of the other attributes, by object identifier. */

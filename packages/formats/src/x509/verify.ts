@@ -26,7 +26,7 @@ export class CertificatePool {
     return this.#bySubject.get(latin1(rawSubject))?.some((other) => latin1(other.raw) === latin1(raw)) ?? false;
   }
 
-  /** Those with the issuer's name. Key identifiers only order them: equal ones first, different ones last. */
+  /** Returns the certificates with the issuer's name. Key identifiers only order them: equal first, different last. */
   issuersOf({ rawIssuer, authorityKeyId }: Certificate): readonly Certificate[] {
     const idOf = (id: Uint8Array | undefined): string => (id ? latin1(id) : '');
     const wanted = idOf(authorityKeyId);
@@ -53,7 +53,7 @@ export interface VerifyOptions {
   readonly checkSignature: CheckSignature;
 }
 
-/** From the leaf to a root. */
+/** The certificates from the leaf to a root. */
 export type Chain = readonly Certificate[];
 
 /** @throws Error with Go's message */

@@ -3,7 +3,7 @@ import { Agent } from 'undici';
 import { HEAD_BYTES_MAX } from './headers.ts';
 
 const CONNECT_MS_MAX = 2_000;
-/** Below the 5 s idle timeout of Node.js servers, so that no request is sent on a connection that is being closed. */
+/** This is below the 5 s idle timeout of Node.js servers, so that no request is sent on a closing connection. */
 const KEEP_ALIVE_MS = 4_000;
 
 /**

@@ -26,7 +26,7 @@ const RESTRICTING_DIRECTIVE = /\b(deny|auth_\w+|internal|limit_except|ssl_verify
 /** A middleware of Traefik is another object, so only its name tells what it does. */
 const RESTRICTING_MIDDLEWARE = /auth|sso|allow|whitelist/i;
 
-/** Of several restrictions, one that covers the host is returned. */
+/** If the Ingress has several restrictions, one that covers the host is returned. */
 export function restrictionOf({ metadata }: Ingress): Restriction | undefined {
   const found = Object.entries(metadata?.annotations ?? {}).flatMap(([annotation, value]) => {
     const extent = extentOf(annotation, value);
@@ -52,7 +52,7 @@ function extentOf(annotation: string, value: string): 'host' | 'paths' | undefin
   return pathRestrictions.some((pattern) => pattern.test(name)) ? 'paths' : undefined;
 }
 
-/** For the response to a client, and for the Ingress's event. */
+/** Describes a restriction for the response to a client, and for the Ingress's event. */
 export function describeRestriction({ annotation }: Restriction): string {
   return `the Ingress is not served, since this controller cannot enforce its annotation ${annotation}`;
 }

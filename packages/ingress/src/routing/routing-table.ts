@@ -11,7 +11,7 @@ export interface Conditions {
   /** A regular expression for the path. The route's `path` is the empty prefix then. */
   readonly pattern: Exclude<ValueMatcher, string> | undefined;
   readonly method: string | undefined;
-  /** By names in lower case. */
+  /** The names of the headers are in lower case. */
   readonly headers: readonly (readonly [name: string, matcher: ValueMatcher])[];
   readonly query: readonly (readonly [name: string, matcher: ValueMatcher])[];
 }
@@ -43,7 +43,7 @@ export interface HostClaim {
   readonly fallback: Target | undefined;
   /** Takes the place of all routes that any object has for the host. */
   readonly hostRefusal?: Target;
-  /** From `ageOf`. In a conflict the older object wins. */
+  /** The object's age, as `ageOf` returns it. In a conflict the older object wins. */
   readonly age: string;
 }
 

@@ -55,7 +55,7 @@ export interface HeaderChanges {
 /** Timeouts until the end of the response; Infinity for none. */
 export interface Limits {
   readonly requestMs: number;
-  /** For each endpoint that is tried. */
+  /** The time limit for each endpoint that is tried. */
   readonly attemptMs: number;
 }
 
@@ -87,7 +87,7 @@ export function changePath(url: string, { replacement, prefixLength }: PathChang
 
 export interface OriginalRequest {
   readonly scheme: string;
-  /** Without port. */
+  /** The host, without a port. */
   readonly host: string;
   readonly port: number;
   readonly url: string;

@@ -18,7 +18,7 @@ export interface ListenersOptions {
   /** With 0 the kernel chooses the port, also for HTTPS. */
   readonly httpPort: number;
   readonly httpsPort: number;
-  /** For all listeners together. Further connections are closed at once. */
+  /** The limit applies to all listeners together. Further connections are closed at once. */
   readonly connectionsMax: number;
   readonly certificateFor: (serverName: string) => SecureContext;
   /** The certificate for clients without SNI. */

@@ -64,7 +64,7 @@ export class Certificates {
   readonly #secretOf: (key: string) => Secret | undefined;
   /** `namespace/name` of the Secret for clients without SNI or with an unknown host. */
   readonly #defaultSecret: string | undefined;
-  /** For those clients if that Secret is not set or cannot be used. */
+  /** The certificate for those clients if the default Secret is not set or cannot be used. */
   readonly #selfSigned: Usable;
   readonly #logger: Logger;
   readonly #read = new WeakMap<Secret, Usable | 'invalid'>();

@@ -6,7 +6,7 @@ import { type ErrorList, invalid, required } from '../validation/errors.ts';
 import { validateRequired, validateSupported } from '../validation/fields.ts';
 import { type PolicyExpressions, validateExpression } from './expressions.ts';
 
-/** For each patch type: the field that holds its expression, and the type of the expression's result. */
+/** Each patch type has the field that holds its expression, and the type of the expression's result. */
 const patchFields = {
   ApplyConfiguration: { field: 'applyConfiguration', resultType: APPLY_CONFIGURATION },
   JSONPatch: { field: 'jsonPatch', resultType: JSON_PATCHES },

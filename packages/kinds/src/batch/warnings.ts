@@ -5,7 +5,7 @@ import { workloadWarnings } from '../core/pod/warnings.ts';
 const TRACKED_COMPLETIONS_MAX = 100_000;
 const TRACKED_PARALLELISM_MAX = 10_000;
 
-/** For a Job or a CronJob, whose JobSpec is at `path`. */
+/** Returns the warnings for a Job or a CronJob, whose JobSpec is at `path`. */
 export function jobWarnings(
   next: ApiObject,
   old: ApiObject | undefined,

@@ -14,7 +14,7 @@ import { pick } from '@wherry/formats';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** For `JSON.stringify`, which leaves out the undefined fields. */
+/** The result is meant for `JSON.stringify`, which leaves out the undefined fields. */
 export function writeMetric({ containerResource, external, object, pods, resource, type }: MetricSpec): Json {
   return {
     type,
@@ -72,7 +72,7 @@ export function readMetric(json: Json): MetricSpec {
   };
 }
 
-/** As {@link writeMetric}. */
+/** Like {@link writeMetric}, for the status of a metric. */
 export function writeMetricStatus({ containerResource, external, object, pods, resource, type }: MetricStatus): Json {
   return {
     type,

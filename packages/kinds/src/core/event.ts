@@ -45,7 +45,7 @@ const common: StrategyOptions<Event> = {
   ],
 };
 
-/** For core/v1, where validation stays lenient for old clients. */
+/** The strategy for core/v1, where validation stays lenient for old clients. */
 export const eventStrategy = defineStrategy<Event>({
   ...common,
   validateName: asPrefix(pathSegment),
@@ -53,7 +53,7 @@ export const eventStrategy = defineStrategy<Event>({
   validateObject: (errors, event) => validateEvent(errors, event, 'reportingComponent'),
 });
 
-/** For events.k8s.io/v1: the same stored objects, with stricter validation. */
+/** The strategy for events.k8s.io/v1: the same stored objects, with stricter validation. */
 export const strictEventStrategy = defineStrategy<Event>({
   ...common,
   validateObject: (errors, event) => validateEvent(errors, event, 'reportingController'),

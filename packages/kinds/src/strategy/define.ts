@@ -94,7 +94,7 @@ export function defineStrategy<T extends ApiObject>({
   };
 }
 
-/** For kinds of which the server validates only the metadata. */
+/** The strategy for kinds of which the server validates only the metadata. */
 export const defaultStrategy: Strategy = defineStrategy<ApiObject>({});
 
 function defineSubresource<T extends ApiObject>({ validateChange, ...rest }: SubresourceOptions<T>): UpdateStrategy<T> {

@@ -12,7 +12,7 @@ type Path = readonly string[];
 const removedIfEmptied: ReadonlySet<string> = new Set(['lifecycle']);
 
 export class GatedFields {
-  /** By `Definition.field`. */
+  /** The keys are the values of `Definition.field`. */
   readonly #disabled = new Map<string, GateName>();
   readonly #pathsOfKinds = new Map<ObjectNode, ReadonlyMap<GateName, readonly Path[]>>();
 

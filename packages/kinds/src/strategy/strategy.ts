@@ -78,7 +78,7 @@ export interface Strategy<T extends ApiObject = ApiObject> {
   validate(object: T, context: StrategyContext): readonly FieldError[];
   prepareForUpdate(next: T, old: T, context: StrategyContext): T;
   validateUpdate(next: T, old: T, context: StrategyContext): readonly FieldError[];
-  /** By subresource name: 'status', 'ephemeralcontainers', 'resize', 'approval', 'finalize'. */
+  /** The keys are the names of subresources: 'status', 'ephemeralcontainers', 'resize', 'approval', 'finalize'. */
   readonly subresources?: Readonly<Record<string, UpdateStrategy<T>>>;
 
   /** The Warning headers for a create (`old` is undefined) or an update. */
@@ -94,11 +94,11 @@ export interface Strategy<T extends ApiObject = ApiObject> {
   rowConditions?(object: T): readonly TableRowCondition[];
 
   /**
-   * For kinds with graceful deletion (pods): the grace period in seconds, where 0 deletes at once.
+   * Returns the grace period in seconds, where 0 deletes at once. Only kinds with graceful deletion (pods) have it.
    * @param requested the `gracePeriodSeconds` of the DELETE
    */
   gracefulDeletion?(object: T, requested: number | bigint | undefined): number | bigint;
-  /** For kinds that need cleanup before they are removed (CRDs): the object as the first DELETE leaves it. */
+  /** Returns the object as the first DELETE leaves it, for kinds that need cleanup before they are removed (CRDs). */
   markForDeletion?(object: T, now: string): T;
   /** The reason to forbid a DELETE of this name, if there is one. */
   whyUndeletable?(name: string): string | undefined;
@@ -134,7 +134,7 @@ export interface StrategyUser {
 export type CellValue = string | number | bigint | boolean | null;
 
 export interface Column<T extends ApiObject = ApiObject> {
-  /** As upstream prints it: "Ready", "Nominated Node". */
+  /** The column's name as upstream prints it: "Ready", "Nominated Node". */
   readonly name: string;
   readonly type: 'string' | 'integer' | 'number' | 'boolean' | 'date';
   /** 'name' for the name column. */

@@ -17,7 +17,7 @@ import { sameQuantity } from './quantities.ts';
 /** A place in the schema. */
 interface Place {
   readonly node: SchemaNode;
-  /** For a pointer, absent differs from the zero value. */
+  /** Whether the field is a pointer in Go, for which an absent value differs from the zero value. */
   readonly isPointer: boolean;
 }
 

@@ -204,7 +204,7 @@ export function countOrPercentNumber(value: number | string | undefined): number
   return value === undefined || percent(value).length > 0 ? 0 : Number.parseInt(value, 10);
 }
 
-/** For `status.collisionCount`, which may only grow. */
+/** Validates `status.collisionCount`, which may only grow. */
 export function validateNotDecremented(
   errors: ErrorList,
   next: number | undefined,

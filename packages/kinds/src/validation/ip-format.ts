@@ -69,7 +69,7 @@ export function isAboutAmbiguousAddress({ message }: FieldError): boolean {
   return [LEADING_ZEROS, MAPPED, CIDR_LEADING_ZEROS, CIDR_MAPPED, HOST_BITS].some((text) => message.endsWith(text));
 }
 
-/** For newer fields, which accept one spelling only: the error message, or undefined if the address is canonical. */
+/** Newer fields accept one spelling only. Returns the error message, or undefined if the address is canonical. */
 export function nonCanonicalIpMessage(value: string): string | undefined {
   const bytes = parseIp(value);
   if (bytes === undefined) {
@@ -78,7 +78,7 @@ export function nonCanonicalIpMessage(value: string): string | undefined {
   return ambiguousIpMessage(value, bytes) ?? canonicalFormMessage(value, formatIp(bytes));
 }
 
-/** As {@link nonCanonicalIpMessage}, for a CIDR. */
+/** Like {@link nonCanonicalIpMessage}, for a CIDR. */
 export function nonCanonicalCidrMessage(value: string): string | undefined {
   const block = parseCidr(value);
   if (block === undefined) {

@@ -59,7 +59,7 @@ export function wildcardSubdomain(value: string): readonly string[] {
 export const longName = countingBytes(dns1123Subdomain);
 export const shortName = countingBytes(dns1123Label);
 
-/** For the kinds whose `metadata.name` has a declared format. Their `generateName` has none. */
+/** Checks a name for the kinds whose `metadata.name` has a declared format. Their `generateName` has none. */
 export function declaredName(value: string, isPrefix: boolean): readonly string[] {
   return isPrefix ? asPrefix(dns1123Subdomain)(value, true) : longName(value);
 }

@@ -19,7 +19,7 @@ export function hasBackstep(value: string): boolean {
   return value.includes('..') && value.split('/').includes('..');
 }
 
-/** As {@link validateDescendingPath}; names that begin with '..' are reserved for the kubelet's symlinks. */
+/** Like {@link validateDescendingPath}, but names that begin with '..' are reserved for the kubelet's symlinks. */
 export function validateNonReservedPath(errors: ErrorList, value: string, path: string): void {
   validateDescendingPath(errors, value, path);
   if (value.startsWith('..') && !value.startsWith('../')) {

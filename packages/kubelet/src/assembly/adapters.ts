@@ -39,18 +39,18 @@ export interface NodeAdapters {
 
 /** The adapters of a kubelet that has a process to itself. If an optional one is absent, its feature is off. */
 export interface KubeletAdapters extends NodeAdapters, Mitigated {
-  /** These two have limits of their own. By default they are `client`. */
+  /** These two clients have limits of their own. By default they are `client`. */
   readonly eventClient?: ApiClient;
   readonly heartbeatClient?: ApiClient;
   readonly machine: MachineInfo;
   readonly statics?: StaticPods | undefined;
   /** Closes the client's idle connections. It is called when heartbeats fail repeatedly, since those may be dead too. */
   readonly closeIdleConnections?: () => void;
-  /** For graceful node shutdown. */
+  /** Graceful node shutdown uses this inhibitor. */
   readonly inhibitor?: ShutdownInhibitor;
   /** @returns a getter for the current pressure conditions */
   readonly startEviction?: (parts: EvictionDependencies) => () => readonly string[];
-  /** For the statistics of the machine and its disks. */
+  /** Supplies the statistics of the machine and its disks. */
   readonly meters?: (volumes: PodVolumes) => NodeStatsOptions['place'];
   /** Called with each version of the node's object. */
   readonly onNode?: (node: Node) => void;
@@ -59,7 +59,7 @@ export interface KubeletAdapters extends NodeAdapters, Mitigated {
 export interface ServiceParts {
   readonly description: NodeDescription;
   readonly events: PodEvents;
-  /** For events about other objects than pods. */
+  /** Receives the events about objects other than pods. */
   readonly eventSink: EventSink;
   /** Queues a sync of the pod. */
   readonly wake: (podUid: string) => void;
@@ -67,7 +67,7 @@ export interface ServiceParts {
   readonly reportStatus: () => Promise<void>;
   readonly services: () => readonly Service[];
   readonly pods?: PodSource;
-  /** For the objects that a node watches only once a pod needs them. */
+  /** The informers for the objects that a node watches only once a pod needs them. */
   readonly informers: InformerFactory;
   /** Whether the pod has ended and has no containers left. */
   readonly isOver: (podUid: string) => boolean;

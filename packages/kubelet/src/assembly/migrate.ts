@@ -43,7 +43,7 @@ interface FormerRecord extends Pick<ClaimRecord, 'claim' | 'podUids'> {
   readonly devices: readonly PreparedDevice[];
 }
 
-/** It does not tell which driver has prepared a device, and no kubelet needs to know. So the first one gets them all. */
+/** The former format does not tell which driver prepared a device. No kubelet needs to know, so the first gets all. */
 function parseFormerClaims(text: string): readonly ClaimRecord[] {
   return Object.values<FormerRecord>(JSON.parse(text).claims).map(({ claim, podUids, drivers, devices }) => ({
     claim,

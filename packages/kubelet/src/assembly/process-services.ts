@@ -32,7 +32,7 @@ export function processServices(
   const node = { references, hostIps: description.ips, allocatable: () => nodeAllocatable(description) };
   const sources = { ...node, ...files, runtimeHandler, services, memoryCapacityBytes: description.memoryBytes };
   return {
-    /** For the contents of volumes. */
+    /** The contents of volumes come from these sources. */
     sources: {
       ...node,
       tokens: new ServiceAccountTokens(client, clock, random),

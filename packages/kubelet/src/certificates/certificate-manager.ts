@@ -12,7 +12,7 @@ import { type CertificateTemplate, renewAtMs } from './plan/rotation.ts';
 import { requestCertificate } from './signing-request.ts';
 
 export interface CertificateManagerOptions {
-  /** For logs: `client` or `server`. */
+  /** The name that the logs show: `client` or `server`. */
   readonly name: string;
   readonly store: CertificateStore;
   readonly template: CertificateTemplate;

@@ -60,7 +60,7 @@ export async function servingCredentials(options: ServingCredentialsOptions): Pr
   if (given !== undefined) {
     return fromFiles(given, options, metrics.use);
   }
-  // Only IP addresses: the cluster does not approve DNS names, and the API server dials nodes by address.
+  // The certificate has only IP addresses: the cluster approves no DNS names, and the API server dials by address.
   const template = nodeTemplate(options.nodeName, options.nodeIps);
   if (!options.rotate) {
     await selfSigned(options, template);

@@ -8,7 +8,7 @@ const POLL_MS_MIN = 100;
 const POLL_MS_MAX = 5_000;
 
 export interface SigningRequestSpec {
-  /** PKCS#10, PEM. */
+  /** The PKCS#10 request as PEM. */
   readonly request: string;
   readonly signerName: string;
   readonly usages: readonly string[];

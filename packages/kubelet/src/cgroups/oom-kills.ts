@@ -18,7 +18,7 @@ interface Tracked {
 }
 
 export class OomKills {
-  /** By container id, until the container is removed. */
+  /** The keys are container IDs. An entry stays until its container is removed. */
   readonly #tracked = new Map<string, Tracked>();
 
   /** Call before the container starts, or when it is first seen running. */

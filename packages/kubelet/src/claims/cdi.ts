@@ -26,14 +26,14 @@ interface Spec {
 }
 
 export interface CdiOptions {
-  /** Such as `docker://20.10.24`. */
+  /** Returns a version such as `docker://20.10.24`. */
   readonly runtimeVersion: () => Promise<string>;
   readonly rootDirectory: string;
   /** A later folder takes precedence. */
   readonly folders?: readonly string[];
 }
 
-/** By runtime: the first version that can be configured for CDI, and the first that has it by default. */
+/** Each runtime has the first version that can be configured for CDI, and the first that has it by default. */
 const CDI_SINCE: Readonly<Record<string, readonly [string, string]>> = {
   docker: ['25.0', '28.2'],
   containerd: ['1.7', '2.0'],

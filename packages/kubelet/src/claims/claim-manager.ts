@@ -39,7 +39,7 @@ export interface DraDriver {
 export interface ClaimRecord {
   readonly claim: ClaimIdentity;
   podUids: readonly string[];
-  /** By the name of each of its drivers. The lists are empty until it is prepared. */
+  /** The keys are the names of the claim's drivers. The lists are empty until the claim is prepared. */
   devices: ReadonlyMap<string, readonly PreparedDevice[]>;
 }
 
@@ -58,11 +58,13 @@ export interface ClaimManagerOptions {
 
 export class ClaimManager {
   readonly #options: ClaimManagerOptions;
-  /** By the claim's key. A claim is recorded before its drivers are called, so that a crash cannot leave it prepared. */
+  /**
+   * The records by claim key. A claim is recorded before its drivers are called, so a crash cannot leave it prepared.
+   */
   #records = new Map<string, ClaimRecord>();
-  /** Not in the checkpoint, because a reboot may undo what a driver has prepared. */
+  /** This set is not in the checkpoint, because a reboot may undo what a driver has prepared. */
   readonly #prepared = new WeakSet<ClaimRecord>();
-  /** By the claim's key; '' for the checkpoint. */
+  /** A claim is locked by its key, and the checkpoint by ''. */
   readonly #mutex = new KeyedMutex();
 
   constructor(options: ClaimManagerOptions) {

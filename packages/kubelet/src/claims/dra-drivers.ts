@@ -26,7 +26,7 @@ const CHECK_MS = 5_000;
 /** Pods that were given the devices of an absent driver could not start, so such devices are withdrawn. */
 export class DraDrivers {
   readonly #options: DraDriversOptions;
-  /** By driver name, oldest first. A driver has two plugins during a rolling update. */
+  /** The plugins by driver name, oldest first. A driver has two plugins during a rolling update. */
   readonly #plugins = new Map<string, Set<DraPlugin>>();
 
   constructor(options: DraDriversOptions) {

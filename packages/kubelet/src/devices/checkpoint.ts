@@ -36,7 +36,7 @@ interface StoredEntry {
   readonly PodUID: string;
   readonly ContainerName: string;
   readonly ResourceName: string;
-  /** By NUMA node. */
+  /** The keys are NUMA nodes. */
   readonly DeviceIDs: IdLists;
   readonly AllocResp: string | null;
 }

@@ -25,7 +25,7 @@ export interface AllocatedDevices {
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
-/** By resource name: the number of all devices and of the healthy ones. */
+/** Maps each resource name to the number of all devices and of the healthy ones. */
 export type DeviceAmounts = Readonly<Record<string, { readonly capacity: number; readonly allocatable: number }>>;
 
 export interface DeviceManagerOptions {

@@ -50,7 +50,7 @@ export interface HollowNodesConfig {
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
   readonly podsMax: number;
-  /** Quantities. */
+  /** The amounts are Kubernetes quantities. */
   readonly cpu: string;
   readonly memory: string;
   readonly port: number;

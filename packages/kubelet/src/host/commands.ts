@@ -16,7 +16,7 @@ interface Failure extends ErrorOptions {
 export class CommandError extends Error {
   /** Whether it exceeded its timeout. */
   readonly timedOut: boolean;
-  /** Its standard output so far. */
+  /** The command's standard output so far. */
   readonly output: string;
 
   constructor(message: string, { timedOut = false, output = '', ...options }: Failure = {}) {

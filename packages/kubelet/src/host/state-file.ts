@@ -1,6 +1,6 @@
 /** A small file that a restarted kubelet reads again. */
 export interface StateFile {
-  /** For messages. */
+  /** Messages show this path. */
   readonly path: string;
   /** Undefined if it does not exist. */
   read(): Promise<string | undefined>;

@@ -43,7 +43,7 @@ export interface ImagePullerOptions {
   readonly events: PodEvents;
   readonly clock: Clock;
   readonly logger?: Logger | undefined;
-  /** By default four pulls at a time, at any rate. */
+  /** By default four pulls run at a time, without a rate limit. */
   readonly limits?: PullLimits | undefined;
   /** Whether to mention `wherry image load` when an image is missing. */
   readonly suggestsLoad?: boolean | undefined;

@@ -10,9 +10,9 @@ import type { CriLine } from '../runtime/plan/engine-entries.ts';
 import type { LogLimits } from '../runtime/runtime.ts';
 import { skipCopied, TAIL_BYTES } from './resume.ts';
 
-/** For one call, so that other containers get their turn. */
+/** One call reads at most this many times, so that other containers get their turn. */
 const READS_MAX = 16;
-/** As containerd's. */
+/** containerd gives its log files the same mode. */
 const FILE_MODE = 0o640;
 
 export class LogCopy {

@@ -48,9 +48,9 @@ const LINK_PREFIX_CHARS_MAX = 200;
 export class PodLogs {
   readonly #options: PodLogsOptions;
   readonly #links: string;
-  /** By container ID, for as long as the runtime has the container. */
+  /** The keys are container IDs. An entry stays for as long as the runtime has the container. */
   readonly #tracked = new Map<string, Tracked>();
-  /** By pod UID. */
+  /** The keys are the UIDs of pods. */
   readonly #mutex = new KeyedMutex();
 
   constructor(options: PodLogsOptions) {

@@ -1,6 +1,6 @@
 import type { Clock } from '@wherry/daemon';
 
-/** For operations on volumes, in seconds. */
+/** The histogram buckets for operations on volumes, in seconds. */
 export const STORAGE_BUCKETS = [0.1, 0.25, 0.5, 1, 2.5, 5, 10, 15, 25, 50, 120, 300, 600];
 
 /** Runs `work` and reports how long it took, also when it fails. */

@@ -49,7 +49,7 @@ const PLUGIN_MS_MAX = 220_000;
 
 export class Cni {
   readonly #options: CniOptions;
-  /** By pod UID. */
+  /** The keys are the UIDs of pods. */
   readonly #attachments = new Map<string, Attachment>();
   readonly #pods = new KeyedMutex();
   #nodeNamespace = '';

@@ -222,7 +222,7 @@ export class KernelNetworkPlugin implements NetworkPlugin {
     return parseLinks(await this.#run('ip', ['-json', 'addr', 'show']));
   }
 
-  /** With -force, since a command that fails for one node or pod must not block the others. */
+  /** The batch runs with -force, since a command that fails for one node or pod must not block the others. */
   async #batch(program: 'ip' | 'bridge', commands: string): Promise<void> {
     if (commands !== '') {
       await this.#run(program, ['-force', '-batch', '-'], { stdin: `${commands}\n` });

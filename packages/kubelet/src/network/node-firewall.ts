@@ -102,7 +102,7 @@ export class NodeFirewall {
         throw new Error(`conntrack -D: ${stderr.trim()}`);
       }
     } catch (error) {
-      // Only a warning: the rules are in place, and work for every new flow.
+      // This is only a warning: the rules are in place, and work for every new flow.
       this.#logger.warn({ err: error, hostPort: port.hostPort }, 'cannot delete the UDP flows of a host port');
     }
   }

@@ -175,7 +175,7 @@ class LeaseKeeper {
   readonly #timeoutMs: number;
   #lease: Lease | undefined;
   #hasRenewed = false;
-  /** Since the round began, or since its read. */
+  /** The number of failures since the round began, or since it read the Lease. */
   #failures = 0;
   #hasRead = false;
 

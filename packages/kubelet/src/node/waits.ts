@@ -83,7 +83,7 @@ export const HEARTBEAT_TIMEOUT = declareWait({
 
 export const LEASE_PERIOD = declareWait({
   id: 'node-lease-period',
-  /** Of the Lease's duration. */
+  /** The period is this share of the Lease's duration. */
   share: 0.25,
   upstream: {
     source: 'staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go, Run',

@@ -13,7 +13,7 @@ export interface Place {
   readonly isSystem?: true;
   /** A folder of the user. */
   readonly isShared?: true;
-  /** Only a volume that names it leads there. One of a folder above it does not show it. */
+  /** Only a volume that names this place leads to it. A volume of a folder above it does not show it. */
   readonly isUnlisted?: true;
 }
 
@@ -37,7 +37,7 @@ export const isBelow = (path: string, folder: string): boolean =>
 export const isOfMachine = (path: string): boolean =>
   [...writablePaths, ...nodeSystemPaths].some((folder) => isBelow(path, folder));
 
-/** Of two places with the same path, the earlier one holds. */
+/** If two places have the same path, the earlier one holds. */
 export function nodePlaces(settings: NodePlacesSettings): readonly Place[] {
   const { rootDirectory, logDirectory, runtime, sharedFolders, clusterFolders } = settings;
   const own = nodeFolderOf(rootDirectory);

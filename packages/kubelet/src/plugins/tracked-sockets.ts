@@ -8,7 +8,7 @@ export class TrackedSockets extends ChannelCredentials {
   readonly #sockets = new Set<Socket>();
   #isDestroyed = false;
 
-  /** Also destroys those that connect later. */
+  /** Destroys the sockets, including those that connect later. */
   destroy(): void {
     this.#isDestroyed = true;
     for (const socket of this.#sockets) {

@@ -50,7 +50,7 @@ export type StartOutcome = { readonly kind: 'started' } | { readonly kind: 'fail
 /** Upstream gives a postStart hook no limit of its own. */
 const POST_START_MS_MAX = 3_600_000;
 
-/** It is only a limit. Nothing sets the first back-off, or its doubling. */
+/** This setting is only a limit. Nothing sets the first back-off, or its doubling. */
 const CRASH_BACKOFF_LIMIT = 'crashLoopBackOff.maxContainerRestartPeriod';
 
 /** The back-off of the last run. A changed spec resets it. */

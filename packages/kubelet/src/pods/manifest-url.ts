@@ -8,7 +8,7 @@ import { isList, isObject, type Json } from '@wherry/formats';
 
 export const MANIFEST_BYTES_MAX = 10 << 20;
 const RESPONSE_MS_MAX = 10_000;
-/** As Go's http.Client. */
+/** Go's http.Client has the same limit. */
 const REDIRECTS_MAX = 10;
 
 /**

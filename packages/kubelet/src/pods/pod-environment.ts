@@ -45,12 +45,12 @@ export interface PodEnvironment {
   readonly files: PodFiles | undefined;
   /** Absent on nodes without a disk. */
   readonly logs?: PodLogs | undefined;
-  /** Only with --adopt-pods. */
+  /** The checkpoints exist only with --adopt-pods. */
   readonly checkpoints?: AllocationCheckpoints | undefined;
   /** @throws ContainerConfigError when a reference cannot be resolved now */
   readonly makeSpec: (inputs: ContainerInputs) => Promise<ContainerSpec>;
   readonly runtimeHandler: RuntimeHandlerOf;
-  /** For lifecycle hooks. */
+  /** Sends the HTTP requests of lifecycle hooks. */
   readonly httpGet: ProbeSockets['httpGet'];
   readonly services: () => readonly Service[];
   readonly clock: Clock;
@@ -85,9 +85,9 @@ export type WorkerPhase = 'running' | 'terminating' | 'terminated';
 
 export interface PodState {
   readonly identity: PodIdentity;
-  /** By container name, the last run whose end the log has, or that the kubelet has ended itself. */
+  /** Maps each container's name to the last run whose end the log has, or that the kubelet has ended itself. */
   knownExits?: Map<string, string>;
-  /** By container name, the crash back-off of its last run. As upstream, a restart of the kubelet ends it. */
+  /** The crash back-off of each container's last run, by name. As upstream, a restart of the kubelet ends it. */
   backoffs?: Map<string, BackoffEntry>;
   /** The PLEG's first list after the last sync, which the next sync waits for. */
   nextList?: { readonly sinceMs: number; readonly endedAtMs: Promise<number> } | undefined;
@@ -114,7 +114,7 @@ export interface PodState {
   isReporting: boolean;
   /** The pod has terminated and its volumes are released. */
   released: boolean;
-  /** Its containers, files and addresses have been removed. */
+  /** The pod's containers, files and addresses have been removed. */
   cleaned: boolean;
   /** Set when the kubelet itself terminates the pod. */
   termination: TerminationReason | undefined;
@@ -129,7 +129,7 @@ export interface PodState {
   pendingSinceMs: number | undefined;
   /** The label of its next sync in the metrics. */
   operation: SyncOperation;
-  /** Its volumes once they are set up. From then on a failed refresh does not block containers. */
+  /** The pod's volumes once they are set up. From then on a failed refresh does not block containers. */
   volumePaths: HostVolumes | undefined;
   volumeFailures: number;
   /** What the latest of those failures has named. */

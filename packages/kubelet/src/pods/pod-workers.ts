@@ -71,7 +71,7 @@ const REMOVED_GRACE_MS = 1_000;
 export class PodWorkers {
   readonly #options: PodWorkersOptions;
   readonly #environment: PodEnvironment;
-  /** By UID. Invariant: a pod stays here until its containers, volumes and address are removed. */
+  /** The keys are UIDs. Invariant: a pod stays here until its containers, volumes and address are removed. */
   readonly #states = new Map<string, PodState>();
   readonly #queue: SyncQueue;
   readonly #allocations: AllocationManager;

@@ -165,7 +165,7 @@ export class StaticPods {
   }
 
   #publish(): void {
-    // Of two manifests for one pod, the file with the later name wins.
+    // If two manifests describe one pod, the file with the later name wins.
     const found = new Map([...(this.#ofUrl ?? []), ...(this.#ofFiles ?? [])].map((pod) => [objectKey(pod), pod]));
     for (const [key, pod] of this.#pods) {
       const next = found.get(key);

@@ -34,7 +34,7 @@ export class PeriodicRetries implements StatusRetries {
   readonly #startedAtMs: number;
   /** The latest sync that the log has announced. */
   #nextSyncMs = Number.NEGATIVE_INFINITY;
-  /** By node, since hollow nodes share one status manager. */
+  /** The failures are kept by node, since hollow nodes share one status manager. */
   readonly #failed = new Map<string, Set<string>>();
 
   constructor(queue: WorkQueue, clock: Clock, logger: Logger) {

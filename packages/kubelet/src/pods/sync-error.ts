@@ -38,7 +38,7 @@ export function logVolumeFailure(
   logger[isFailure ? 'warn' : 'info'](fields, 'Operation for volume failed');
 }
 
-/** For a pod that has not got its volumes in many attempts. */
+/** Logs a pod that has not got its volumes in many attempts. */
 export function logUnmountedVolumes(logger: Logger, pod: BoundPod, ready: ReadonlyMap<string, unknown>): void {
   const { asFiles, asDevice } = volumeUse(pod);
   const unmounted = [...asFiles, ...asDevice].filter((name) => !ready.has(name));

@@ -24,7 +24,7 @@ export interface EnvironmentInputs {
   readonly podIps: readonly string[];
   readonly hostIps: readonly string[];
   readonly allocatable: NodeAllocatable;
-  /** undefined: the object does not exist. */
+  /** Returns undefined if the object does not exist. */
   readonly configMap: (name: string) => ConfigMap | undefined;
   readonly secret: (name: string) => Secret | undefined;
   /** Resolves a `fileKeyRef`; undefined if the variable does not exist. */

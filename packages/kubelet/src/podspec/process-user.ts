@@ -4,7 +4,7 @@ import { type EffectiveSecurity, numericId, USER_ID_MAX } from './security.ts';
 export interface ProcessUser {
   readonly uid: number;
   readonly gid: number;
-  /** Ascending, `gid` included. */
+  /** The groups are in ascending order, and include `gid`. */
   readonly supplementalGroups: readonly number[];
 }
 

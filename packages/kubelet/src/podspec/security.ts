@@ -30,7 +30,7 @@ export interface EffectiveSecurity {
   readonly seccomp: 'runtime' | 'unconfined' | { readonly file: string };
   /** Name of a profile that the kernel knows; undefined for the engine's own. */
   readonly appArmor: string | undefined;
-  /** undefined: the label that the engine has chosen for the pod. */
+  /** If this is undefined, the label that the engine has chosen for the pod applies. */
   readonly seLinux?: SELinuxOptions | undefined;
   /** `procMount: Unmasked`, as nested containers need it. */
   readonly isProcUnmasked: boolean;

@@ -27,9 +27,9 @@ const resultLabels: Readonly<Record<ProbeResult['kind'], string>> = {
 export class ProbeManager implements ProbeStatuses {
   readonly #options: ProbeManagerOptions;
   readonly #bornAtMs: number;
-  /** By the pod's UID, and then by the probe's kind and the container's name. */
+  /** The workers by the pod's UID, and then by the probe's kind and the container's name. */
   readonly #byPod = new Map<string, Map<string, ProbeWorker>>();
-  /** Those whose container runs, by the probe's kind and the container's ID. */
+  /** The workers whose container runs, by the probe's kind and the container's ID. */
   readonly #attached = new Map<string, ProbeWorker>();
 
   constructor(options: ProbeManagerOptions) {
@@ -54,7 +54,7 @@ export class ProbeManager implements ProbeStatuses {
     return this.#attached.get(keyOf('liveness', containerId))?.status;
   }
 
-  /** For `/metrics/probes`. */
+  /** Returns the metrics for `/metrics/probes`. */
   families(): readonly Family[] {
     const samples = this.#allWorkers().flatMap(({ subject: { pod, container, kind }, resultCounts }) =>
       [...resultCounts].map(([result, value]) => {

@@ -30,7 +30,7 @@ export function withRun(times: ProbeTimes, atMs: number, isSameResult: boolean):
   return isSameResult ? next : { ...next, otherResultMs: times.latestMs, sameResultMs: atMs };
 }
 
-/** In the order of time. */
+/** Returns the probe's waits in chronological order. */
 export function probeWaits(
   kind: ProbeKind,
   timing: ProbeTiming,

@@ -26,7 +26,7 @@ export interface ProbeSockets {
   /** @throws Error with upstream's message when there is no response */
   httpGet(request: HttpRequest, signal: AbortSignal): Promise<HttpResponse>;
   dial(host: string, port: number, signal: AbortSignal): Promise<void>;
-  /** It is a step of its own, so that a probe's timeout does not include it. */
+  /** Loading is a step of its own, so that a probe's timeout does not include it. */
   loadHealthCheck(): Promise<CheckHealth>;
 }
 

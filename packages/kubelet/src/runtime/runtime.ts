@@ -75,11 +75,11 @@ export interface ContainerSpec {
   readonly name: string;
   readonly attempt: number;
   readonly specHash: string;
-  /** The same as the official kubelet computes it, which a CRI runtime keeps for that kubelet. */
+  /** The hash as the official kubelet computes it, which a CRI runtime keeps for that kubelet. */
   readonly officialSpecHash?: string;
   /** A CRI runtime keeps these for a kubelet that meets the container without its pod. */
   readonly recorded?: Pick<Container, 'terminationMessagePath' | 'terminationMessagePolicy' | 'ports' | 'lifecycle'>;
-  /** Those that device plugins ask for. Only a CRI runtime takes them. */
+  /** The annotations that device plugins ask for. Only a CRI runtime takes them. */
   readonly annotations?: Readonly<Record<string, string>>;
   readonly graceSeconds: number;
   readonly image: string;
@@ -222,7 +222,7 @@ export interface Runtime {
    */
   follow?(pods: PodSource): void;
   /**
-   * For nodeInfo: `docker://20.10.24`.
+   * Returns the version for nodeInfo, such as `docker://20.10.24`.
    * @throws when the runtime does not answer
    */
   version(): Promise<string>;

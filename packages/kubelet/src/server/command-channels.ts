@@ -4,7 +4,7 @@ import type { Status } from '@wherry/api';
 import type { ChannelSocket } from './channel-socket.ts';
 import type { CommandClient, CommandInput, RemoteStreams } from './remote-command.ts';
 
-/** In order of preference; the last is for clients that name none. */
+/** The protocols are in order of preference; the last is for clients that name none. */
 export const commandChannelProtocols: readonly string[] = [
   'v5.channel.k8s.io',
   'v4.channel.k8s.io',

@@ -6,7 +6,7 @@ import type { Clock, Timer } from '@wherry/daemon';
 import type { CommandClient, CommandInput, RemoteStreams } from './remote-command.ts';
 import { SpdyConnection, SpdyError, type SpdyStream } from './spdy/connection.ts';
 
-/** In order of preference. All current clients offer v4; earlier versions cannot carry exit codes. */
+/** The protocols in order of preference. All current clients offer v4; earlier versions cannot carry exit codes. */
 export const commandSpdyProtocols: readonly string[] = ['v4.channel.k8s.io'];
 
 /** Time for the client to open all the streams that it requested. */

@@ -35,7 +35,7 @@ import { type ForwardOptions, servePortForwardSpdy, tunnelledPortForwardProtocol
 import { type CommandClient, serveSession, streamsOf } from './remote-command.ts';
 import { answer, PLAIN_TEXT, type ServedNode, type Serving, segmentsOf, servedNode, statusOf } from './routes.ts';
 
-/** PEM. */
+/** A certificate and its key, as PEM. */
 export interface KeyPair {
   readonly cert: string;
   readonly key: string;
@@ -75,7 +75,7 @@ export class KubeletServer {
     maxPayload: MESSAGE_BYTES_MAX,
     handleProtocols: (offered) => webSocketProtocols.find((name) => offered.has(name)) ?? false,
   });
-  /** For tunnelled SPDY. ws rejects a subprotocol with a slash in its name, so the header is added by hand. */
+  /** The server for tunnelled SPDY. ws rejects a subprotocol with a slash, so the header is added by hand. */
   readonly #tunnels = new WebSocketServer({ noServer: true, maxPayload: MESSAGE_BYTES_MAX });
   readonly #close: () => Promise<void>;
   #closeOthers: (() => Promise<unknown>) | undefined;

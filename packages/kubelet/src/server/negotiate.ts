@@ -9,7 +9,7 @@ import { PORT_FORWARD_PROTOCOL, tunnelledPortForwardProtocol } from './port-forw
 export type StreamKind = 'exec' | 'attach' | 'portForward';
 export type UpgradeTo = 'websocket' | 'spdy';
 
-/** In order of preference. */
+/** Returns the protocols in order of preference. */
 export function protocolsOf(kind: StreamKind, upgrade: UpgradeTo): readonly string[] {
   if (kind === 'portForward') {
     return upgrade === 'spdy'

@@ -16,7 +16,7 @@ const PAIR_MS_MAX = 30_000;
 
 export interface ForwardOptions {
   readonly target: ForwardTarget;
-  /** For error messages. */
+  /** The pod that error messages name. */
   readonly pod: { readonly name: string; readonly uid: string };
   readonly clock: Clock;
   readonly onProblem: (error: unknown) => void;

@@ -8,7 +8,7 @@ import { messageOf } from '@wherry/formats';
 import type { ChannelSocket } from './channel-socket.ts';
 import { HttpError } from './http-error.ts';
 
-/** In order of preference; the last is for clients that name none. */
+/** The protocols are in order of preference; the last is for clients that name none. */
 export const portForwardChannelProtocols: readonly string[] = [
   'v4.channel.k8s.io',
   'v4.base64.channel.k8s.io',

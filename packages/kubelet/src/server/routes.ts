@@ -19,7 +19,7 @@ export interface ServedNode {
   readonly configuration: object;
   /** The host's log directory; undefined on hollow nodes. */
   readonly logFolder: string | undefined;
-  /** Its pods are simulated, so nothing listens on their addresses. */
+  /** The node's pods are simulated, so nothing listens on their addresses. */
   readonly isHollow: boolean;
 }
 
@@ -30,7 +30,7 @@ export interface Serving {
   readonly access: Access;
   /** Whether a request without credentials is `system:anonymous`. Otherwise it gets 401. */
   readonly allowsAnonymous?: boolean;
-  /** From `disabledEndpoints`. */
+  /** The errors that disabled endpoints answer with, as `disabledEndpoints` returns them. */
   readonly disabled?: ReadonlyMap<string, HttpError>;
   readonly health: Health;
   readonly zPages?: ZPages | undefined;

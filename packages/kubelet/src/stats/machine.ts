@@ -11,7 +11,7 @@ import { unlessSystemError } from '../host/errors.ts';
 export interface Machine {
   /** The whole machine, or the container that this process runs in. */
   total(): ResourceUsage;
-  /** This kubelet process. */
+  /** Returns the usage of this kubelet's process. */
   ownProcess(): ResourceUsage;
   /** All block devices of the machine, which virtual nodes share. */
   disks(): ReturnType<typeof parseDiskStats>;

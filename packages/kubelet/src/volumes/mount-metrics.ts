@@ -8,7 +8,7 @@ import type { HostVolume } from './mount/host-volume.ts';
 import type { OnClaimed } from './persistent-volumes.ts';
 import { VolumePending } from './plan/volume-payload.ts';
 
-/** By the field of a Volume or of a PersistentVolume's spec. */
+/** The names of the volume plugins, by the field of a Volume or of a PersistentVolume's spec. */
 const plugins = Object.entries({
   configMap: 'configmap',
   csi: 'csi',
@@ -34,7 +34,7 @@ interface Tracked {
 export class MountMetrics {
   readonly #clock: Clock;
   readonly #duration: ReturnType<Metrics['histogram']>;
-  /** By pod and volume, until the pod's volumes are released. */
+  /** The entries are kept by pod and volume, until the pod's volumes are released. */
   readonly #pods = new Map<string, Map<string, Tracked>>();
   readonly #drivers = new Set<string>();
 

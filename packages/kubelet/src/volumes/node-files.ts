@@ -22,7 +22,7 @@ import { VolumeError } from './plan/volume-payload.ts';
 export type Located = Pick<HostVolume, 'path' | 'readOnly' | 'isSystem' | 'parts'>;
 export type Locate = (path: string) => Promise<Located>;
 
-/** For a node that is its machine. */
+/** Locates paths for a node whose file system is that of the machine. */
 export const locateOnMachine: Locate = (path) => Promise.resolve({ path, readOnly: false });
 
 /** The limit of Linux. */
@@ -108,7 +108,7 @@ export class NodeFiles {
     return shown.map(({ path, onMachine, isSystem = false }) => ({
       subPath: relative(folder, path),
       path: onMachine,
-      // Its devices can still be written, but a pod that deletes the files of a volume of / cannot delete them.
+      // Devices in a read-only /dev can still be written, but a pod that empties a volume of / cannot delete them.
       readOnly: isSystem || onMachine === '/dev',
       isSystem,
     }));

@@ -43,7 +43,7 @@ const RESERVATIONS = 'reservations';
 
 export class PersistentVolumes {
   readonly #options: PersistentVolumesOptions;
-  /** By pod and volume. */
+  /** The mounted volumes, by the pod's UID and then by the volume's name. */
   readonly #mounted = new Map<string, Map<string, HostVolume>>();
   readonly #mutex = new KeyedMutex();
 

@@ -19,7 +19,7 @@ export interface Request {
   readonly method: string;
   readonly url: string;
   readonly accept: string | undefined;
-  /** Authenticates it. Health checks need no caller. */
+  /** Authenticates the request. Health checks need no caller. */
   caller(): Promise<Caller | undefined>;
 }
 

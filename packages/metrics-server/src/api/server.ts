@@ -11,7 +11,7 @@ import { respond, type Serving } from './routes.ts';
 export interface MetricsServerOptions extends Serving {
   readonly host: string;
   readonly port: number;
-  /** PEM. */
+  /** The certificate and the key are PEM texts. */
   readonly tls: { readonly cert: string; readonly key: string };
   readonly authorities: Authorities;
 }

@@ -7,13 +7,13 @@ import { type ClientCredentials, tokenOf } from '@wherry/client';
 import { type Clock, readAtMost, TlsAgent, TlsClient } from '@wherry/daemon';
 
 export interface KubeletCredentials extends ClientCredentials {
-  /** PEM. When undefined, the kubelets' certificates are not verified. */
+  /** The CA as PEM. When it is undefined, the kubelets' certificates are not verified. */
   readonly authority: string | undefined;
 }
 
 export interface KubeletsOptions {
   readonly credentials: KubeletCredentials;
-  /** In order of preference. */
+  /** The types of node address, in order of preference. */
   readonly addressTypes: readonly string[];
   readonly timeoutMs: number;
   readonly clock: Clock;

@@ -10,12 +10,12 @@ export interface Point {
   readonly memoryBytes: number;
 }
 
-/** By container name. Containers with an incomplete reading are left out. */
+/** The keys are the names of containers. Containers with an incomplete reading are left out. */
 export type PodPoints = ReadonlyMap<string, Point>;
 
 export interface NodePoints {
   readonly node: Point | undefined;
-  /** By `namespace/name`. */
+  /** The keys are `namespace/name`. */
   readonly pods: ReadonlyMap<string, PodPoints>;
 }
 
@@ -50,7 +50,7 @@ function take(draft: Draft, series: string, value: number, atMs: number): void {
 /** @param nowMs the time of samples that have no timestamp */
 export function parsePoints(text: string, nowMs: number): NodePoints {
   const node: Draft = {};
-  /** By the text of their labels, which a container's series have in common. */
+  /** The drafts are keyed by the text of their labels, which a container's series have in common. */
   const drafts = new Map<string, Draft>();
   const pods = new Map<string, Map<string, Draft>>();
   const draftOf = (labels: string): Draft => {

@@ -60,10 +60,10 @@ interface ServiceChains {
   readonly clusterIp: string;
   /** The port's own chains in the nat table. */
   readonly chains: ReadonlyMap<string, readonly string[]>;
-  /** Its rules in the shared chains of the nat table. */
+  /** The Service's rules in the shared chains of the nat table. */
   readonly services: readonly string[];
   readonly nodePorts: readonly string[];
-  /** Its rules in the shared chains of the filter table, which sees only untranslated packets. */
+  /** The Service's rules in the shared chains of the filter table, which sees only untranslated packets. */
   readonly refusedServices: readonly string[];
   readonly refusedNodePorts: readonly string[];
 }

@@ -20,12 +20,12 @@ export type IpvsTable<Server> = ReadonlyMap<string, Server>;
 
 interface Settings {
   readonly scheduler: string;
-  /** It is 0 without session affinity. */
+  /** The timeout is 0 without session affinity. */
   readonly affinitySeconds: number;
 }
 
 export interface WantedServer extends Settings {
-  /** By endpoint. Weight 0 keeps its flows, and gives it no new ones. */
+  /** The weight of each endpoint. An endpoint with weight 0 keeps its flows, and gets no new ones. */
   readonly weights: ReadonlyMap<string, number>;
 }
 

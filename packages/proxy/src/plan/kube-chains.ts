@@ -30,7 +30,7 @@ const kubeChainPrefixes: readonly string[] = [
 interface PortRules {
   /** The port's own chains in the nat table. */
   readonly chains: Map<string, readonly string[]>;
-  /** Its rules in the shared chains. */
+  /** The port's rules in the shared chains. */
   readonly nat: Record<typeof SERVICES | typeof NODE_PORTS, string[]>;
   readonly filter: Record<typeof SERVICES | typeof EXTERNAL_SERVICES | typeof PROXY_FIREWALL, string[]>;
 }

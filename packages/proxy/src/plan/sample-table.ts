@@ -4,7 +4,7 @@ import { RuleTable } from './rule-table.ts';
 import type { ServiceRule, Target } from './service-rules.ts';
 import { type SlotSource, tableName } from './skeleton.ts';
 
-/** From the ranges for documentation (RFC 5737, RFC 3849). */
+/** The addresses come from the ranges for documentation (RFC 5737, RFC 3849). */
 const ADDRESSES = {
   IPv4: { prefix: '192.0.2.', cidr: '192.0.2.0/24' },
   IPv6: { prefix: '2001:db8::', cidr: '2001:db8::/64' },

@@ -36,7 +36,7 @@ export class Devices implements DeviceView {
   readonly #slices: Informer<Stored<ResourceSlice>>;
   readonly #classes: Informer<DeviceClass>;
   readonly #taintRules: Informer<DeviceTaintRule>;
-  /** By the claim's uid. */
+  /** The keys are the UIDs of claims. */
   readonly #assumed = new Map<string, Assumed>();
   readonly #assumedDevices = new Set<string>();
   #handler: (event: ClusterEvent) => void = () => undefined;

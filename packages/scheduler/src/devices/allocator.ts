@@ -29,7 +29,7 @@ export interface Alternative {
 
 export interface Request {
   readonly claim: Claim;
-  /** In order of preference. */
+  /** The alternatives are in order of preference. */
   readonly alternatives: readonly Alternative[];
 }
 
@@ -70,7 +70,7 @@ export class Allocator {
   readonly #devices: NodeDevices;
   readonly #stepsMax: number;
   readonly #chosen = new Map<Claim, Choice[]>();
-  /** By device: the claims that this search has given it to. Only admin access makes it more than one. */
+  /** The claims that this search has given each device to. A device has more than one only with admin access. */
   readonly #holders = new Map<string, Claim[]>();
   #requests: readonly (readonly Candidates[])[] = [];
 

@@ -15,7 +15,7 @@ export interface Offer {
   /** `driver/pool/device`. */
   readonly id: string;
   readonly device: Device;
-  /** Its own, and those of the DeviceTaintRules that select it. */
+  /** The device's own taints, and those of the DeviceTaintRules that select it. */
   readonly taints: NonNullable<Device['taints']>;
   readonly slice: ResourceSlice;
 }

@@ -11,7 +11,7 @@ export interface AttemptRecord {
   readonly pod: string;
   readonly uid: string;
   readonly schedulerName: string;
-  /** RFC 3339. */
+  /** The time in RFC 3339 format. */
   readonly time: string;
   /** The number of this attempt for the pod, from 1. */
   readonly attempt: number;
@@ -34,7 +34,7 @@ export interface AttemptRecord {
 export interface NodeRefusals {
   readonly nodes: readonly string[];
   readonly causes: readonly Refusal[];
-  /** Of the first `NUMBERS_MAX` nodes. */
+  /** Only the first `NUMBERS_MAX` nodes have numbers. */
   readonly numbers: readonly (Numbers | undefined)[];
 }
 

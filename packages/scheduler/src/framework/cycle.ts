@@ -27,7 +27,7 @@ const FEASIBLE_PERCENT_MIN = 5;
 
 /** The per-node results of filtering (upstream's Diagnosis). */
 interface Diagnosis {
-  /** By row. */
+  /** The keys are the rows of the nodes. */
   readonly refusals: ReadonlyMap<number, Refusal>;
   /** The details of a refusal. Valid only until nodes or pods change. */
   readonly explain: (row: number, refusal: Refusal) => Numbers | undefined;
@@ -73,7 +73,7 @@ export function feasibleNodesToFind(allNodes: number, percent = 0): number {
 
 export interface PreparedFilters {
   readonly checks: readonly Check[];
-  /** By plugin. */
+  /** The keys are the names of plugins. */
   readonly explanations: ReadonlyMap<string, Explain>;
   /** The only nodes to consider; undefined for all. */
   readonly nodeNames: ReadonlySet<string> | undefined;

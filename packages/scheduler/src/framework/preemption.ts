@@ -29,7 +29,7 @@ export interface NoPreemption {
 /** A node, and the pods to evict from it. */
 export interface Candidate {
   readonly nodeName: string;
-  /** Most important first. */
+  /** The most important victim comes first. */
   readonly victims: readonly PodInfo[];
   readonly budgetViolations: number;
 }

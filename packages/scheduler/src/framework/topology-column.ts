@@ -5,7 +5,7 @@ import { getOrInsert, ownValue } from '@wherry/formats';
 export class TopologyColumn {
   readonly #key: string;
   readonly #ids = new Map<string, number>();
-  /** By id: the label's value, and how many nodes have it. */
+  /** The index is a domain's id. Each entry has the label's value, and how many nodes have it. */
   readonly #domains: { value: string; nodes: number }[] = [];
   readonly #freeIds: number[] = [];
   ids = new Int32Array(64).fill(-1);
@@ -36,7 +36,7 @@ export class TopologyColumn {
     }
     const value = ownValue(labels, this.#key);
     const before = this.at(row);
-    // In this order, so that a value that stays keeps its id.
+    // The row joins before it leaves, so that a value that stays keeps its id.
     this.ids[row] = value === undefined ? -1 : this.#join(value);
     this.#leave(before);
   }

@@ -12,7 +12,7 @@ const NAME = 'NodeResourcesFit';
  */
 class Insufficiency {
   readonly resolvable: Refusal;
-  /** For a node that would be too small even if it were empty. */
+  /** The refusal of a node that would be too small even if it were empty. */
   readonly unresolvable: Refusal;
   readonly #children = new Map<string, Insufficiency>();
 

@@ -19,7 +19,7 @@ export interface QueueLimits {
   readonly unschedulableMsMax: number;
   /** The period at which ended back-offs are noticed. With 0 they are noticed at once. */
   readonly backoffFlushMs: number;
-  /** The same for pods that have been unschedulable for too long. */
+  /** The period at which pods that have been unschedulable for too long are noticed. */
   readonly unschedulableFlushMs: number;
 }
 
@@ -60,7 +60,7 @@ export const UNSCHEDULABLE_TIMEOUT = declareWait({
   standing: { kind: 'checked', experiment: 'unschedulable-flush' },
 });
 
-/** It is never 0, or a timeout of 0 would have the scheduler try a pod without a pause. */
+/** This period is never 0, or a timeout of 0 would have the scheduler try a pod without a pause. */
 export const UNSCHEDULABLE_FLUSH = declareWait({
   id: 'unschedulable-flush',
   ms: 30_000,

@@ -39,7 +39,7 @@ export type PodRefusal = Readonly<Record<'plugin' | 'profile', string>>;
 /** The pods that wait for a node. Its size is bounded by the number of pending pods. The caller supplies all times. */
 export class SchedulingQueue {
   readonly #limits: QueueLimits;
-  /** By scheduler name and plugin name. */
+  /** The filters by scheduler name and then by plugin name. */
   readonly #filters: ReadonlyMap<string, ReadonlyMap<string, FilterPlugin>>;
   readonly #pods = new Map<string, QueuedPod>();
   /** Upstream's PrioritySort: by priority, then first in, first out. */

@@ -38,7 +38,10 @@ export interface Reservation {
   release(): void;
 }
 
-/** Between the four attempts of one binding: client-go's retry.DefaultBackoff, which adds up to a tenth at random. */
+/**
+ * The pauses between the four attempts of one binding, as in client-go's retry.DefaultBackoff, which adds up to a tenth
+ * at random.
+ */
 const RETRY_PAUSES_MS = [10, 50, 250];
 
 /** Retry delay while the API server does not respond. */
@@ -60,7 +63,7 @@ export interface BinderOptions {
   readonly client: ApiClient;
   readonly cluster: Cluster;
   readonly queue: SchedulingQueue;
-  /** By scheduler name. */
+  /** The keys are scheduler names. */
   readonly events: ReadonlyMap<string, SeriesRecorder>;
   readonly extenders: readonly Extender[];
   readonly failures: FailureReporter;

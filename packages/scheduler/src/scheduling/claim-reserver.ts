@@ -39,7 +39,7 @@ export interface ClaimReserverOptions {
 }
 
 interface Pending {
-  /** As it was last read or written. */
+  /** The claim as it was last read or written. */
   claim: Claim;
   /** Undefined if the claim is already allocated. */
   readonly allocation: AllocationResult | undefined;
@@ -48,7 +48,7 @@ interface Pending {
 
 export class ClaimReserver {
   readonly #options: ClaimReserverOptions;
-  /** By claim: the last write that has begun. The pods of a shared claim take turns, since they would all conflict. */
+  /** The last write that has begun for each claim. Pods that share a claim take turns, since they would conflict. */
   readonly #writes = new Map<string, Promise<void>>();
 
   constructor(options: ClaimReserverOptions) {
@@ -89,7 +89,7 @@ export class ClaimReserver {
   }
 
   /**
-   * For a pod that fits nowhere: releases a claim whose devices are on a node that cannot take it.
+   * If a pod fits nowhere, this releases a claim whose devices are on a node that cannot take the pod.
    * @returns the message, if it has done so
    */
   deallocate({ pod, key }: PodInfo, { nodeStepsMax }: DeviceLimits): string | undefined {

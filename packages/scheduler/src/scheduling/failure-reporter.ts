@@ -12,7 +12,7 @@ const WRITERS = 8;
 
 export interface FailureReporterOptions {
   readonly client: ApiClient;
-  /** By scheduler name. */
+  /** The keys are scheduler names. */
   readonly events: ReadonlyMap<string, SeriesRecorder>;
   readonly clock: Clock;
   readonly logger: Logger;

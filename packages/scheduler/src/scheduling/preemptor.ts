@@ -30,7 +30,7 @@ export interface PreemptorOptions {
   readonly cluster: Cluster;
   readonly queue: SchedulingQueue;
   readonly budgets: Informer<Stored<PodDisruptionBudget>>;
-  /** By scheduler name. */
+  /** The keys are scheduler names. */
   readonly events: ReadonlyMap<string, SeriesRecorder>;
   readonly metrics: SchedulerMetrics;
   readonly clock: Clock;

@@ -18,7 +18,7 @@ export interface SchedulerMetrics {
   evaluated(durationMs: number): void;
   /** A successful attempt ends with its binding. */
   attempted(profile: string, result: 'scheduled' | 'unschedulable' | 'error', durationMs: number): void;
-  /** From the pod's arrival in the active queue to its binding. */
+  /** `waitedMs` is the time from the pod's arrival in the active queue to its binding. */
   bound(waitedMs: number, attempts: number): void;
   leading(isLeader: boolean): void;
   /** Times extension points. Each begins where the one before it has ended, and the first one now. */

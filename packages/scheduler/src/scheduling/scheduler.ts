@@ -54,7 +54,7 @@ const CONDITION_WRITE = declareWait({
 export interface SchedulerOptions {
   readonly cluster: Cluster;
   readonly queue: SchedulingQueue;
-  /** By scheduler name. */
+  /** The keys are scheduler names. */
   readonly cycles: ReadonlyMap<string, SchedulingCycle>;
   readonly extenders: readonly Extender[];
   /** Reserves the pod's volumes on the node; undefined if it needs none. */

@@ -20,7 +20,7 @@ export interface StoreConnector {
   probeHost?: (endpoint: string, signal: AbortSignal) => Promise<boolean>;
 }
 
-/** PEM texts. */
+/** The certificates and the key are PEM texts. */
 export interface StoreTls extends KeyPair {
   /** The CA of server certificates; Node's default CAs if absent. */
   readonly ca?: string;

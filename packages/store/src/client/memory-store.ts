@@ -29,7 +29,7 @@ import type { CallOptions, StoreClient, StoreWatch } from './types.ts';
 const PRUNE_STEPS = 10_000;
 
 export interface MemoryStoreOptions {
-  /** For lease expiry and progress notices. */
+  /** The clock times lease expiry and progress notices. */
   readonly clock: Clock;
 }
 

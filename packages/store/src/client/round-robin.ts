@@ -20,7 +20,7 @@ const RETRY = declareWait({
   standing: { kind: 'short' },
 });
 const RETRY_JITTER = 0.1;
-/** Beyond it, the resource that was first used longest ago begins anew. */
+/** Beyond this many resources, the one that was first used longest ago begins anew. */
 const RESOURCES_MAX = 2_000;
 
 /** What is left of upstream's client for one resource. */

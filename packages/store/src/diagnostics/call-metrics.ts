@@ -19,7 +19,7 @@ export type EndCall = (code: number | undefined) => void;
 interface MethodSeries {
   readonly isUnary: boolean;
   readonly started: Count;
-  /** By code. */
+  /** The index is the gRPC status code. */
   readonly handled: readonly Count[];
   readonly seconds: Observer | undefined;
 }

@@ -12,7 +12,7 @@ export interface DiagnosticsParts {
 
 export type Warn = (fields: LogFields, message: string) => void;
 
-/** For warnings that every request or heartbeat can cause. The next line counts those that were left out. */
+/** Limits warnings that every request or heartbeat can cause. The next line counts those that were left out. */
 export function limitedWarnings({ clock, logger }: Omit<DiagnosticsParts, 'metrics'>): Warn {
   const limit = new RepeatLimit(RATE);
   return (fields, message) => {

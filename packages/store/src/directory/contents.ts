@@ -9,9 +9,9 @@ import { isSnapshotName, isTemporaryName } from '../wal/snapshot-file.ts';
 import { ETCD_GUARD, isGuarded, isWithoutData } from './etcd-guard.ts';
 import { isFormerName } from './migrate.ts';
 
-/** As in etcd, it has all of a member's files. Without it the data directory is empty, which etcdutl requires. */
+/** As in etcd, this folder has all of a member's files. Without it the data directory is empty, as etcdutl requires. */
 export const MEMBER = 'member';
-/** As in etcd, it is beside `member`, and has the certificates of --auto-tls. */
+/** As in etcd, this folder is beside `member`, and has the certificates of --auto-tls. */
 export const FIXTURES = 'fixtures';
 export const SLABS = 'slabs';
 /** Exists in `member` from the start of an import to its end. */
@@ -33,7 +33,7 @@ export interface Contents {
   readonly kind: 'empty' | 'own' | 'etcd' | 'imported';
   /** Paths within the data directory that the store neither reads nor changes. */
   readonly unknown: readonly string[];
-  /** The same for what etcd has created before it refused the directory. They hold no data. */
+  /** The paths that etcd has created before it refused the directory. They hold no data. */
   readonly leftByEtcd: readonly string[];
 }
 

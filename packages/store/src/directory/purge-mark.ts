@@ -7,7 +7,7 @@ import type { Disk } from '../wal/disk.ts';
 import { ETCD_SNAP } from './contents.ts';
 import { ETCD_GUARD } from './etcd-guard.ts';
 
-/** It tells a directory from which `snap` was moved from one that never had it. */
+/** This marker tells a directory from which `snap` was moved from one that never had it. */
 const HAD_SNAP = join(ETCD_GUARD, 'had-snap');
 
 /** @param member the path of the directory `member` */

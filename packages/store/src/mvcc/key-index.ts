@@ -29,7 +29,7 @@ export class KeyIndex {
   readonly #keys: KeyTable;
   readonly #versions: VersionTable;
   readonly #map: KeyMap;
-  /** Sorted by `from`. */
+  /** The pages are sorted by `from`. */
   readonly #pages: Page[] = [];
   readonly #numbered: (Page | undefined)[] = [];
   readonly #freeNumbers: number[] = [];

@@ -46,7 +46,7 @@ export class Mvcc {
   readonly history: History;
   readonly watches: WatchHub = new WatchHub(this);
   readonly #reclaimer: RowReclaimer;
-  /** Never falls. No version is newer, apart from those in `#changes`. */
+  /** The revision never falls. No version is newer, apart from those in `#changes`. */
   #revision: Revision = FIRST_REVISION;
   /** Invariant: at most `#revision`. */
   #compactRevision = 0;

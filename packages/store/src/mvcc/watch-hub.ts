@@ -25,7 +25,7 @@ export interface Watcher {
   state: 'synced' | 'behind' | 'closed';
   /** The first revision not yet delivered. */
   nextRevision: number;
-  /** Synced only: matching events that were not taken yet. */
+  /** The matching events that were not taken yet. Only a synced watcher has any. */
   pending: WatchEvent[];
   pendingBytes: number;
 }

@@ -26,7 +26,7 @@ import type { OperationOf } from './operations.ts';
 
 type MemberOperation = OperationOf<'memberList' | 'memberAdd' | 'memberRemove' | 'memberUpdate' | 'memberPromote'>;
 
-/** For a member that is paused after the connection was made. */
+/** This timeout covers a member that is paused after the connection was made. */
 const STATUS_MS_MAX = 5_000;
 
 /** Formats an ID as etcdctl does. */

@@ -7,7 +7,7 @@ import type { Connection } from './operations.ts';
 export interface OperatorMachine {
   /** One channel for each endpoint. */
   connect(connection: Connection): Promise<readonly Channel[]>;
-  /** For watches, which a channel does not have. */
+  /** Opens a client for watches, which a channel does not have. */
   client(connection: Connection): Promise<StoreClient>;
   openFile(path: string): Promise<ReadableFile>;
   /** The file gets its name only if `fill` succeeds. */

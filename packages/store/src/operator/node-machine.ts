@@ -48,7 +48,7 @@ export const nodeMachine: OperatorMachine = {
   createFile: (path, fill) => writeAtomically(path, (draft) => fill((bytes) => draft.writeFile(bytes))),
   async openDataDir(dataDir) {
     const { kind } = await readContents(dataDir).catch((error: unknown) => {
-      // Its snapshot may be left.
+      // A data directory without its log may still have its snapshot.
       if (error instanceof LogIsMissing) {
         return { kind: 'own' };
       }

@@ -14,12 +14,12 @@ import type { PeerHub } from './peer-hub.ts';
 const SNAPSHOT_REQUEST = 202;
 const RESPONSE_MS_MAX = 2_000;
 const RETRY_MS = 500;
-/** For the transfer to begin. The others may have no leader without this member. */
+/** How long to wait for the transfer to begin. The other members may have no leader without this member. */
 const WAIT_MS_MAX = 30_000;
 
 export interface FetchParts extends Pick<JoiningParts, 'connect'> {
   readonly disk: Disk;
-  /** It has not been started, and the caller closes it. */
+  /** The hub has not been started, and the caller closes it. */
   readonly hub: PeerHub;
   /** Where other members may be. */
   readonly peerUrls: readonly string[];

@@ -22,7 +22,7 @@ export const peerFrames = {
   /** A forwarded request and its response, matched by the frame's id. */
   request: 11,
   response: 12,
-  /** Its `response` has the peer's time. */
+  /** The `response` to a probe has the peer's time. */
   probe: 13,
   /** Sent by a joining member instead of `hello`, and answered by `cluster`. */
   describeCluster: 20,

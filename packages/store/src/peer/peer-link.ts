@@ -23,7 +23,7 @@ import { PeerRequests } from './peer-requests.ts';
 const OUT_BYTES_MAX = 64 << 20;
 const RECONNECT_MS_MIN = 50;
 const RECONNECT_MS_MAX = 1_000;
-/** From the start of one dial to the start of the next. */
+/** This wait lasts from the start of one dial to the start of the next. */
 const REDIAL = declareWait({
   id: 'peer-redial',
   ms: 100,
@@ -60,7 +60,7 @@ export interface PeerLinkParts {
 
 /** The outgoing connection to one peer. It reconnects until closed. */
 export class PeerLink {
-  /** For metrics. */
+  /** The metrics report these counts. */
   readonly counts = { sentBytes: 0, sentFailures: 0, disconnections: 0 };
   readonly #parts: PeerLinkParts;
   readonly #requests: PeerRequests;
@@ -78,7 +78,7 @@ export class PeerLink {
   #wasAnswered = false;
   /** Index of the current or last address tried. */
   #address = 0;
-  /** That address, for messages. */
+  /** The current or last address tried, as messages show it. */
   #target = '';
   #writer: ByteWriter | undefined;
   #timer: Timer | undefined;

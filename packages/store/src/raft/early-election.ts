@@ -18,7 +18,7 @@ export const earlyElections: Elections = {
   connectionChanged,
   hasLiveLeader: hasConnectedLeader,
   onVoteRequest: answerVoteRequest,
-  // Its sender may just have noticed the leader's death first.
+  // The sender of the pre-vote may just have noticed the leader's death first.
   preVoteIgnored(state, message) {
     state.deferredPreVote = message;
     state.deferredTicks = 0;
@@ -81,7 +81,7 @@ function connectionChanged(state: RaftState, peer: NodeId, up: boolean): void {
     }
     return;
   }
-  // Of lost connections, only a follower's connection to its leader matters.
+  // The only lost connection that matters is a follower's connection to its leader.
   if (peer !== state.leader || state.role !== 'follower' || !mayCampaignEarly(state)) {
     return;
   }

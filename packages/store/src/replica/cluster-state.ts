@@ -48,7 +48,7 @@ export class ClusterState {
     return this.#members.get(id);
   }
 
-  /** Sorted by ID. */
+  /** Returns the members sorted by ID. */
   get members(): readonly Member[] {
     return [...this.#members.values()].sort((a, b) => a.id - b.id);
   }

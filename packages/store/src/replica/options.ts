@@ -63,7 +63,7 @@ export interface ReplicaParts {
   /** By default the quota counts the size of etcd's file. */
   readonly databaseSize?: (parts: DatabaseSizeParts) => DatabaseSize;
   readonly disk: Disk;
-  /** Without them, all values and log entries stay in memory. */
+  /** Without slab files, all values and log entries stay in memory. */
   readonly files?: SlabFiles | undefined;
   /** Whether the disk can write without the thread pool; see `BlockingWrites`. */
   readonly mayBlock?: boolean;

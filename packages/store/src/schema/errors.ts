@@ -68,7 +68,7 @@ export const storeErrors = {
   userNotFound: spec('user name not found', FAILED_PRECONDITION),
   emptyRole: spec('role name is empty', INVALID_ARGUMENT),
   roleNotFound: spec('role name not found', FAILED_PRECONDITION),
-  /** Only this store has it. */
+  /** Only Wherry's store has this error. */
   noUsers: {
     message: "Wherry's store has no users or roles: a client that may connect has full access",
     grpcCode: UNIMPLEMENTED,

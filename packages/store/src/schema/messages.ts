@@ -44,7 +44,7 @@ export interface KeyValue {
   readonly lease: LeaseId;
 }
 
-/** Which keys: `key` alone, or all keys in [key, rangeEnd). `rangeEnd` of one zero byte means "to the end". */
+/** Selects `key` alone, or all keys in [key, rangeEnd). `rangeEnd` of one zero byte means "to the end". */
 export interface KeySelection {
   readonly key: Bytes;
   readonly rangeEnd?: Bytes;
@@ -162,7 +162,7 @@ export interface CompactResponse {
 
 export interface WatchEvent {
   readonly kind: 'put' | 'delete';
-  /** For a delete: the key, the deleting revision, an empty value, version 0. */
+  /** After a delete this has the key, the deleting revision, an empty value and version 0. */
   readonly kv: KeyValue;
   /** The state before, if `prevKv` was asked for and it is not compacted away. */
   readonly prevKv?: KeyValue;
@@ -195,9 +195,9 @@ export interface WatchBatch {
 }
 
 export interface LeaseGrantRequest {
-  /** Seconds, ≥ 1. */
+  /** The TTL is at least 1 second. */
   readonly ttlSeconds: number;
-  /** Absent or 0: the store chooses. */
+  /** If the ID is absent or 0, the store chooses one. */
   readonly id?: number | bigint;
 }
 

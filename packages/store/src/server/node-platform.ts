@@ -37,7 +37,7 @@ export function nodePlatform(parts: NodePlatformParts): StorePlatform {
   };
 }
 
-/** For --unsafe-no-tls: real files, plain sockets for clients, and no peers, which could not be authenticated. */
+/** The platform of --unsafe-no-tls has real files, plain client sockets, and no peers, which it cannot authenticate. */
 export function platformWithoutTls(parts: DataParts): StorePlatform {
   return {
     onFatal: parts.onFatal,

@@ -17,7 +17,7 @@ import type { MemberData, StorePlatform } from './platform.ts';
 export interface DataParts extends Pick<StorePlatform, 'onFatal'> {
   readonly pid: number;
   readonly logger: Logger;
-  /** --unsafe-no-fsync */
+  /** This is set by --unsafe-no-fsync. */
   readonly skipsSync?: boolean;
 }
 

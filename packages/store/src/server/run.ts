@@ -11,7 +11,7 @@ import { failureParts } from './mitigations.ts';
 import type { StorePlatform } from './platform.ts';
 import { type StoreServer, startStoreServer } from './store-server.ts';
 
-/** As in etcd. */
+/** etcd has the same minimum. */
 const PROGRESS_MS_MIN = 100;
 
 /** Starts a member, for `main.ts` and for the simulation. It runs until the host's scope closes. */

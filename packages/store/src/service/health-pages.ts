@@ -8,7 +8,7 @@ import { jsonPage, NOT_FOUND, type Page, textPage } from './page.ts';
 /** Resolves to the problem, if there is one. */
 type Check = (replica: Replica) => Promise<string | undefined>;
 
-/** It would run on this thread, so a member that answers at all can serve it. */
+/** A serializable read would run on this thread, so a member that answers at all can serve it. */
 const serializableRead: Check = async () => undefined;
 
 const linearizableRead: Check = (replica) =>

@@ -36,7 +36,7 @@ export function clientPages(replica: Replica, health: Health, metrics: Metrics, 
   };
 }
 
-/** As in etcd, only the client port has them. Upstream: server/embed/etcd.go, configureClientListeners. */
+/** As in etcd, only the client port has profiles. Upstream: server/embed/etcd.go, configureClientListeners. */
 export function withProfiles(pages: Pages, profiles: Profiles | undefined): Pages {
   if (profiles === undefined) {
     return pages;

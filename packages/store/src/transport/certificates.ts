@@ -12,7 +12,7 @@ export interface TlsFlags {
   readonly key: string | undefined;
   /** A CA requires client certificates too. */
   readonly requiresCertificate: boolean;
-  /** For --auto-tls: where a self-signed pair is kept, and the hosts that it names. */
+  /** With --auto-tls, this says where a self-signed pair is kept, and the hosts that it names. */
   readonly automatic: { readonly folder: string; readonly hosts: readonly string[] } | undefined;
   readonly policy: NonNullable<TlsFiles['policy']>;
 }

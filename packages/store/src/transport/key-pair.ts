@@ -3,10 +3,10 @@ import { loadKeyPair, readText } from '@wherry/daemon';
 import { explaining } from '@wherry/formats';
 
 export interface KeyPair {
-  /** PEM texts. */
+  /** The certificate and the key are PEM texts. */
   readonly cert?: string;
   readonly key?: string;
-  /** Their files. As in etcd, these are read again for each connection, and the CA's is not. */
+  /** The files of the pair. As in etcd, they are read again for each connection, and the CA's file is not. */
   readonly paths?: { readonly cert: string; readonly key: string } | undefined;
 }
 

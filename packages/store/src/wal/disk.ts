@@ -33,8 +33,8 @@ export interface DiskFile {
   /** Writes at a position; durable only after `sync`. */
   write(bytes: Buffer, position: number): Promise<void>;
   /**
-   * For a few bytes. They survive the end of the process once this resolves, and become durable in the background, as
-   * does the file's name. The caller may change `bytes` as soon as the call returns.
+   * Writes a few bytes. They survive the end of the process once this resolves, and become durable in the background,
+   * as does the file's name. The caller may change `bytes` as soon as the call returns.
    */
   writeLazily(bytes: Buffer, position: number): Promise<void>;
   sync(): Promise<void>;

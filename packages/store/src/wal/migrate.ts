@@ -8,7 +8,7 @@ import { crc32c } from './crc32c.ts';
 /** What differs between the formats of a snapshot file. */
 export interface SnapshotFormat {
   readConfiguration(reader: ByteReader): Configuration;
-  /** Of all chunks but the first. */
+  /** Computes the checksum of every chunk but the first. */
   readonly checksum: (bytes: Buffer) => number;
 }
 

@@ -40,7 +40,9 @@ export interface Recovered {
   readonly hardState: HardState;
   /** Contiguous and in order. A later record has replaced an earlier one of the same index. */
   readonly entries: readonly Entry[];
-  /** Of the last entry, or of a snapshot that was installed after it. 0 if the segments have neither. */
+  /**
+   * The index of the last entry, or of a snapshot that was installed after it. It is 0 if the segments have neither.
+   */
   readonly lastIndex: number;
   /** The member that owns the directory; undefined if it is empty. */
   readonly identity: WalIdentity | undefined;

@@ -10,7 +10,7 @@ import { ForeignData, type WalIdentity } from './recovery.ts';
 const FORMAT_VERSION = 3;
 /** zlib's native CRC32 saves about a second per GiB, compared with CRC32C. */
 const FORMAT: SnapshotFormat = { readConfiguration, checksum: crc32 };
-/** Length and checksum. */
+/** A chunk's header holds its length and its checksum. */
 export const CHUNK_HEADER_BYTES = 8;
 export const CHUNK_BYTES_MAX = 64 << 20;
 /** Bytes written between syncs. A larger backlog in the page cache would delay the WAL's syncs. */
@@ -117,7 +117,7 @@ export async function removeTemporaryFiles(disk: Disk): Promise<void> {
   }
 }
 
-/** Oldest first. */
+/** Returns the names of the snapshots, the oldest first. */
 export async function snapshotNames(disk: Disk): Promise<string[]> {
   return (await disk.list()).filter(isSnapshotName).sort();
 }

@@ -39,7 +39,7 @@ export interface WalBatch {
 export class Wal {
   readonly #disk: Disk;
   readonly #identity: WalIdentity;
-  /** Oldest first; the last one is being written. */
+  /** The oldest segment comes first, and the last one is being written. */
   readonly #segments: SegmentInfo[];
   #file: DiskFile;
   /** Undefined if the disk had no space for it. */

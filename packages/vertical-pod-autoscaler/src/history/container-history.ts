@@ -22,9 +22,9 @@ const CPU_SAMPLE_WEIGHT = 0.1;
 
 /** The aggregated usage of all containers of one name in the pods of one autoscaler. */
 export class ContainerHistory {
-  /** Cores. */
+  /** The usage is in cores. */
   readonly cpu: DecayingHistogram;
-  /** Bytes. */
+  /** The peaks are in bytes. */
   readonly memoryPeaks: DecayingHistogram;
   /** This and the next two fields count only CPU samples. Undefined before the first one. */
   firstSampleMs: number | undefined;

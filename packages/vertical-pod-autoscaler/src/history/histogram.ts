@@ -19,9 +19,9 @@ export interface Buckets {
   readonly count: number;
 }
 
-/** In cores. The buckets must equal upstream's, because checkpoints refer to them by index. */
+/** The buckets are in cores. They must equal upstream's, because checkpoints refer to them by index. */
 export const cpuBuckets = bucketsUpTo(1000, 0.01);
-/** Bytes. */
+/** The buckets are in bytes. */
 export const memoryBuckets = bucketsUpTo(1e12, 1e7);
 
 function bucketsUpTo(max: number, first: number): Buckets {

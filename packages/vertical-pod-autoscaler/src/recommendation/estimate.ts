@@ -12,7 +12,7 @@ export interface EstimateSettings {
   readonly marginFraction: number;
   /** The minimum for a whole pod, in millicores and bytes. */
   readonly podMinimum: Readonly<Record<Estimated, number>>;
-  /** From 0 to 1. */
+  /** Each percentile is a fraction from 0 to 1. */
   readonly percentiles: Readonly<Record<Estimated, Readonly<Record<Bound, number>>>>;
   /** With a history of this length, the upper bound is twice its percentile. */
   readonly confidenceIntervalMs: Readonly<Record<Estimated, number>>;
@@ -59,7 +59,7 @@ export function recommend(
 }
 
 /**
- * In millicores or bytes.
+ * Returns the estimate in millicores or bytes.
  * @param containers the number of containers that share the pod's minimum
  */
 function estimate(

@@ -32,9 +32,9 @@ export interface AdmissionConfiguration {
   readonly credentials: Readonly<Record<WebhookType, CredentialsByHost>>;
   readonly eventLimits?: readonly EventLimit[];
   readonly imagePolicy?: ImagePolicy;
-  /** Of PodNodeSelector: by namespace, and `clusterDefaultNodeSelector`. */
+  /** The selectors of PodNodeSelector. Each key is a namespace or `clusterDefaultNodeSelector`. */
   readonly nodeSelectors?: Readonly<Record<string, string>>;
-  /** Of PodTolerationRestriction. */
+  /** The configuration of PodTolerationRestriction. */
   readonly tolerations?: ClusterTolerations;
 }
 
@@ -48,7 +48,7 @@ export const defaultConfiguration: AdmissionConfiguration = {
 };
 
 export interface AdmissionFileOptions {
-  /** --enable-admission-plugins and --disable-admission-plugins. */
+  /** The values of --enable-admission-plugins and --disable-admission-plugins. */
   readonly enable: readonly string[];
   readonly disable: readonly string[];
   readFile(path: string): Promise<Buffer>;
@@ -83,7 +83,7 @@ interface Part {
   readonly plugin: string;
   readonly source: Source;
   readonly file: string;
-  /** Its path in the file, unless it is the whole file. */
+  /** The path of this part in the file, unless the part is the whole file. */
   readonly field?: string;
 }
 

@@ -6,7 +6,7 @@ export interface ImagePolicy {
   /** The file that has these settings, for messages. */
   readonly place: string;
   readonly kubeconfig: string;
-  /** 0: not cached. */
+  /** With a TTL of 0 the answer is not cached. */
   readonly allowTtlMs: number;
   readonly denyTtlMs: number;
   readonly backoffMs: number;

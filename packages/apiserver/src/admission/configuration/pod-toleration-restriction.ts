@@ -4,7 +4,7 @@ import { decodeFields, decodeTypedFile, parseTypedFile, type Source, type Warn }
 import { parseJson } from '@wherry/formats';
 import { validateTolerations } from '@wherry/kinds';
 
-/** For the namespaces without an annotation of their own. */
+/** The tolerations that apply to namespaces without an annotation of their own. */
 export interface ClusterTolerations {
   readonly default?: readonly Toleration[];
   readonly whitelist?: readonly Toleration[];

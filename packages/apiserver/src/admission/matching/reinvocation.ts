@@ -8,7 +8,7 @@ import type { RequestAttributes, Round } from '../chain.ts';
  * them.
  */
 export class Reinvocation {
-  /** Those that have seen the object's current state. */
+  /** The IDs of the webhooks or policies that have seen the object's current state. */
   #seen = new Set<string>();
   readonly #due = new Set<string>();
 

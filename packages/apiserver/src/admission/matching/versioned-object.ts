@@ -46,7 +46,7 @@ export class VersionedObject {
 /** A request with its object in one state. A mutation starts a new one. */
 export interface Subject {
   readonly request: AdmissionRequest;
-  /** As plugins see it. */
+  /** The object as admission plugins see it. */
   readonly object: ApiObject | undefined;
   readonly next: VersionedObject;
   readonly old: VersionedObject;

@@ -8,7 +8,7 @@ import type { EventLimit } from '../configuration/event-rate-limit.ts';
 
 const KEYS_MAX_DEFAULT = 4096;
 
-/** By the type of a limit: which events share a bucket. */
+/** For each type of limit, a function returns the key of an event's bucket. */
 const keyFunctions: Readonly<Record<EventLimit['type'], (attributes: AdmissionAttributes) => string>> = {
   Server: () => '',
   Namespace: ({ namespace }) => namespace,

@@ -69,7 +69,7 @@ function refusalOf(authorizer: Authorizer, check: AuthorizationAttributes): stri
   return kind === 'allow' ? undefined : forbidden(check, check.name, forbiddenText(check, reason)).message;
 }
 
-/** Sorted by name. */
+/** The drivers are sorted by name. */
 function changedDrivers({ devices: next = [] }: Status, { devices: old = [] }: Status): readonly string[] {
   const listSchema = statusSchema.field('devices');
   const lackingIn = (list: typeof next) => (device: (typeof next)[number]) =>

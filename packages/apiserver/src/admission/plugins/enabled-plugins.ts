@@ -78,7 +78,7 @@ export interface AdmissionOptions {
   readonly configuration: AdmissionConfiguration;
   /** Loaded only if it is enabled. */
   readonly imagePolicyWebhook?: ((policy: AdmissionConfiguration['imagePolicy']) => PluginHooks) | undefined;
-  /** --allow-privileged=false */
+  /** The flag --allow-privileged=false makes this true. */
   readonly deniesPrivileged?: boolean;
 }
 

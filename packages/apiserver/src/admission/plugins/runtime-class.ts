@@ -126,7 +126,7 @@ function withScheduling(attributes: AdmissionAttributes, pod: Pod, { scheduling 
   };
 }
 
-/** Both lists, without those that another one includes. */
+/** Merges both lists, and leaves out each toleration that another one includes. */
 function mergedTolerations(first: readonly Toleration[], second: readonly Toleration[]): readonly Toleration[] {
   const all = [...first, ...second];
   const merged: Toleration[] = [];

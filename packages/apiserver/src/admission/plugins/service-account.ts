@@ -141,7 +141,7 @@ async function findAccount(
     if (found !== undefined || attempt === attempts) {
       return found;
     }
-    // Not abortable; the number of attempts bounds the wait.
+    // The sleep cannot be aborted, but the number of attempts bounds the wait.
     await clock.sleep(LOOKUP_PAUSE.ms + random.integer(LOOKUP_PAUSE.ms), new AbortController().signal);
   }
 }

@@ -189,7 +189,7 @@ function seLinuxViolation(spec: PodSpec, allowed: readonly string[]) {
 const SECCOMP_POD = 'seccomp.security.alpha.kubernetes.io/pod';
 const SECCOMP_CONTAINER = 'container.seccomp.security.alpha.kubernetes.io/';
 
-/** For policy versions before 1.19, when seccomp profiles were annotations. */
+/** This check is for policy versions before 1.19, when seccomp profiles were annotations. */
 export const seccompAnnotations: PodCheck = (spec, { annotations = {} }) => {
   const keys = [SECCOMP_POD, ...everyContainer(spec).map(({ name }) => `${SECCOMP_CONTAINER}${name}`)];
   const bad = keys.flatMap((key) => {
@@ -242,7 +242,7 @@ function sysctlCheck(safe: readonly string[]): PodCheck {
   };
 }
 
-/** By the minor version from which each applies. */
+/** Each key is the minor version from which its check applies. */
 export const sysctls = {
   0: sysctlCheck(sysctls10),
   27: sysctlCheck(sysctls27),

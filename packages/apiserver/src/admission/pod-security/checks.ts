@@ -7,14 +7,14 @@ import { type PodCheck, unlessUserNamespace, unlessWindows, type Violation } fro
 interface VersionedCheck {
   /** Each revision of the check, by the minor version from which it applies. */
   readonly since: Readonly<Record<number, PodCheck>>;
-  /** For a baseline check: the minor version from which a restricted check supersedes it. */
+  /** The minor version from which a restricted check supersedes this baseline check. */
   readonly supersededFrom?: number;
 }
 
 /** The newest minor version in which a check changed. */
 const NEWEST = 35;
 
-/** In the order in which upstream reports them. */
+/** The checks are listed in the order in which upstream reports them. */
 const baselineChecks: readonly VersionedCheck[] = [
   { since: { 0: baseline.appArmor } },
   { since: { 0: baseline.capabilities }, supersededFrom: 22 },

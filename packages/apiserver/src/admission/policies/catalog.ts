@@ -36,7 +36,7 @@ export interface BoundPolicy<C extends CompiledPolicy> {
   readonly bindings: readonly Binding[];
 }
 
-/** Validating or mutating. */
+/** A kind of admission policy: validating or mutating. */
 export interface PolicyKind<P extends PolicyObject, C extends CompiledPolicy> {
   readonly policies: Resource<P>;
   readonly bindings: Resource<BindingObject>;

@@ -48,7 +48,7 @@ export class WebhookConfigurations {
   readonly #resource: Resource<Configuration>;
   /** Undefined after a change, until the next request. */
   #hooks: readonly Hook[] | undefined;
-  /** By version, then by operation and subresource. */
+  /** The matching webhooks, cached by version and then by operation and subresource. */
   #matched = new WeakMap<ServedKind, Map<string, readonly MatchedWebhook[]>>();
 
   constructor(reader: ObjectReader, resource: Resource<Configuration>) {

@@ -9,7 +9,7 @@ export function reviewVersion(versions: readonly string[]): ReviewVersion | unde
   return versions.find((version) => version === 'v1' || version === 'v1beta1') as ReviewVersion | undefined;
 }
 
-/** JSON, or `null`. */
+/** Each text is JSON, or `null`. */
 export interface ObjectTexts {
   readonly object: string;
   readonly old: string;

@@ -6,7 +6,7 @@ import type { ReviewVersion } from './review.ts';
 
 export interface WebhookResult {
   readonly allowed: boolean;
-  /** '' for none. */
+  /** The patch is '' if there is none. */
   readonly patch: string;
   readonly patchType: string;
   readonly warnings: readonly string[];

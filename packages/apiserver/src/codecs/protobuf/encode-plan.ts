@@ -11,7 +11,7 @@ export interface Field {
   readonly shape: 'one' | 'inline' | 'list' | 'map';
   /** Written even when absent, because the Go field is not a pointer. */
   readonly always: boolean;
-  /** For a map, the value field of its entries. */
+  /** The value field of a map's entries, if this field is a map. */
   readonly entry: Field | undefined;
   /** For the JSONSchemaPropsOr* unions, the line of JSONSchemaProps. */
   readonly schemaLine: number;
@@ -22,7 +22,7 @@ export interface Field {
 /** How a message is written: its fields from the highest number to the lowest. */
 export interface Plan {
   readonly fields: readonly Field[];
-  /** By field position: 1 if the field is written even when the object lacks it. */
+  /** The byte at a field's position is 1 if the field is written even when the object lacks it. */
   readonly unconditional: Uint8Array;
   /** Position in `fields` by field name. */
   readonly positions: ReadonlyMap<string, number>;

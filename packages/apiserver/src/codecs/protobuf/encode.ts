@@ -7,7 +7,7 @@ import { writeMessage } from './write-message.ts';
 /** The prefix of every Kubernetes protobuf body; a runtime.Unknown message follows it. */
 export const MAGIC = Buffer.from([0x6b, 0x38, 0x73, 0x00]);
 
-/** Shared: encoding is synchronous and leaves it empty. */
+/** One writer is shared, because encoding is synchronous and leaves it empty. */
 const writer = new ReverseWriter();
 
 /**

@@ -21,7 +21,7 @@ export interface MessageField {
   readonly number: number;
   readonly type: FieldType;
   readonly repeated: boolean;
-  /** In JSON, its fields belong to the enclosing object. */
+  /** Whether, in JSON, the fields of this message belong to the enclosing object. */
   readonly inline: boolean;
   /** A Go pointer, written only when set. Other fields, except lists and maps, are always written. */
   readonly pointer: boolean;

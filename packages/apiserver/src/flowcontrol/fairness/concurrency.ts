@@ -2,11 +2,11 @@
 
 /** A priority level's concurrency limits, in seats. */
 export interface LevelSeats {
-  /** Its share of the server's seats. */
+  /** The level's share of the server's seats. */
   readonly nominal: number;
   /** The seats that it never lends. */
   readonly min: number;
-  /** Its limit with borrowing. */
+  /** The level's limit, including the seats that it may borrow. */
   readonly max: number;
 }
 

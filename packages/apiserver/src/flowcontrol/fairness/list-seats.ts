@@ -2,7 +2,7 @@
 
 /** The list size that costs one seat. */
 const BYTES_PER_SEAT = 100_000;
-/** As upstream: lists are streamed, so one never holds more than this in memory. */
+/** Upstream has the same limit: lists are streamed, so one never holds more than this in memory. */
 const BYTES_AT_ONCE_MAX = 1_000_000;
 /** The largest fraction of a level's seats that one request may take. */
 export const LEVEL_FRACTION_MAX = 0.15;

@@ -19,7 +19,7 @@ export interface FlowRequest {
   readonly seats: number;
   /** Called when a queued request is dispatched. */
   readonly start: () => void;
-  /** Only for the debug dumps. */
+  /** Only the debug dumps use the user's name. */
   readonly userName: string;
   readonly info: RequestInfo;
 }
@@ -38,7 +38,7 @@ export interface Queue {
 export interface Ticket {
   readonly request: FlowRequest;
   readonly queue: Queue;
-  /** In virtual time. */
+  /** The time of arrival, in virtual time. */
   readonly arrivedAt: number;
   readonly arrivedSeconds: number;
   startedSeconds: number | undefined;

@@ -10,7 +10,7 @@ const SEATS_MAX = 10;
 
 export interface WorkEstimate {
   readonly seats: number;
-  /** For how long the request keeps its seats after its response. */
+  /** How long the request keeps its seats after its response. */
   readonly lingerMs: number;
 }
 

@@ -1,6 +1,6 @@
 export interface PortRange {
   readonly from: number;
-  /** Inclusive. */
+  /** The range includes this port. */
   readonly to: number;
 }
 
@@ -47,7 +47,7 @@ export class PortBitmap {
     this.bytes[offset >> 3] = isAllocated ? byte | bit : byte & ~bit;
   }
 
-  /** Those of the ports that are in another range. */
+  /** Returns a bitmap for another range, with the allocated ports that lie in that range. */
   within(range: PortRange): PortBitmap {
     if (range.from === this.range.from) {
       return new PortBitmap(range, this.bytes);

@@ -381,7 +381,7 @@ function invalidService(service: Service, error: FieldError): Error {
   return invalid({ group: '', kind: 'Service' }, service.metadata?.name ?? '', [error]);
 }
 
-/** In canonical form, as IPAddress objects are named. */
+/** Returns the Service's addresses in canonical form, as IPAddress objects are named. */
 function addressesOf(service: Service): readonly string[] {
   return (service.spec?.clusterIPs ?? [service.spec?.clusterIP ?? ''])
     .filter((address) => address !== '' && address !== 'None')

@@ -27,9 +27,9 @@ const defaultColumns: readonly Column[] = [
 type AnyTable = Omit<Table, 'apiVersion'> & { readonly apiVersion: string };
 
 interface Row {
-  /** In the version that the strategy works on. */
+  /** The object, in the version that the strategy works on. */
   readonly object: ApiObject;
-  /** In the requested version, if that is another one. */
+  /** The object in the requested version, if that is a different version. */
   readonly served?: ApiObject;
 }
 

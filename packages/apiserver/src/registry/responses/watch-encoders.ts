@@ -75,7 +75,7 @@ function protobufWatchEncoder(context: StoredContext): WatchEncoder {
         return encodeFrame(type, partialOf(entry.object(), representation));
       }
       if (kind.conversion !== undefined || type === 'DELETED') {
-        // Not cached: no list will need a deleted object's message.
+        // The frame is not cached: no list will need a deleted object's message.
         return encodeFrame(type, servedObject(kind, entry));
       }
       const message = context.registry.watchCache.protobuf.of(entry);

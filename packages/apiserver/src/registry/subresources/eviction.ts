@@ -178,7 +178,7 @@ async function checkBudget(
   return 'allowed';
 }
 
-/** Of evictions that have read the same version of a budget, one takes a disruption, and the others try again later. */
+/** If several evictions have read the same version of a budget, one takes a disruption, and the others retry later. */
 async function takeDisruption(
   context: StoredContext,
   budgets: StoredKind,

@@ -21,7 +21,7 @@ interface ScaleValues {
   /** Undefined if a custom object lacks the field. */
   readonly desired: number | undefined;
   readonly actual: number;
-  /** '' for none. */
+  /** The selector is '' if there is none. */
   readonly selector: string;
 }
 

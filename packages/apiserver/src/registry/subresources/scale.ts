@@ -44,7 +44,7 @@ function expected(): ExpectedKind {
   return builtInKind('autoscaling', 'v1', 'Scale');
 }
 
-/** In the Scale of a custom object that has no replica count yet. A patch must replace it. */
+/** This value stands in the Scale of a custom object that has no replica count yet. A patch must replace it. */
 const REPLICAS_UNSET = -(2 ** 31);
 
 const resource = { group: 'autoscaling', resource: 'scale', subresource: 'scale', hasStatus: false };

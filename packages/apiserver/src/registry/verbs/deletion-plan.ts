@@ -86,7 +86,7 @@ function planShorter(
   if (endsMs >= nowMs) {
     return mark(object, endsMs, seconds, finalizers);
   }
-  // That time is over. One second remains, since 0 would remove the pod before its kubelet has ended it.
+  // The shorter period is over. One second remains, since 0 would remove the pod before its kubelet has ended it.
   return mark(object, nowMs, seconds === 0 ? 0 : 1, finalizers);
 }
 

@@ -75,7 +75,7 @@ export function startAttachDetach(context: ControllerContext): void {
     const found = [...names].map((name) => [name, recordedVolumes(actualOf(name))] as const);
     return new Map(found.filter(([, ofNode]) => ofNode.size > 0));
   };
-  /** By node, for those that have volumes. */
+  /** The recovered volumes by node. A node without volumes has no entry. */
   let recovered: Map<string, NodeVolumes> | undefined;
   const metrics = new AttachmentMetrics(context, () => [...(recovered?.values() ?? [])]);
   controller.run([pods, nodes, claims, volumes, attachments, drivers], async (key, sync) => {

@@ -35,14 +35,14 @@ export interface AttachInput extends ActualInput, DesiredInput {
 
 interface AttachEvent extends PlannedEvent {
   readonly pod: Pod;
-  /** For a volume that is attached elsewhere: the pods that use it there, of any namespace. */
+  /** If the volume is attached elsewhere, these are the pods of any namespace that use it there. */
   readonly holders?: readonly string[];
 }
 
 interface Detachment {
   readonly uniqueName: string;
   readonly attachment: Stored<VolumeAttachment>;
-  /** It happens even if the kubelet reports the volume in use. */
+  /** Whether the volume is detached even if the kubelet reports the volume in use. */
   readonly isForced: boolean;
 }
 

@@ -38,7 +38,7 @@ export interface NodeVolume {
   readonly failures?: { readonly count: number; readonly nextMs: number };
 }
 
-/** By unique name. */
+/** The keys are the unique names of the volumes. */
 export type NodeVolumes = ReadonlyMap<string, NodeVolume>;
 
 export interface ActualInput {
@@ -54,7 +54,7 @@ export interface DesiredInput {
   /** The PersistentVolumes that are bound to a pod's claims. */
   readonly volumesOf: (pod: Pod) => readonly Stored<PersistentVolume>[];
   readonly isAttachable: (volume: PersistentVolume) => boolean;
-  /** From the last plan for this node. */
+  /** The volumes from the last plan for this node. */
   readonly known: NodeVolumes;
 }
 
@@ -64,7 +64,7 @@ function uniqueName({ spec }: PersistentVolume): string {
   return `${CSI_PREFIX}${spec?.csi?.driver ?? ''}^${spec?.csi?.volumeHandle ?? ''}`;
 }
 
-/** It must equal upstream's, because the kubelet computes it too. */
+/** The name must equal upstream's, because the kubelet computes it too. */
 export function attachmentName(volumeName: string, node: Node): string {
   const separator = volumeName.indexOf('^');
   const driver = volumeName.slice(CSI_PREFIX.length, separator);
@@ -91,7 +91,7 @@ export function recordedVolumes({ node, attachments, volume: find }: ActualInput
   return found;
 }
 
-/** By unique name. A pod needs a volume until it ends, whatever happens to its claim. */
+/** Returns the needed volumes by unique name. A pod needs one until it ends, whatever happens to its claim. */
 export function neededVolumes({ pods, volumesOf, isAttachable, known }: DesiredInput): ReadonlyMap<string, Need> {
   const earlier = [...known.values()].flatMap(({ need }) => need ?? []);
   const needs = new Map<string, Need>();

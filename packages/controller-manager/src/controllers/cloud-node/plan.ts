@@ -80,7 +80,7 @@ export type LifecyclePlan = { readonly why: string } & (
 );
 
 /**
- * For a node that needs monitoring.
+ * Plans for a node that needs monitoring.
  * @param machines not read if the node is Ready
  */
 export function planLifecycle(node: Node, cluster: string, machines: readonly Machine[]): LifecyclePlan | undefined {

@@ -28,7 +28,7 @@ export function startDeviceTaintEviction(context: ControllerContext): void {
   const podControl = new PodControl();
   /** The keys of the pods whose tolerations are running out. */
   const scheduled = new Set<string>();
-  /** By the rule's UID. */
+  /** The keys are the UIDs of the DeviceTaintRules. */
   const evictedCounts = new Map<string, number>();
 
   const devices = (): Devices => ({ claim: (key) => claims.get(key), slices: slices.list(), rules: rules.list() });

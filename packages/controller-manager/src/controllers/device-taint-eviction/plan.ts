@@ -25,7 +25,7 @@ export interface Devices {
 }
 
 export interface Eviction {
-  /** On the wall clock. */
+  /** The time of the eviction, on the wall clock. */
   readonly atMs: number;
   /** The rules whose taints the pod does not tolerate for ever. */
   readonly rules: ReadonlySet<Stored<DeviceTaintRule>>;

@@ -13,7 +13,7 @@ export interface SliceTemplate {
   readonly namespace: string;
   readonly owner: OwnerReference;
   readonly labels: Readonly<Record<string, string>>;
-  /** Besides the trigger time. Undefined keeps those that the slices have. */
+  /** The annotations other than the trigger time. If this is undefined, the slices keep theirs. */
   readonly annotations: Readonly<Record<string, string>> | undefined;
   readonly endpointsMax: number;
   /** Keep one empty slice when there are no endpoints. */

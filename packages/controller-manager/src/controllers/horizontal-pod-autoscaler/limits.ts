@@ -16,7 +16,7 @@ export interface Bounds {
 
 export interface Limited {
   readonly replicas: number;
-  /** For the AbleToScale condition: whether stabilization overrode the proposal. */
+  /** The explanation for the AbleToScale condition, which says whether stabilization overrode the proposal. */
   readonly able: Explanation;
   readonly limited: Explanation & { readonly status: 'True' | 'False' };
   readonly history: History;

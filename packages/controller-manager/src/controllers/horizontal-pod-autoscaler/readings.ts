@@ -8,7 +8,7 @@ export interface PodMetric {
   readonly windowMs: number;
 }
 
-/** By pod name. */
+/** The keys are the names of the pods. */
 export type PodMetrics = ReadonlyMap<string, PodMetric>;
 
 export type Reading =

@@ -20,7 +20,7 @@ export interface ReplicaInput {
 
 export interface Proposal {
   readonly replicas: number;
-  /** In milli-units: the average for each pod, or the total for a Value target. */
+  /** The usage in milli-units: the average for each pod, or the total for a Value target. */
   readonly usage: number;
   /** Percent of the requests. */
   readonly utilization?: number;
@@ -127,7 +127,7 @@ function requirePods({ pods }: ReplicaInput): void {
 }
 
 /**
- * For a Utilization target: usage as a percentage of requests.
+ * Proposes a replica count for a Utilization target, which is usage as a percentage of requests.
  * @param container the container to count; '' for all
  */
 export function byUtilization(
@@ -147,7 +147,7 @@ export function byUtilization(
 }
 
 /**
- * For an AverageValue target of a per-pod metric.
+ * Proposes a replica count for an AverageValue target of a per-pod metric.
  * @param resource undefined for custom metrics
  */
 export function byUsage(
@@ -162,7 +162,7 @@ export function byUsage(
   return replicasByPods(state, groups, usableMetrics(metrics, groups), usageRatio(target), () => target);
 }
 
-/** For a Value target of an Object or External metric. */
+/** Proposes a replica count for a Value target of an Object or External metric. */
 export function byValue(state: ReplicaInput, usage: number, target: number): Proposal {
   const { currentReplicas, tolerances, pods } = state;
   const ratio = usage / target;
@@ -183,7 +183,7 @@ export function byValue(state: ReplicaInput, usage: number, target: number): Pro
 }
 
 /**
- * For an AverageValue target of an Object or External metric.
+ * Proposes a replica count for an AverageValue target of an Object or External metric.
  * @param statusReplicas the target's status.replicas
  */
 export function byAverageValue(

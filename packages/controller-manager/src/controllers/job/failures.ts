@@ -8,7 +8,7 @@ import { matchFailurePolicy } from './policies.ts';
 /** Back-off after the first failed pod; it doubles with each further failure up to the maximum. */
 const BACKOFF_MS_MIN = 10_000;
 const BACKOFF_MS_MAX = 600_000;
-/** So many failures lead to the longest back-off. */
+/** This many failures lead to the longest back-off, so no more are kept. */
 const FAILURES_MAX = 7;
 
 /** The number of failures of the pod's index before this pod was created. */

@@ -39,12 +39,12 @@ export interface JobPlan {
   readonly deleteUncounted: readonly Stored<Pod>[];
   readonly create: readonly Pod[];
   readonly status: JobStatus | undefined;
-  /** Their finalizer is removed after the status is stored. */
+  /** The finalizer of these pods is removed after the status is stored. */
   readonly release: readonly Stored<Pod>[];
   readonly events: readonly PlannedEvent[];
   /** The status that counts those pods, and its events, once they have lost the finalizer. */
   readonly counted: { readonly status: JobStatus; readonly events: readonly PlannedEvent[] } | undefined;
-  /** For the next plan. */
+  /** The failures that are handed to the next plan. */
   readonly failures: readonly Failure[];
   readonly requeueAfterMs: number | undefined;
   readonly waitsFor?: WaitName & { readonly ms?: number };

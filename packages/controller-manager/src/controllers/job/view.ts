@@ -7,7 +7,7 @@ export interface JobInput {
   readonly owner: Owner;
   /** The pods that the Job owns. */
   readonly pods: readonly Stored<Pod>[];
-  /** Those that the previous plan has left. */
+  /** The failures that the previous plan has left. */
   readonly failures: readonly Failure[];
   readonly nowMs: number;
   /** `nowMs` in RFC 3339. */

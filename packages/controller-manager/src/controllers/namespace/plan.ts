@@ -8,7 +8,7 @@ export const KUBERNETES_FINALIZER = 'kubernetes';
 
 export interface NamespaceStep {
   readonly kind: 'finalize' | 'wait';
-  /** Until the next attempt. After a failure the queue's back-off takes its place. */
+  /** The delay until the next attempt. After a failure the queue's back-off takes its place. */
   readonly afterMs: number;
   readonly conditions: readonly NamespaceCondition[] | undefined;
   readonly why: string;

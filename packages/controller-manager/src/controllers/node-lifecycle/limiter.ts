@@ -10,7 +10,7 @@ const WHOLE_TOKEN = 1 - 1e-9;
 /** Limits a zone's NoExecute taints: it holds one token and fills at the zone's rate. */
 export interface Limiter {
   readonly ratePerSecond: number;
-  /** It gives no token, even if it holds one. */
+  /** A stopped limiter gives no token, even if it holds one. */
   readonly isStopped: boolean;
   /** A change of the rate has left it empty, and it has given no token since. */
   readonly isSwapped: boolean;

@@ -2,7 +2,7 @@ import { type Node, zoneKeyOf } from '@wherry/api';
 
 export type ZoneState = 'normal' | 'partial' | 'full';
 
-/** As upstream logs them. */
+/** The names of the states, as upstream logs them. */
 export const zoneStateNames: Readonly<Record<ZoneState, string>> = {
   normal: 'Normal',
   partial: 'PartialDisruption',

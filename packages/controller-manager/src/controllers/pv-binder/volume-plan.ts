@@ -66,7 +66,7 @@ function isProvisioned({ metadata, spec }: Stored<PersistentVolume>): boolean {
   return metadata.annotations?.[PROVISIONED_BY] !== undefined && spec?.persistentVolumeReclaimPolicy === 'Delete';
 }
 
-/** As upstream without in-tree plugins: external provisioners delete volumes, and Recycle fails. */
+/** As in an upstream without in-tree plugins, external provisioners delete volumes, and Recycle fails. */
 function planRelease(volume: Stored<PersistentVolume>): VolumePlan {
   const name = volume.metadata.name;
   const failed = (reason: string, message: string): VolumePlan => phase('Failed', { type: 'Warning', reason, message });

@@ -19,12 +19,12 @@ export interface MigrationStep {
   readonly migration: Migration;
 }
 
-/** Such as `secrets` or `widgets.example.com`, which is also the name of a CRD. */
+/** Returns a name such as `secrets` or `widgets.example.com`, which is also the name of a CRD. */
 export function resourceOf({ spec }: Migration): string {
   return qualified({ group: spec?.resource.group ?? '', resource: spec?.resource.resource ?? '' });
 }
 
-/** Of the migrations of one resource, only one runs at a time, and the oldest is next. */
+/** Only one migration of a resource runs at a time, and the oldest is next. */
 export function nextStep(migrations: readonly Migration[]): MigrationStep | undefined {
   const has = ({ status }: Migration, type: string): boolean => isConditionTrue(status?.conditions, type);
   const hasOutcome = (migration: Migration): boolean => has(migration, 'Succeeded') || has(migration, 'Failed');

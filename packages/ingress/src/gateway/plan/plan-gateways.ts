@@ -33,7 +33,7 @@ export interface GatewayFacts extends RuleFacts, Pick<ListenerFacts, 'frontend' 
 export interface GatewayPlan {
   readonly claims: Readonly<Record<Scheme, readonly HostClaim[]>>;
   readonly certificates: readonly { readonly host: string; readonly secret: string }[];
-  /** By object key. */
+  /** The desired statuses, by the key of each object. */
   readonly statuses: {
     readonly classes: ReadonlyMap<string, DesiredStatus<GatewayClass>>;
     readonly gateways: ReadonlyMap<string, DesiredStatus<Gateway>>;

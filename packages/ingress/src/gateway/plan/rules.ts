@@ -17,12 +17,12 @@ import {
 
 export interface RuleFacts {
   readonly grants: readonly ReferenceGrant[];
-  /** By `namespace/name`. */
+  /** Looks up a Service by `namespace/name`. */
   readonly serviceOf: (key: string) => Service | undefined;
 }
 
 export interface RulesPlan {
-  /** In the order of the rules. */
+  /** The routes are in the order of the rules. */
   readonly routes: readonly PathRoute[];
   /** The reason for each rule that was dropped. */
   readonly dropped: readonly string[];

@@ -175,7 +175,7 @@ function validateContainerCommon(errors: ErrorList, container: AnyContainer, sco
   );
 }
 
-/** For regular containers and sidecars, which run as long as the pod does. */
+/** Validates regular containers and sidecars, which run as long as the pod does. */
 function validateHooksAndProbes(errors: ErrorList, container: Container, scope: PodScope, path: string): void {
   if (container.lifecycle !== undefined) {
     validateLifecycle(errors, container.lifecycle, scope.spec, `${path}.lifecycle`);

@@ -34,7 +34,7 @@ type SourceField = Exclude<keyof Volume, 'name'>;
 type Validator<F extends SourceField> = (errors: ErrorList, source: NonNullable<Volume[F]>, path: string) => void;
 type Validators = { readonly [F in SourceField]: Validator<F> };
 
-/** In upstream's order, which decides which of two sources is reported as the extra one. */
+/** The validators are in upstream's order, which decides which of two sources is reported as the extra one. */
 const validators: Validators = {
   emptyDir: (errors, source, path) => {
     if (source.sizeLimit === undefined || !isNegativeQuantity(source.sizeLimit)) {

@@ -22,7 +22,7 @@ const deprecatedAnnotations: Readonly<Record<string, string>> = {
   'security.alpha.kubernetes.io/unsafe-sysctls': 'non-functional in v1.11+; use the "sysctls" field instead',
 };
 
-/** Only on create: pods are rarely updated by users, and constantly by controllers. */
+/** Warns only on create, because pods are rarely updated by users, and constantly by controllers. */
 export function podWarnings(pod: Pod, old: Pod | undefined): readonly string[] {
   if (old !== undefined || pod.spec === undefined) {
     return none;
@@ -34,7 +34,7 @@ interface HasMetadata {
   readonly metadata?: ObjectMeta;
 }
 
-/** For an object with a pod template at `path`. An update that leaves the generation unchanged gets none. */
+/** Warns about an object with a pod template at `path`. An update that leaves the generation unchanged gets none. */
 export function templateWarnings(
   next: HasMetadata,
   old: HasMetadata | undefined,

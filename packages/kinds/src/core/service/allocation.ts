@@ -6,7 +6,7 @@ import type { IpFamily } from '@wherry/formats';
 import { isHeadless, mayHaveNodePort, needsClusterIp, needsHealthCheckPort, needsNodePort, specOf } from './types.ts';
 
 export interface ServiceNeeds {
-  /** In the order of `spec.clusterIPs`; empty for headless and ExternalName Services. */
+  /** The needs are in the order of `spec.clusterIPs`. There are none for headless and ExternalName Services. */
   readonly clusterIPs: readonly ClusterIpNeed[];
   readonly nodePorts: readonly NodePortNeed[];
   /** Undefined if the Service needs none or keeps the one it has. */

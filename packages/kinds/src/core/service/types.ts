@@ -1,4 +1,4 @@
-// Which allocations a Service needs, by its type.
+// These functions tell from a Service's type which allocations it needs.
 import type { Service, ServiceSpec } from '@wherry/api';
 
 export function specOf(service: Service): ServiceSpec {

@@ -18,7 +18,7 @@ const deprecatedSources = {
 
 const deprecatedFields = Object.keys(deprecatedSources) as (keyof typeof deprecatedSources)[];
 
-/** For a pod's volume or the spec of a PersistentVolume. */
+/** Returns the warnings for a pod's volume or the spec of a PersistentVolume. */
 export function deprecatedSourceWarnings(
   source: Readonly<Partial<Record<keyof typeof deprecatedSources, unknown>>>,
   path: string,

@@ -5,7 +5,7 @@ import { goText, isInt64, isJsonNumber, isObject, type Json, ownValue } from '@w
 
 /** A field of the object, addressed by a path of property names. */
 export interface ScaleField {
-  /** As written in the CRD: `.spec.replicas`. */
+  /** The path as it is written in the CRD: `.spec.replicas`. */
   readonly path: string;
   readonly names: readonly string[];
 }

@@ -19,7 +19,7 @@ export interface MemoryUsage {
 
 export interface ResourceUsage {
   readonly atMs: number;
-  /** Since the container started, of all CPUs. */
+  /** The time that the container has used on all CPUs since it started. */
   readonly cpuNanos: number;
   readonly memory: MemoryUsage;
   readonly processes: number;

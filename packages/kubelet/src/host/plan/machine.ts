@@ -8,7 +8,7 @@ export interface HostCapacity {
 
 /** What a kubelet reports about its machine. */
 export interface MachineInfo extends HostCapacity {
-  /** In Go's words. */
+  /** The architecture as Go names it. */
   readonly architecture: string;
   /** Whether the kernel enforces AppArmor profiles. */
   readonly hasAppArmor: boolean;

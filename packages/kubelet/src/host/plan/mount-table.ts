@@ -11,7 +11,7 @@ export interface MountEntry {
   readonly root: string;
   /** Mounts below it propagate to its peer group. */
   readonly shared: boolean;
-  /** It receives mounts from a master (a slave mount). */
+  /** Whether the mount receives mounts from a master (a slave mount). */
   readonly follows: boolean;
   readonly type: string;
   readonly source: string;

@@ -45,7 +45,7 @@ export function parseImageReference(name: string): ImageReference | undefined {
 
 /** Why `parseImageReference` rejects a name, with the messages of the distribution/reference library. */
 export function imageNameProblem(name: string): string {
-  // That library takes a first component with capitals for a registry.
+  // The distribution/reference library takes a first component with capitals for a registry.
   const path = name.includes('/') ? name.replace(/^(localhost|[^/.:A-Z]*[.:A-Z][^/]*)\//, '') : `library/${name}`;
   const [repository = ''] = path.split(':');
   const hint = repository === repository.toLowerCase() ? '' : `: repository name (${repository}) must be lowercase`;

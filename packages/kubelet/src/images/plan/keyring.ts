@@ -78,7 +78,7 @@ function parseEntry(
 const HUB_HOST = 'index.docker.io';
 
 /**
- * Those that match, the most specific key first; for equal keys in the order given.
+ * Returns the matching credentials, the most specific key first. Equal keys stay in the order given.
  * A key matches when the ports are equal, each label of its host matches (`*` stands for any part of one label), and its path
  * is a prefix of the image's.
  */
@@ -103,7 +103,7 @@ export function serverAddress({ registry }: ImageReference): string {
   return registry === 'docker.io' ? `https://${HUB_HOST}/v1/` : registry;
 }
 
-/** Without the scheme, and without the `/v1/` or `/v2/` that Docker's clients add. */
+/** Drops the scheme, and the `/v1/` or `/v2/` that Docker's clients add. */
 function parseKey(server: string): { readonly host: string; readonly path: string; readonly key: string } {
   const [, host = '', written = ''] = /^(?:https?:\/\/)?(?:[^/?#]*@)?([^/?#]*)([^?#]*)/.exec(server) ?? [];
   const path = written.replace(/^\/v[12]\//, '/').replace(/^\/$/, '');

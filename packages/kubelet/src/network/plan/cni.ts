@@ -19,7 +19,7 @@ export interface CniNetwork {
 export interface CniResult {
   readonly interfaces?: readonly { readonly name: string }[];
   readonly ips?: readonly { readonly address: string; readonly interface?: number }[];
-  /** Results before 0.3.0. */
+  /** Results before CNI version 0.3.0 have this form. */
   readonly ip4?: { readonly ip: string };
   readonly ip6?: { readonly ip: string };
 }

@@ -8,7 +8,7 @@ export interface PodRange {
   readonly cidr: string;
   /** The network address, as an integer. */
   readonly network: bigint;
-  /** Its first address is the pods' gateway: `10.244.1.1`. */
+  /** The pods' gateway, which is the first address of the range: `10.244.1.1`. */
   readonly gateway: string;
   /** Number of addresses for pods. */
   readonly size: number;

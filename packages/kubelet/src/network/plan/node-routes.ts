@@ -25,7 +25,7 @@ function replaceCommand(route: NodeRoute): string {
 /** Hollow nodes have loopback addresses and no real pods, so they get no routes. */
 const LOOPBACK = '127.';
 
-/** In the kernel's spelling. The API accepts any text there, which must not become a command. */
+/** Returns the InternalIP in the kernel's spelling. The API accepts any text there, which must not become a command. */
 function internalIp(node: Node, family: KernelFamily): string | undefined {
   const given = node.status?.addresses?.find(
     ({ type, address }) => type === 'InternalIP' && kernelFamilyOf(address) === family,

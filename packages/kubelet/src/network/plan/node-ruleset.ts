@@ -71,7 +71,7 @@ export function nodeExpectation({ podCidr, hostPorts }: NodeRules): NftExpectati
   return { rules: fixed + 2 * hostPorts.length, filledSets: ['cluster'] };
 }
 
-/** For `nft --check`, with addresses from the range for documentation (RFC 5737). */
+/** A ruleset for `nft --check`, with addresses from the range for documentation (RFC 5737). */
 export function sampleNodeRuleset({ hasHostPort }: { readonly hasHostPort: boolean }): string {
   const port: HostPort = { protocol: 'tcp', hostIp: '', hostPort: 80, podIp: '192.0.2.1', containerPort: 80 };
   const rules = { podCidr: '192.0.2.0/24', cluster: [], hostPorts: hasHostPort ? [port] : [] };

@@ -86,7 +86,7 @@ export function defaultLink(json: string): string | undefined {
   return typeof device === 'string' ? device : undefined;
 }
 
-/** From `ip -json link show`. */
+/** Reads the names from the output of `ip -json link show`. */
 export function linkNames(json: string): ReadonlySet<string> {
   return new Set(entriesOf(json).map(({ ifname }) => String(ifname)));
 }

@@ -4,7 +4,7 @@ import { getCondition, type NodeCondition } from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 
 export interface NodeHealth {
-  /** Those of `MemoryPressure`, `DiskPressure` and `PIDPressure` that are true. */
+  /** The conditions among `MemoryPressure`, `DiskPressure` and `PIDPressure` that are true. */
   readonly pressures: readonly string[];
   /** Why the node is not ready; empty if it is ready. */
   readonly problems: readonly string[];
@@ -40,7 +40,7 @@ function conditionStates({ pressures, problems }: NodeHealth): readonly Conditio
   return [...states, { type: 'Ready', ...ready }];
 }
 
-/** As Go's aggregate of errors. */
+/** Joins the problems as upstream's aggregate of errors does. */
 const aggregate = (problems: readonly string[]): string =>
   problems.length > 1 ? `[${problems.join(', ')}]` : problems.join();
 

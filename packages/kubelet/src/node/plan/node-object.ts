@@ -15,7 +15,7 @@ export interface NodeAmounts {
   readonly ephemeralStorageBytes: number;
 }
 
-/** Its amounts are the node's capacity. */
+/** A description of a node. The amounts that it inherits are the node's capacity. */
 export interface NodeDescription extends NodeAmounts {
   readonly name: string;
   /** One address, or one for each IP family with the primary first. */
@@ -28,7 +28,7 @@ export interface NodeDescription extends NodeAmounts {
   readonly hasCloudProvider?: boolean;
   /** Given at registration only. */
   readonly providerId?: string;
-  /** By default the capacity less upstream's default eviction thresholds. */
+  /** The default is the capacity less upstream's default eviction thresholds. */
   readonly allocatable?: NodeAmounts;
   readonly podsMax: number;
   /** Images in its status; -1 for all. By default 50. */
@@ -40,7 +40,10 @@ export interface NodeDescription extends NodeAmounts {
 export const MEMORY_THRESHOLD_BYTES = 100 * 1024 * 1024;
 const STORAGE_THRESHOLD_SHARE = 0.1;
 
-/** At most a tenth, because a virtual node's share of its host may be smaller than the threshold. */
+/**
+ * The reserve is at most a tenth of the capacity, because a virtual node's share of its host may be smaller than the
+ * threshold.
+ */
 export const defaultMemoryReserve = (capacityBytes: number): number =>
   Math.min(MEMORY_THRESHOLD_BYTES, Math.ceil(capacityBytes / 10_240) * 1024);
 
@@ -85,7 +88,7 @@ export function nodeLabels(description: NodeDescription): Record<string, string>
 export const providedIps = ({ hasCloudProvider, ips }: NodeDescription): string | undefined =>
   hasCloudProvider ? ips.join() : undefined;
 
-/** Without it the attach-detach controller leaves the node's volumes alone. */
+/** Without this annotation the attach-detach controller leaves the node's volumes alone. */
 export const CONTROLLER_ATTACHES_ANNOTATION = 'volumes.kubernetes.io/controller-managed-attach-detach';
 
 export function newNode(description: NodeDescription, status: NodeStatus): Node {

@@ -54,7 +54,7 @@ export class AllocationCheckpoints {
     this.retain((uid) => uid !== podUid);
   }
 
-  /** As upstream, the others leave the files with the next write. */
+  /** As upstream, the pods that are not kept leave the files with the next write. */
   retain(isKept: (podUid: string) => boolean): void {
     for (const { entries } of [this.#allocated, this.#actuated]) {
       for (const uid of entries.keys()) {
@@ -67,7 +67,7 @@ export class AllocationCheckpoints {
 }
 
 class ResourceCheckpoint {
-  /** By the pod's UID. */
+  /** The keys are the UIDs of pods. */
   entries = new Map<string, PodEntry>();
   readonly #file: StateFile;
   readonly #mutex = new KeyedMutex();
@@ -107,7 +107,7 @@ class ResourceCheckpoint {
     try {
       await this.#mutex.run('write', () => this.#write());
     } catch (error) {
-      // So that the pod's next sync writes again.
+      // The entry is dropped so that the pod's next sync writes again.
       this.entries.delete(podUid);
       throw error;
     }

@@ -20,7 +20,7 @@ export interface StatusInputs {
   readonly runtimeName: string;
   readonly runtime: RuntimePod;
   readonly probes: ProbeStatuses;
-  /** By container name. */
+  /** The keys are the names of containers. */
   readonly startFailures: ReadonlyMap<string, StartFailure>;
   /** Whether all init containers have completed and all sidecars have started. */
   readonly initialized: boolean;

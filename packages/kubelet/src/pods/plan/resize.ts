@@ -29,7 +29,7 @@ interface Refusal {
 export interface PendingResize extends Refusal {
   /** The pod when it asked for these resources. */
   readonly asked: Pod;
-  /** Since when it has been deferred, on the monotonic clock. */
+  /** The time since which the resize has been deferred, on the monotonic clock. */
   readonly sinceMs: number;
 }
 
@@ -66,7 +66,7 @@ export function knownAllocation(pod: Pod, checkpoint?: Allocation): Allocation {
   );
 }
 
-/** By their amounts: the official kubelet's status has `1125m` for a spec's `1.125`. */
+/** Compares quantities by amount: the official kubelet's status has `1125m` for a spec's `1.125`. */
 export function isSameResources(left: ResourceRequirements = {}, right: ResourceRequirements = {}): boolean {
   const plain = ({ requests, limits, claims }: ResourceRequirements) => [amounts(requests), amounts(limits), claims];
   return jsonEqual(left, right) || jsonEqual(plain(left), plain(right));

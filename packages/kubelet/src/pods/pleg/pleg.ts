@@ -87,7 +87,7 @@ export class Pleg extends PodCache {
 
   #inTurn(list: () => Promise<void>): Promise<void> {
     const turn = this.#turns.then(list);
-    // Its caller gets the error.
+    // A failure goes to the caller, and does not stop the next turn.
     this.#turns = Promise.allSettled([turn]);
     return turn;
   }
@@ -111,7 +111,9 @@ export class Pleg extends PodCache {
     }
   }
 
-  /** As relistPod upstream, of the gate PLEGOnDemandRelist. If it fails, the worker waits for the next relist. */
+  /**
+   * Corresponds to upstream's relistPod (gate PLEGOnDemandRelist). If it fails, the worker waits for the next relist.
+   */
   async #relistPod(identity: PodIdentity, proceed: () => void): Promise<void> {
     if (!this.#waiting.has(proceed) || !(await this.#inspect(identity))) {
       return;

@@ -21,7 +21,7 @@ export class SyncPacing {
     this.#startedAtMs = options.clock.monotonicMs();
   }
 
-  /** For something that is due in `dueMs`. */
+  /** Returns the delay for something that is due in `dueMs`. */
   atDeadline(dueMs: number): number {
     const { clock, lengthOf } = this.#options;
     const ageMs = clock.monotonicMs() - this.#startedAtMs;
@@ -29,7 +29,7 @@ export class SyncPacing {
     return Math.min(tickMs, dueMs + lengthOf(SYNC_TICK));
   }
 
-  /** After a sync that has succeeded, or has met a crash back-off. The period is at least one tick, and may be infinite. */
+  /** The delay after a sync that succeeded or met a crash back-off. The period is at least a tick, or infinite. */
   afterPeriod(periodMs: number): number {
     if (!Number.isFinite(periodMs)) {
       return periodMs;
@@ -37,7 +37,7 @@ export class SyncPacing {
     return this.atDeadline(jitter(this.#options.random, Math.max(SYNC_TICK.ms, periodMs), JITTER_FACTOR));
   }
 
-  /** After a sync that has failed. The delay does not depend on when another attempt could succeed. */
+  /** The delay after a sync that has failed. It does not depend on when another attempt could succeed. */
   afterError(backoffMs: number = FAILED_SYNC.ms): number {
     return this.#options.lengthOf(FAILED_SYNC, this.afterPeriod(backoffMs));
   }

@@ -13,7 +13,7 @@ export interface HttpRequest {
   readonly port: number;
   /** Escaped path and query; empty, or beginning with `/` or `?`. */
   readonly target: string;
-  /** In the order in which they are sent, names in canonical case. `Host` only where the spec sets it. */
+  /** The headers in the order of sending, with names in canonical case. `Host` is there only if the spec sets it. */
   readonly headers: readonly Header[];
 }
 
@@ -48,7 +48,7 @@ const escapedInPath = /[^\w.~$&+,/:;=@-]/g;
 const validEncodedPath = /^[\w.~$&+,/:;=@!'()*[\]%-]*$/;
 const controlByte = /[^ -~\x80-\xff]/;
 
-/** As Go's `url.Parse` and `URL.String`: dot segments stay, and what cannot be parsed is a path as a whole. */
+/** As with Go's `url.Parse` and `URL.String`, dot segments stay, and what cannot be parsed is a path as a whole. */
 function requestTarget(given: string): string {
   const bytes = headerOfText(given);
   const [, path = '', query = ''] = /^(?:(?:[a-z][a-z\d+.-]*:)?\/\/[^/?#]+)?([^?#]*)([^#]*)/i.exec(bytes) ?? [];

@@ -81,7 +81,7 @@ export function nextProbeState(
   return { status: result.kind, lastKind: result.kind, run, stopped: final };
 }
 
-/** For how long further runs could change nothing. Only a simulated container can tell. */
+/** Returns how long further runs could change nothing. Only a simulated container can tell. */
 export function settledForMs(state: ProbeState, result: ProbeResult): number {
   return result.kind === 'success' && state.status === 'success' ? (result.sameForMs ?? 0) : 0;
 }

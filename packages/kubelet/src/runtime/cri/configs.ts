@@ -102,7 +102,7 @@ export function officialSandboxConfig(
 /** @param cgroupParent undefined if the pod has no cgroup */
 export function sandboxConfig(settings: CriSettings, spec: SandboxSpec, cgroupParent: string | undefined): object {
   const config = baseConfig(settings, spec, cgroupParent);
-  // For `crictl pods --label`. A pod must not be able to set the labels that hold the kubelet's state.
+  // The pod's labels serve `crictl pods --label`. A pod must not be able to set those that hold the kubelet's state.
   const ofPod = Object.entries(spec.labels ?? {}).filter(([key]) => !/^io\.(?:wherry|kubernetes)\./.test(key));
   return {
     ...config,

@@ -18,7 +18,7 @@ export interface CriOptions
   readonly cgroupDriver: string;
 }
 
-/** In CRI's CgroupDriver enum. */
+/** The value of SYSTEMD in CRI's CgroupDriver enum. */
 const SYSTEMD = 0;
 
 /** @throws when the runtime does not answer */

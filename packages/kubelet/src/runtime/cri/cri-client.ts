@@ -25,7 +25,7 @@ interface Subjects {
   readonly command?: readonly string[];
 }
 
-/** It connects at the first call, and again at the next one after the connection has broken. */
+/** The client connects at the first call, and again at the next one after the connection has broken. */
 export class CriClient implements Disposable {
   readonly #connect: () => GrpcClient;
   readonly #logger: Logger;
@@ -92,14 +92,14 @@ function failureOf(name: CriMethod, cause: unknown): RuntimeFailure {
   return name === 'StartContainer' ? 'start' : 'refused';
 }
 
-/** For `catch`: what the runtime does not have gives undefined. */
+/** A handler for `catch`: what the runtime does not have gives undefined. */
 export function unlessNotFound(error: unknown): undefined {
   if (!(error instanceof RuntimeError && error.failure === 'not-found')) {
     throw error;
   }
 }
 
-/** For `catch`: a method that the runtime is too old for gives undefined. */
+/** A handler for `catch`: a method that the runtime is too old for gives undefined. */
 export function unlessUnimplemented(error: RuntimeError): undefined {
   if (rpcCodeName(error.cause) !== 'Unimplemented') {
     throw error;

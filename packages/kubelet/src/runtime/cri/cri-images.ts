@@ -14,7 +14,7 @@ function toImageInfo({ id, tags, digests, size, uid, userName }: Image): ImageIn
 
 export class CriImages {
   protected readonly client: CriClient;
-  /** As of the last list. Older runtimes do not mark their sandbox image. */
+  /** The IDs of the pinned images as of the last list. Older runtimes do not mark their sandbox image. */
   pinnedImages: readonly string[] = [];
 
   constructor(client: CriClient) {

@@ -75,7 +75,7 @@ export class CriRuntime extends CriImages implements Runtime {
   readonly #groups: ContainerCgroups;
   readonly #usage = new CgroupReader();
   readonly #starts = new Semaphore(STARTS_MAX);
-  /** By pod, in the order of the calls: containers go before their sandbox. */
+  /** The removals of a pod run in the order of the calls: containers go before their sandbox. */
   readonly #removals = new KeyedMutex();
 
   constructor(options: CriRuntimeOptions) {

@@ -6,7 +6,7 @@ import type { RuntimeHint } from '../runtime.ts';
 import { containerPhases, type Listed, SANDBOX_READY } from './messages.ts';
 
 const RELIST_MS = 1_000;
-/** In the order of a container's life. */
+/** The actions are listed in the order of a container's life. */
 const actions = ['start', 'die', 'destroy'] as const;
 type Action = (typeof actions)[number];
 

@@ -12,7 +12,7 @@ const timeSuffix = /\.(\d{4})(\d\d)(\d\d)-(\d\d)(\d\d)(\d\d)$/;
 /** What a rotation appends, also one that was interrupted. */
 const ownSuffix = /^(\.\d{8}-\d{6}(\.gz|\.tmp)?|\.tmp)$/;
 
-/** Oldest first. */
+/** Returns the rotated files, the oldest first. */
 async function rotatedFiles(path: string): Promise<readonly string[]> {
   const log = basename(path);
   const isOwn = (name: string): boolean => name.startsWith(log) && ownSuffix.test(name.slice(log.length));
@@ -26,7 +26,7 @@ export async function rotatedLogs(path: string): Promise<readonly string[]> {
   return [...new Set(uncompressed)].filter((file) => timeSuffix.test(file));
 }
 
-/** It sorts after all earlier ones, also within one second and after the clock was set back. */
+/** The path sorts after all earlier ones, also within one second and after the clock was set back. */
 async function nextRotatedPath(path: string, nowMs: number): Promise<string> {
   const suffix = timeSuffix.exec((await rotatedLogs(path)).at(-1) ?? '')?.[0] ?? '';
   const lastMs = Date.parse(suffix.replace(timeSuffix, '$1-$2-$3T$4:$5:$6Z'));

@@ -279,5 +279,5 @@ export type CriMethod = keyof typeof criMethods;
 export type ResponseOf<Method extends CriMethod> = Responses[(typeof criMethods)[Method][1]];
 
 export const SANDBOX_READY = 0;
-/** By the number of a ContainerState. */
+/** The index of a phase is its number in CRI's ContainerState enum. */
 export const containerPhases = ['created', 'running', 'exited', 'unknown'] as const;

@@ -16,7 +16,7 @@ const PRE_STOP_ANNOTATION = 'io.kubernetes.container.preStopHandler';
 const PORTS_ANNOTATION = 'io.kubernetes.container.ports';
 const GRACE_SECONDS_DEFAULT = 30;
 
-/** In CRI's NamespaceMode enum. */
+/** The value of NODE in CRI's NamespaceMode enum. */
 export const NODE_NAMESPACE = 2;
 
 /** The request that made a sandbox, as containerd repeats it in the verbose status. */
@@ -79,7 +79,7 @@ export function annotatedFacts({
   };
 }
 
-/** With these, the official kubelet in turn keeps a container of Wherry's. */
+/** With these annotations, the official kubelet in turn keeps a container of Wherry's. */
 export function officialAnnotations(spec: ContainerSpec): Labels {
   const { terminationMessagePath = '', terminationMessagePolicy = '', ports = [], lifecycle } = spec.recorded ?? {};
   const ofPlugins = Object.entries(spec.annotations ?? {}).filter(([key]) => key !== PRE_STOP_ANNOTATION);

@@ -36,7 +36,7 @@ interface Info {
   /** By default a sandbox of CRI-O has no process. */
   readonly pid?: number;
   readonly sandboxID?: string;
-  /** Only containerd has it. */
+  /** Only containerd reports this field. */
   readonly config?: RequestedSandbox;
   readonly runtimeSpec?: {
     process?: { user?: { uid: number; gid: number; additionalGids?: readonly number[] } };

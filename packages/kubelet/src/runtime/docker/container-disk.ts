@@ -35,7 +35,7 @@ export function upperFolder(id: string, pid: number): string | undefined {
   }
 }
 
-/** For storage drivers without an overlay: btrfs, zfs, vfs. */
+/** Asks Docker for the size, for storage drivers without an overlay: btrfs, zfs, vfs. */
 async function writtenBytes(docker: Docker, id: string): Promise<number> {
   // dockerode's types lack both the option and the field.
   const sized = docker.getContainer(id).inspect({ size: true } as object) as Promise<{ readonly SizeRw?: number }>;

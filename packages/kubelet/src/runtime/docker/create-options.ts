@@ -119,7 +119,7 @@ function processNamespace(spec: ContainerSpec): string {
   return `container:${spec.processes === 'pod' ? spec.sandboxId : spec.processes.container}`;
 }
 
-/** Also the options of Docker's update call. */
+/** Docker's update call takes the same options. */
 export function limitOptions(cgroup: CgroupSettings): object {
   return {
     CpuShares: cgroup.cpuShares,

@@ -30,12 +30,12 @@ export function throwRefused(error: unknown): never {
   throw asRuntimeError(error, 'refused');
 }
 
-/** For `catch`: these statuses give undefined, because what was asked for is gone or done. Others are refusals. */
+/** In a `catch`, these statuses give undefined, because what was asked for is gone or done. Others are refusals. */
 export function unlessStatus(...statuses: readonly number[]): (error: unknown) => undefined {
   return (error) => (statuses.includes(statusOf(error) ?? 0) ? undefined : throwRefused(error));
 }
 
-/** For `catch`: a 404 gives undefined, and any other error is thrown again as it is. */
+/** A handler for `catch`: a 404 gives undefined, and any other error is thrown again as it is. */
 export function unlessNotFound(error: unknown): undefined {
   if (statusOf(error) !== 404) {
     throw error;

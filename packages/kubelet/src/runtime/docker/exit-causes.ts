@@ -14,7 +14,7 @@ const CHECK_MS = 20;
 export class ExitCauses {
   readonly #clock: Clock;
   readonly #oomKills: OomKills;
-  /** By container ID. `kill` is a signal sent through the engine, and `other` an exit with neither cause. */
+  /** The keys are container IDs. `kill` is a signal sent through the engine, and `other` an exit with neither cause. */
   readonly #causes = new Map<string, 'oom' | 'kill' | 'other'>();
 
   constructor(clock: Clock, oomKills: OomKills) {

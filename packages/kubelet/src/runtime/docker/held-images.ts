@@ -16,7 +16,7 @@ interface Held {
 export class HeldImages {
   readonly #docker: Docker;
   readonly #owner: Ownership;
-  /** By container id. */
+  /** The keys are container IDs. */
   readonly #held = new Map<string, Held>();
 
   constructor(docker: Docker, owner: Ownership) {

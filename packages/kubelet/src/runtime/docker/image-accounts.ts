@@ -11,7 +11,7 @@ import { unlessNotFound } from './errors.ts';
 import type { HeldImages } from './held-images.ts';
 
 const FILE_BYTES_MAX = 4 << 20;
-/** Beyond this the least recently used image is dropped from the cache. */
+/** Beyond this many images, the least recently used one is dropped from the cache. */
 const CACHED_IMAGES_MAX = 32;
 
 export class ImageAccountsCache {

@@ -10,7 +10,7 @@ const fields = { source: 1, timeNanos: 2, line: 3, partial: 4, partialMetadata: 
 const LAST_PART_FIELD = 1;
 
 export interface CriLine {
-  /** With nine decimals and in UTC, so that times compare as text. */
+  /** The time has nine decimals and is in UTC, so that times compare as text. */
   readonly time: string;
   /** The whole line, with one character for each byte. */
   readonly text: string;

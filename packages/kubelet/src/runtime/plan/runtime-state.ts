@@ -38,10 +38,10 @@ export interface RuntimeContainer {
   readonly terminationLog?: string;
   /** The user of its first process; undefined if the runtime does not report it. */
   readonly user?: ProcessUser;
-  /** Its current limits; undefined if the runtime enforces none. */
+  /** The container's current limits; undefined if the runtime enforces none. */
   readonly cgroup?: CgroupLimits;
   /**
-   * Its CPU quota is rounded up to a multiple of this.
+   * The container's CPU quota is rounded up to a multiple of this.
    * @default 1
    */
   readonly quotaStepMicros?: number;

@@ -3,7 +3,7 @@ import type { BoundPod } from '@wherry/api';
 import { isCriticalPod } from '../../podspec/pod-kind.ts';
 
 export interface ShutdownGrace {
-  /** For all pods together; 0 disables graceful shutdown. */
+  /** The grace period for all pods together; 0 disables graceful shutdown. */
   readonly allMs: number;
   /** The part of `allMs` that is reserved for critical pods. */
   readonly criticalMs: number;

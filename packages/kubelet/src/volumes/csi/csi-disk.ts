@@ -83,7 +83,7 @@ export function stagingPathOf(rootDirectory: string, { path, podUid, data }: Vol
 }
 
 interface BlockPath {
-  /** That of the PersistentVolume. */
+  /** The name of the PersistentVolume. */
   readonly name: string;
   /** Undefined for a staging path. */
   readonly podUid: string | undefined;

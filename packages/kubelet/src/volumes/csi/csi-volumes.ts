@@ -47,7 +47,7 @@ const UNPUBLISH_WAIT_MS_MAX = 10_000;
 export class CsiVolumes {
   readonly #options: CsiVolumesOptions;
   readonly #mounter: Mounter;
-  /** By unique name. */
+  /** The keys are the unique names of the volumes. */
   readonly #volumes = new Map<string, CsiVolume>();
 
   constructor(options: CsiVolumesOptions) {
@@ -55,7 +55,7 @@ export class CsiVolumes {
     this.#mounter = new Mounter(options);
   }
 
-  /** For the Node's `volumesInUse`. */
+  /** The unique names of the volumes that belong in the Node's `volumesInUse`. */
   get inUse(): readonly string[] {
     return [...this.#volumes.values()]
       .filter(({ isAttachable }) => isAttachable)

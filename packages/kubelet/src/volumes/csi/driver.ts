@@ -63,7 +63,7 @@ export class CsiDriver implements Disposable {
     return this.#call(methods.info, {});
   }
 
-  /** They are not cached, since a driver can be replaced without registering again. */
+  /** The capabilities are not cached, since a driver can be replaced without registering again. */
   async capabilities(): Promise<NodeCapabilities> {
     type Answer = { readonly capabilities: readonly { readonly rpc?: { readonly type: number } }[] };
     const answer = await this.#call<Answer>(methods.capabilities, {});

@@ -1,6 +1,6 @@
 import { rpcCodeName } from '../../plugins/rpc-error.ts';
 
-/** After these the driver may still be at work, or may have finished unheard. */
+/** After these codes the driver may still be at work, or may have finished unheard. */
 const uncertainCodes: ReadonlySet<string> = new Set([
   'Canceled',
   'DeadlineExceeded',

@@ -24,7 +24,7 @@ export class ExpansionError extends VolumeError {}
 
 type CallDriver = (size: string) => Promise<void>;
 
-/** The same request would fail again. */
+/** After these codes the same request would fail again. */
 const infeasibleCodes: ReadonlySet<string | undefined> = new Set(['InvalidArgument', 'OutOfRange', 'NotFound']);
 
 export class Expander {

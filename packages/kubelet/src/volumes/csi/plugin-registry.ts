@@ -60,9 +60,9 @@ interface PluginSocket {
 export class PluginRegistry {
   readonly #options: PluginRegistryOptions;
   readonly #folder: string;
-  /** By path. */
+  /** The keys are the paths of the sockets. */
   readonly #sockets = new Map<string, PluginSocket>();
-  /** In the order of registration. */
+  /** The drivers are kept in the order of registration. */
   readonly #registered = new Set<RegisteredDriver>();
   readonly #mutex = new KeyedMutex();
   #hint = new AbortController();
@@ -95,7 +95,7 @@ export class PluginRegistry {
     scope.run('plugins', (signal) => this.#follow(signal));
   }
 
-  /** Of two drivers with one name, the newer counts. */
+  /** If two drivers have the same name, the newer counts. */
   #drivers(): readonly RegisteredDriver[] {
     return [...new Map([...this.#registered].map((driver) => [driver.name, driver])).values()];
   }

@@ -10,7 +10,9 @@ export interface HostVolume {
   readonly mountSeconds?: number;
   /** The host mount already has the right options. The engine would drop them if it were given options of its own. */
   readonly keepsOptions?: boolean;
-  /** Its files get the SELinux label of the container that mounts it. Never those of hostPath, NFS or an image. */
+  /**
+   * The volume's files get the SELinux label of the container that mounts it. Never set for hostPath, NFS or images.
+   */
   readonly relabel?: boolean;
   /** The kubelet writes its files: a ConfigMap, Secret, downward API or projected volume. */
   readonly hasPayload?: boolean;
@@ -18,7 +20,7 @@ export interface HostVolume {
   readonly mayBeMissing?: boolean;
   /** A supplemental group for the pod's containers. */
   readonly group?: number;
-  /** Its files are those of a machine that the node shares, so containers get a read-only view of them. */
+  /** The volume's files belong to a machine that the node shares, so containers get a read-only view of them. */
   readonly isSystem?: boolean;
   /** What is mounted inside it, outermost first, where a node that shares its machine has its files in several places. */
   readonly parts?: readonly VolumePart[];

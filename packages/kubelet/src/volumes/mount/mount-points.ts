@@ -7,7 +7,7 @@ import { ContainerConfigError } from '../../podspec/environment.ts';
 import type { Mount } from '../../runtime/runtime.ts';
 import { unlessUnresolvable } from './sub-path.ts';
 
-/** Of several mounts at one path (`/x`, `/x/`) only the last is visible. Docker would reject the duplicate. */
+/** If several mounts have one path (`/x`, `/x/`), only the last is visible. Docker would reject the duplicate. */
 export function visibleMounts(mounts: readonly Mount[]): readonly Mount[] {
   return [...new Map(mounts.map((mount) => [resolve('/', mount.containerPath), mount])).values()];
 }

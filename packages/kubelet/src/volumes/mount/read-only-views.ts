@@ -7,7 +7,7 @@ import { mountTable, unmountBelow } from './mounts.ts';
 
 export interface View {
   readonly folder: string;
-  /** On a shared mount, and out of every pod's reach until the view is there. */
+  /** The target is on a shared mount, and out of every pod's reach until the view is there. */
   readonly target: string;
 }
 

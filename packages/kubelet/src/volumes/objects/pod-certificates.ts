@@ -65,7 +65,7 @@ const ABANDON_AFTER_MS = 600_000;
 
 export class PodCertificates {
   readonly #options: PodCertificatesOptions;
-  /** By `<pod's UID>/<volume>/<index of the source>`. */
+  /** The keys are `<pod's UID>/<volume>/<index of the source>`. */
   readonly #entries = new Map<string, Entry>();
   readonly #queue: WorkQueue;
   #requests: Informer<Stored<PodCertificateRequest>> | undefined;

@@ -21,9 +21,9 @@ export interface CsiSource {
 export interface NodeCapabilities {
   readonly stage: boolean;
   readonly expand: boolean;
-  /** It tells ReadWriteOnce from ReadWriteOncePod. */
+  /** Whether the driver tells ReadWriteOnce from ReadWriteOncePod. */
   readonly countsWriters: boolean;
-  /** It applies a pod's fsGroup itself. */
+  /** Whether the driver applies a pod's fsGroup itself. */
   readonly mountGroup: boolean;
 }
 

@@ -8,7 +8,7 @@ type MountState =
   | 'unmounted'
   /** A call to mount has begun, and its outcome is unknown. A final error of the driver means that it had no effect. */
   | 'attempted'
-  /** It was mounted once, or an earlier kubelet left its record. Only a successful call ends the doubt. */
+  /** The volume was mounted once, or an earlier kubelet left its record. Only a successful call ends the doubt. */
   | 'uncertain'
   | 'mounted';
 
@@ -19,7 +19,7 @@ export interface MountPoint {
   readonly path: string;
   state: MountState;
   running?: OperationKind | undefined;
-  /** It delays only operations of its own kind. */
+  /** A back-off delays only operations of its own kind. */
   backoff?:
     | { readonly kind: OperationKind; readonly failures: number; readonly sinceMs: number; isOver: boolean }
     | undefined;
@@ -35,7 +35,7 @@ export interface MountRequest {
 /** A volume's use by one pod. */
 export interface Publication extends MountPoint {
   readonly podUid: string;
-  /** After a restart it is `unknown` until the pod's worker asks for the volume or releases it. */
+  /** After a restart this is `unknown` until the pod's worker asks for the volume or releases it. */
   desired: MountRequest | 'released' | 'unknown';
   /** Set while a refresh is due: how old the API objects for it may be. */
   refreshNotOlderThanMs?: number | undefined;
@@ -52,15 +52,15 @@ export interface CsiVolume {
   readonly driver: string;
   readonly handle: string;
   readonly staging: MountPoint;
-  /** By target path. */
+  /** The keys are the target paths. */
   readonly publications: Map<string, Publication>;
-  /** It belongs in the Node's `volumesInUse`. */
+  /** Whether the volume belongs in the Node's `volumesInUse`. */
   isAttachable: boolean;
-  /** That is only assumed, since the official kubelet's records do not tell. The CSIDriver decides at the next mount. */
+  /** `isAttachable` is assumed: the official kubelet's records do not tell. The CSIDriver decides at the next mount. */
   isAttachableAssumed?: boolean;
   /** A status that has it in use was computed and sent, so no older one can follow. */
   isReported: boolean;
-  /** Its size on this node, if its driver can expand it while it is mounted. */
+  /** The volume's size on this node, if its driver can expand it while it is mounted. */
   size?: string | undefined;
 }
 
@@ -86,7 +86,7 @@ export function nextOperations(volume: CsiVolume): readonly Operation[] {
   if (running.length > 0 || unpublishes.length > 0) {
     return unpublishes;
   }
-  // Those that have waited longest go first, so that calls that hang for some pods do not starve the others.
+  // The operation that has waited longest goes first, so that calls that hang for some pods do not starve the others.
   const failedAtMs = ({ point }: Operation) => point.backoff?.sinceMs ?? 0;
   return due.toSorted((left, right) => failedAtMs(left) - failedAtMs(right)).slice(0, 1);
 }

@@ -20,7 +20,7 @@ const resizeConditions: ReadonlySet<string> = new Set([
   'NodeResizeError',
 ]);
 
-/** For a PersistentVolume that has outgrown its file system. Undefined if the driver is not to be called now. */
+/** The expansion of a PersistentVolume that has outgrown its file system, or undefined if no call is due now. */
 export function dueExpansion(
   { metadata, spec, status }: PersistentVolumeClaim,
   volumeSize: string,

@@ -5,7 +5,7 @@ import { parseApiTime } from '@wherry/formats';
 import { certificatesOf } from './trust-anchors.ts';
 import { VolumeError } from './volume-payload.ts';
 
-/** Both are PEM. */
+/** Both fields hold PEM. */
 export interface Credentials {
   readonly key: string;
   readonly chain: string;

@@ -54,7 +54,7 @@ export function isExpectedWait(error: unknown): boolean {
 export const DEFAULT_FILE_MODE = 0o644;
 
 export interface KeyedSource {
-  /** For error messages: `config` or `secret`. */
+  /** The word that error messages use: `config` or `secret`. */
   readonly what: string;
   readonly items: readonly KeyToPath[] | undefined;
   readonly optional: boolean;

@@ -37,7 +37,7 @@ export class NftablesRules implements KernelRules {
   readonly #slotSource: SlotSource;
   readonly #session: NftSession;
   #tables = new Map<IpFamily, RuleTable>();
-  /** As given to the last resync. */
+  /** The IPVS options that the last resync was given. */
   #ipvs: TableOptions['ipvs'];
 
   constructor(options: KernelDataplaneOptions, slotSource: SlotSource) {

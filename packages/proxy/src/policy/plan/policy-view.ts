@@ -40,7 +40,7 @@ export interface PolicyPod {
 
 export interface PodPort {
   readonly name: string;
-  /** In lower case, as nftables writes it. */
+  /** The protocol is in lower case, as nftables writes it. */
   readonly protocol: string;
   /** The port that policies name. */
   readonly port: number;

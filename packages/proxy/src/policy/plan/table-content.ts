@@ -10,7 +10,7 @@ export interface TableContent {
 
 export interface SetContent {
   readonly kind: 'set' | 'map';
-  /** Without elements, for example `{ type ipv4_addr; }`. */
+  /** The set's declaration without elements, for example `{ type ipv4_addr; }`. */
   readonly declaration: string;
   /** Key → data; empty data in sets. */
   readonly elements: ReadonlyMap<string, string>;

@@ -32,7 +32,7 @@ export interface Empty {
 export const empty: Codec<Empty> = message<Empty>({ revision: [1, header<Revision>()] }, { revision: NO_REVISION });
 
 export interface WatchCreate extends WatchRequest {
-  /** 0: the store chooses. */
+  /** With 0 the store chooses the ID. */
   readonly watchId: number;
   /** Split large responses into fragments. */
   readonly fragment: boolean;

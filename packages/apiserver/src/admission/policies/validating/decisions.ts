@@ -29,7 +29,7 @@ export class PolicyDecisions {
   readonly #request: AdmissionRequest;
   readonly #metrics: PolicyMetrics;
   readonly #failures: object[] = [];
-  /** By policy and key; different bindings may produce different values. */
+  /** Each key names a policy and one of its annotations. Different bindings may produce different values. */
   readonly #annotations = new Map<string, Set<string>>();
   #denial: Denial | undefined;
 
