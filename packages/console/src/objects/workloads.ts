@@ -142,7 +142,7 @@ function revisionGroups(children: readonly ObjectRecord[], pods: Some<ReplicaVie
     .slice(-GROUPS_MAX);
 }
 
-/** Lists the pods oldest first, so that a new pod moves no other. */
+/** Lists the pods oldest first, so that a new pod moves no other. Of a larger group, the first by name are shown. */
 function replicas(live: readonly ObjectRecord[] = [], deleted: readonly ObjectRecord[] = []): Some<ReplicaView> {
   const first = live.toSorted((a, b) => byKey(a.item, b.item)).slice(0, PODS_MAX);
   const gone = deleted.slice(-DELETED_MAX).map((record): ReplicaView => {

@@ -1,4 +1,4 @@
-import { type ApiObject, type Event, resources, StatusError } from '@wherry/api';
+import { type ApiObject, type Event, escapeFieldValue, resources, StatusError } from '@wherry/api';
 import type { ApiClient } from '@wherry/client';
 import { byBytes, since } from '@wherry/formats';
 import { type DescribeContext, orRefusal } from './describer.ts';
@@ -32,8 +32,9 @@ async function listEvents(client: ApiClient, object: ApiObject): Promise<readonl
     const fields = Object.entries({ name, namespace, kind: object.kind, uid }).filter(
       ([, value]) => value !== undefined,
     );
-    const escaped = (value = ''): string => value.replace(/[\\,=]/g, '\\$&');
-    const fieldSelector = fields.map(([key, value]) => `involvedObject.${key}=${escaped(value)}`).join(',');
+    const fieldSelector = fields
+      .map(([key, value = '']) => `involvedObject.${key}=${escapeFieldValue(value)}`)
+      .join(',');
     const list = await orRefusal(client.list(resources.events, { fieldSelector, ...(namespace && { namespace }) }));
     if (!(list instanceof StatusError)) {
       events.push(...list.items);

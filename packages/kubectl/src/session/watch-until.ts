@@ -1,5 +1,13 @@
 // Upstream: UntilWithSync in k8s.io/client-go/tools/watch/until.go.
-import { type ApiObject, isExpired, isForbidden, isNotFound, type Resource, StatusError } from '@wherry/api';
+import {
+  type ApiObject,
+  escapeFieldValue,
+  isExpired,
+  isForbidden,
+  isNotFound,
+  type Resource,
+  StatusError,
+} from '@wherry/api';
 import { BackedOffReconnect, unlessNotFound } from '@wherry/client';
 import { declareWait, pause, seededRandom } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
@@ -118,7 +126,7 @@ async function* listAndWatch(
   signal: AbortSignal,
 ): States {
   // In a field selector these characters are escaped. The names of roles may have them.
-  const fieldSelector = `metadata.name=${name.replace(/[\\,=]/g, '\\$&')}`;
+  const fieldSelector = `metadata.name=${escapeFieldValue(name)}`;
   const selection = withoutUndefined({ namespace, fieldSelector, signal });
   if (position.resourceVersion === undefined) {
     const list = await client.list(resource, selection);

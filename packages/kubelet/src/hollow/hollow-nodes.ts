@@ -2,13 +2,14 @@
 // writers and one event recorder.
 
 import { type Node, type NodeSystemInfo, resources, type Stored, type Taint } from '@wherry/api';
+import type { Transport } from '@wherry/client';
 import {
-  ApiClient,
+  ApiClient,ApiClient, 
   ClientThrottle,
   EventRecorder,
   InformerFactory,
   type RequestLimit,
-  type Transport,
+  type Transport,type Transport 
 } from '@wherry/client';
 import {
   type Clock,
@@ -22,7 +23,7 @@ import {
 } from '@wherry/daemon';
 import { boundPods } from '../apiclient/pod-source.ts';
 import { failureChoices } from '../assembly/mitigations.ts';
-import { Semaphore } from '../concurrency/semaphore.ts';
+import { Semaphore, Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import type { PullLimits } from '../images/pull-queue.ts';
 import { PodCounters } from '../metrics/pod-counters.ts';
@@ -31,9 +32,7 @@ import { EventedPleg } from '../pods/pleg/evented-pleg.ts';
 import { RunningCounts } from '../pods/pleg/running-counts.ts';
 import { StatusManager } from '../pods/status-manager.ts';
 import type { ServedNode } from '../server/routes.ts';
-import { boundedTransport } from './bounded-transport.ts';
 import { type HollowKubelet, startHollowKubelet } from './hollow-kubelet.ts';
-import { impersonateNode } from './impersonation.ts';
 import { hollowAddress } from './plan/address.ts';
 import type { HollowDefaults } from './plan/behaviour.ts';
 import { podProjection } from './pod-projection.ts';
@@ -257,4 +256,28 @@ function kubeletConfig(config: HollowNodesConfig, nodeName: string, nodeIp: stri
     eviction: { thresholds: [], transitionMs: 0, softGraceMs: 0 },
     shutdown: { allMs: 0, criticalMs: 0 },
   };
+}
+
+/**
+ * Limits the requests in flight. Each holds a connection, which costs the API server more memory than a node does.
+ * A watch counts only until its response begins.
+ */
+function boundedTransport(transport: Transport, requestsMax: number): Transport {
+  const semaphore = new Semaphore(requestsMax);
+  return {
+    request: (request) => semaphore.run(() => transport.request(request)),
+    close: () => transport.close(),
+  };
+}
+
+/**
+ * A client that impersonates a node. The process's own identity may do little more than impersonate its nodes, so each
+ * request is authorized exactly as that node's kubelet would be.
+ */
+function impersonateNode(transport: Transport, nodeName: string): ApiClient {
+  const names = { 'impersonate-user': `system:node:${nodeName}`, 'impersonate-group': 'system:nodes' };
+  return new ApiClient({
+    request: (request) => transport.request({ ...request, headers: Object.assign({}, request.headers, names) }),
+    close: () => Promise.resolve(),
+  });
 }

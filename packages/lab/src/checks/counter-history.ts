@@ -90,6 +90,8 @@ function withoutRepeats(operations: readonly CounterOperation[]): readonly Count
       return true;
     }
     const request = JSON.stringify(input);
-    return !seen.has(request) && seen.add(request);
+    const isFirst = !seen.has(request);
+    seen.add(request);
+    return isFirst;
   });
 }

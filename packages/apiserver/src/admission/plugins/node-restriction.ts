@@ -20,7 +20,6 @@ import { nodeOf } from '../../auth/user.ts';
 import type { ObjectReader } from '../../cache/object-reader.ts';
 import { type AdmissionAttributes, type AdmissionPlugin, isCreate } from '../chain.ts';
 import { checkMirrorPod } from './mirror-pod.ts';
-import { changedLabels } from './node-labels.ts';
 import { podCertificateProblem } from './node-pod-certificates.ts';
 import { tokenProblem } from './node-tokens.ts';
 
@@ -237,4 +236,12 @@ function checkCsr(attributes: AdmissionAttributes): Problem {
   } catch (error) {
     return `unable to parse csr: ${messageOf(error)}`;
   }
+}
+
+type Labels = Readonly<Record<string, string>>;
+
+function changedLabels(next: Labels = {}, old: Labels = {}): readonly string[] {
+  return Object.keys({ ...next, ...old })
+    .filter((label) => next[label] !== old[label])
+    .sort();
 }
