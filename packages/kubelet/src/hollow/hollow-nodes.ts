@@ -2,14 +2,13 @@
 // writers and one event recorder.
 
 import { type Node, type NodeSystemInfo, resources, type Stored, type Taint } from '@wherry/api';
-import type { Transport } from '@wherry/client';
 import {
-  ApiClient,ApiClient, 
+  ApiClient,
   ClientThrottle,
   EventRecorder,
   InformerFactory,
   type RequestLimit,
-  type Transport,type Transport 
+  type Transport,
 } from '@wherry/client';
 import {
   type Clock,
@@ -23,7 +22,7 @@ import {
 } from '@wherry/daemon';
 import { boundPods } from '../apiclient/pod-source.ts';
 import { failureChoices } from '../assembly/mitigations.ts';
-import { Semaphore, Semaphore } from '../concurrency/semaphore.ts';
+import { Semaphore } from '../concurrency/semaphore.ts';
 import type { KubeletConfig } from '../config/kubelet-config.ts';
 import type { PullLimits } from '../images/pull-queue.ts';
 import { PodCounters } from '../metrics/pod-counters.ts';

@@ -46,7 +46,7 @@ function scrapeBeforeDeletions(api: ApiClient): readonly string[] {
 }
 
 export async function apiCases(): Promise<Captures> {
-  const { logFiles, startServers, stopServers } = await import('../../apiserver/servers.ts');
+  const { clientsOf, logFiles, startServers, stopServers } = await import('../../apiserver/servers.ts');
   const { compareServers, prepareServers } = await import('../../apiserver/compare-servers.ts');
   await using cleanUp = new AsyncDisposableStack();
   cleanUp.defer(stopServers);
