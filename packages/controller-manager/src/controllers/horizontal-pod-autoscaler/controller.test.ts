@@ -125,7 +125,7 @@ it.each<[string, MetricSpec, string, () => object, string, number, Partial<Metri
 
 const value = { type: 'Value', value: '1' };
 const average = { type: 'AverageValue', averageValue: '1' };
-const noObject = 'unable to get metric hits: Service on ns web/unable to fetch metrics from custom metrics API';
+const noObject = 'unable to get metric hits on Service ns/web: unable to fetch metrics from custom metrics API';
 const selector = { matchLabels: { b: '1', a: '2' }, matchExpressions: [{ key: 'c', operator: 'Exists' }] };
 
 it.each<[MetricSpec, string]>([

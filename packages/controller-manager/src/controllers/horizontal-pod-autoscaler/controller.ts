@@ -230,11 +230,8 @@ class HorizontalPodAutoscalerReconciler {
           const path = await this.#objectPath(apiVersion, kind, name, signal);
           return this.#metrics.objectMetrics(namespace, path, metric.name, { metric: metric.selector }, signal);
         };
-        const [found] = await wrapError(
-          `unable to get metric ${metric.name}: ${kind} on ${namespace} ${name}`,
-          read,
-          '/',
-        );
+        const failure = `unable to get metric ${metric.name} on ${kind} ${namespace}/${name}`;
+        const [found] = await wrapError(failure, read);
         return { kind: 'value', value: found?.value ?? 0 };
       }
       if (external === undefined) {
@@ -389,12 +386,12 @@ const targetName = ({ metadata, spec }: Stored<HorizontalPodAutoscaler>): string
   `${spec?.scaleTargetRef.kind}/${metadata.namespace}/${spec?.scaleTargetRef.name}`;
 
 /** Wraps an error in a MetricFailure with upstream's message prefix. */
-async function wrapError<T>(prefix: string, work: () => Promise<T>, separator = ': '): Promise<T> {
+async function wrapError<T>(prefix: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {
     const reason = messageOf(error);
-    throw new MetricFailure(`${prefix}${separator}${reason}`, { cause: error });
+    throw new MetricFailure(`${prefix}: ${reason}`, { cause: error });
   }
 }
 

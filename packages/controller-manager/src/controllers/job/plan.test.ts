@@ -202,6 +202,7 @@ describe('planJob, counting', () => {
   it('suspends and resumes with events and a new start', () => {
     const suspended = plan(jobOf({ suspend: true }), []);
     expect(suspended.events.map(({ reason }) => reason)).toEqual(['Suspended']);
+    expect(suspended.status).not.toHaveProperty('startTime');
     const resumed = plan(jobOf({}, suspended.status), []);
     expect(resumed.status).toMatchObject({ startTime: NOW, active: 1 });
     expect(resumed.events.map(({ reason }) => reason)).toEqual(['Resumed']);

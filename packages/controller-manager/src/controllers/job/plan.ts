@@ -67,7 +67,7 @@ export function planJob(input: JobInput): JobPlan {
     const message = 'Reached expected number of succeeded pods';
     finished = newCondition('SuccessCriteriaMet', 'CompletionsReached', message, input.now);
   }
-  const suspension = managed === undefined || finished !== undefined ? undefined : suspend(input, startTime);
+  const suspension = managed === undefined || finished !== undefined ? undefined : suspend(input);
   const tracking = track({
     job: input.job,
     pods: [...input.pods].sort(byIndex),
@@ -80,7 +80,7 @@ export function planJob(input: JobInput): JobPlan {
     active: activeAfter,
     ready: view.active.filter((pod) => isPodReady(pod) && !gone.has(pod)).length,
     terminating: view.terminating + removed,
-    startTime: suspension?.startTime ?? startTime,
+    startTime: suspension === undefined ? startTime : suspension.startTime,
   };
   const { status, events } = buildStatus(view, tracking, finished, counts, suspension?.conditions);
   const counted =
@@ -193,8 +193,8 @@ interface Suspension {
   readonly startTime: string | undefined;
 }
 
-/** Updates the Suspended condition. Resuming resets startTime, and with it activeDeadlineSeconds. */
-function suspend({ job, now }: JobInput, startTime: string | undefined): Suspension | undefined {
+/** Updates the Suspended condition. Suspending removes startTime and resuming sets it, which restarts the deadline. */
+function suspend({ job, now }: JobInput): Suspension | undefined {
   const suspended = isSuspended(job);
   const current = job.status?.conditions?.find((condition) => condition.type === 'Suspended');
   if (suspended === (current?.status === 'True')) {
@@ -208,7 +208,7 @@ function suspend({ job, now }: JobInput, startTime: string | undefined): Suspens
   return {
     conditions: withCondition(job.status?.conditions ?? [], condition),
     events: [{ type: 'Normal', reason: suspended ? 'Suspended' : 'Resumed', message }],
-    startTime: suspended ? startTime : now,
+    startTime: suspended ? undefined : now,
   };
 }
 
