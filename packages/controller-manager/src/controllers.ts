@@ -92,7 +92,7 @@ export const descriptors = [
     aliases: ['ttl'],
     account: 'ttl-controller',
     workers: 5,
-    words: { queue: 'ttlcontroller' },
+    words: { queue: 'ttlcontroller', message: 'Failed to process node TTL' },
   }),
   defineController('taint-eviction-controller', startTaintEviction, {
     account: 'node-controller',

@@ -56,14 +56,15 @@ export const exceptions: readonly Exception[] = [
     () => true,
     // Gauges of what goes on at the moment of a scrape.
     /moves (workqueue_(depth|unfinished|longest)|apiserver_(flowcontrol_)?current_)/,
+    // Upstream times the plugins of one scheduling cycle in ten, which it draws at random.
+    /moves scheduler_plugin_execution_duration_seconds/,
   ),
   ...each(
     isOfCluster,
     // These two exit in an outage, so their counters hold only what came after the last restart.
     /^(scheduler|controller-manager) moves (rest_client_|leader_election_slowpath|scheduler_unschedulable_pods)/,
-    // Whether a request meets a starting server, or is on its way when the store is killed.
+    // Whether a request meets a starting server.
     /^kubelet moves rest_client_request_retries_total\{code=\d/,
-    /^apiserver moves apiserver_request_total\{code=500/,
     // A new node is tainted if it is slow to become ready.
     /moves node_collector_evictions_total/,
     // Work that comes every 30 s or 5 min, and may miss the fault.
@@ -81,7 +82,7 @@ export const exceptions: readonly Exception[] = [
   // Wherry's API server has one watch, which need not be on that member.
   ...each(isOneOf('follower-returns', 'leader-cut-off'), /watch chan error/),
   // The last renewal is due at the moment of the deadline. If it starts first, upstream's rate limiter refuses its read.
-  ...each(isOneOf('store-quota'), /error retrieving resource lock/),
+  ...each(isOneOf('store-quota'), /Error retrieving lease lock/),
   // A container that ran for longer than its back-off restarts at once.
   ...each(isOneOf('crash-loop'), /BackOff of Pod lab-unhealthy/),
   ...exits.flatMap(({ daemon, fact, mark, signs }): readonly Exception[] => [
@@ -89,7 +90,7 @@ export const exceptions: readonly Exception[] = [
     { signs, requiredIf: fact, appliesTo: (scenario, recorded) => mayKeepLeases(scenario) && recorded.includes(mark) },
     // Otherwise chance decides only whether a renewal meets the fault.
     {
-      signs: new RegExp(`^${daemon} logs (Failed to update lock|error retrieving resource lock)`),
+      signs: new RegExp(`^${daemon} logs (Failed to update lease|Error retrieving lease lock)`),
       requiredIf: fact,
       appliesTo: mayKeepLeases,
     },

@@ -34,6 +34,6 @@ export function missingMetrics(recording: Recording, comparisons: readonly Compa
   const missing = Object.entries(recording.families).filter(([name]) => !served.has(name));
   const lines = missing.map(([name, { isStable }]) => `${name}${isStable ? ' (stable)' : ''}\n`);
   const head =
-    '# The metrics that the official programs of 1.34 serve and Wherry does not. "npm run oracle:evidence" writes this.';
+    '# The metrics that the official programs serve and Wherry does not. "npm run oracle:evidence" writes this.';
   return `${head}\n${lines.join('')}`;
 }

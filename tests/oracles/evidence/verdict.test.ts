@@ -24,7 +24,7 @@ test('a stable metric with other buckets is a difference', () => {
 });
 
 test.each([
-  ['scheduler', 'scheduler logs failed to renew lease kube-system/kube-scheduler'],
+  ['scheduler', 'scheduler logs Failed to renew lease'],
   ['controller-manager', 'controller-manager logs leaderelection lost'],
 ])('a %s that has exited must say why, whether or not the official one exited', (daemon, sign) => {
   for (const name of recordedScenarios(recording).filter((each) => each.startsWith('experiment/'))) {

@@ -6,6 +6,7 @@ import { badRequest, dns1123SubdomainProblems, forbidden, quote, type StatusErro
 import { extraOf, headerTexts } from '@wherry/client';
 import type { ApiRequest } from '../request/exchange.ts';
 import { type AuthorizationAttributes, type Authorizer, forbiddenText, forResource } from './authorizer.ts';
+import type { AttemptTimer, ImpersonationMetrics } from './impersonation-metrics.ts';
 import { anonymous, groups, parseServiceAccountUser, serviceAccountGroups, type UserInfo } from './user.ts';
 
 const EXTRA_PREFIX = 'impersonate-extra-';
@@ -13,11 +14,17 @@ const GROUP = 'authentication.k8s.io';
 const NODE_PREFIX = 'system:node:';
 const CALLERS_MAX = 10_000;
 
-type Mode = 'associated-node' | 'arbitrary-node' | 'serviceaccount' | 'user-info' | 'unconstrained';
+/** The mode `legacy` is the one without constraints. */
+type Mode = 'associated-node' | 'arbitrary-node' | 'serviceaccount' | 'user-info' | 'legacy';
 
 export class Impersonation {
   /** Each caller's last mode, by name. That mode is tried first, so its refusal is the one that the caller is told. */
   readonly #lastModes = new Map<string, Mode>();
+  readonly #metrics: ImpersonationMetrics;
+
+  constructor(metrics: ImpersonationMetrics) {
+    this.#metrics = metrics;
+  }
 
   /**
    * The user named by the Impersonate-* headers, or the caller if there are none.
@@ -34,20 +41,24 @@ export class Impersonation {
     if (wanted === undefined) {
       return caller;
     }
+    const { startImpersonation, startAuthorization } = this.#metrics;
+    const endAttempt = startImpersonation();
     const last = this.#lastModes.get(caller.name);
     const modes = modesFor(wanted, caller).toSorted((one, other) => Number(other === last) - Number(one === last));
     let firstRefusal: StatusError | undefined;
     for (const mode of modes) {
-      const refusal = refusalIn(mode, wanted, attributesOfRequest(), authorizer);
+      const refusal = refusalIn(mode, wanted, attributesOfRequest(), authorizer, startAuthorization);
       if (refusal === undefined) {
         if (this.#lastModes.size >= CALLERS_MAX) {
           this.#lastModes.clear();
         }
         this.#lastModes.set(caller.name, mode);
+        endAttempt(mode, true);
         return { ...wanted, groups: withAuthenticationGroup(wanted.name, groupsOf(wanted, mode)) };
       }
       firstRefusal ??= refusal;
     }
+    endAttempt('', false);
     throw firstRefusal;
   }
 }
@@ -86,17 +97,17 @@ function modesFor(wanted: UserInfo, caller: UserInfo): readonly Mode[] {
   const node = nodeOf(wanted);
   const isAccount = parseServiceAccountUser(wanted.name) !== undefined;
   if (node === undefined && !isAccount) {
-    return ['user-info', 'unconstrained'];
+    return ['user-info', 'legacy'];
   }
   if (!hasOnlyName(wanted)) {
-    return ['unconstrained'];
+    return ['legacy'];
   }
   if (isAccount) {
-    return ['serviceaccount', 'unconstrained'];
+    return ['serviceaccount', 'legacy'];
   }
   const ownNodes = caller.extra['authentication.kubernetes.io/node-name'] ?? [];
   const isOwn = parseServiceAccountUser(caller.name) !== undefined && ownNodes.length === 1 && ownNodes[0] === node;
-  return [...(isOwn ? (['associated-node'] as const) : []), 'arbitrary-node', 'unconstrained'];
+  return [...(isOwn ? (['associated-node'] as const) : []), 'arbitrary-node', 'legacy'];
 }
 
 function groupsOf(wanted: UserInfo, mode: Mode): readonly string[] {
@@ -112,8 +123,9 @@ function refusalIn(
   wanted: UserInfo,
   request: AuthorizationAttributes,
   authorizer: Authorizer,
+  startAuthorization: AttemptTimer,
 ): StatusError | undefined {
-  const isConstrained = mode !== 'unconstrained';
+  const isConstrained = mode !== 'legacy';
   const verb = isConstrained ? `impersonate:${mode}` : 'impersonate';
   const checks = [
     ...(isConstrained ? [{ ...request, verb: `impersonate-on:${mode}:${request.verb}` }] : []),
@@ -121,7 +133,12 @@ function refusalIn(
   ];
   for (const check of checks) {
     const ruledOut = isConstrained && check.verb === verb ? neverAllowed(check) : undefined;
-    const decision = ruledOut === undefined ? authorizer.authorize(check) : { kind: 'deny', reason: ruledOut };
+    if (ruledOut !== undefined) {
+      return forbidden(check, check.name, forbiddenText(check, ruledOut));
+    }
+    const endCheck = startAuthorization();
+    const decision = authorizer.authorize(check);
+    endCheck(mode, decision.kind === 'allow');
     if (decision.kind !== 'allow') {
       return forbidden(check, check.name, forbiddenText(check, decision.reason));
     }
@@ -131,7 +148,7 @@ function refusalIn(
 
 /** Each part of the identity, as the resource on which the caller needs the mode's verb. */
 function targetsOf(wanted: UserInfo, mode: Mode): readonly Partial<AuthorizationAttributes>[] {
-  const group = mode === 'unconstrained' ? '' : GROUP;
+  const group = mode === 'legacy' ? '' : GROUP;
   const account = parseServiceAccountUser(wanted.name);
   const node = mode === 'associated-node' ? '*' : mode === 'arbitrary-node' ? nodeOf(wanted) : undefined;
   const user = node === undefined ? { resource: 'users', name: wanted.name } : { resource: 'nodes', name: node };

@@ -29,6 +29,7 @@ import { BearerTokens } from '../auth/bearer-tokens.ts';
 import { BootstrapTokens } from '../auth/bootstrap-tokens.ts';
 import { alwaysAllow, alwaysDeny } from '../auth/fixed-decisions.ts';
 import { Impersonation } from '../auth/impersonate.ts';
+import { impersonationMetrics } from '../auth/impersonation-metrics.ts';
 import { NodeAuthorizer } from '../auth/node-authorizer.ts';
 import { RbacAuthorizer } from '../auth/rbac.ts';
 import { RoleDelay } from '../auth/role-delay.ts';
@@ -286,7 +287,7 @@ export function assemble(options: ApiserverOptions): Apiserver {
       options,
     ),
     authorizer,
-    impersonation: new Impersonation(),
+    impersonation: new Impersonation(impersonationMetrics(metrics, clock)),
     limits: flowControl ?? new MaxInFlight(options.inflight),
     kinds,
     customKinds,

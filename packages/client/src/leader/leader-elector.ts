@@ -1,6 +1,6 @@
 // Upstream: k8s.io/client-go/tools/leaderelection/leaderelection.go.
 
-import { isAlreadyExists, isConflict, isNotFound, type Lease, resources } from '@wherry/api';
+import { isAlreadyExists, isConflict, isNotFound, type Lease, resources, type Stored } from '@wherry/api';
 import {
   backOff,
   type Clock,
@@ -325,13 +325,20 @@ export class LeaderElector {
    * Releases the lease so that a candidate can take over at once. If that fails, the candidate waits for it to expire.
    */
   async #release(timeoutMs: number): Promise<void> {
-    const { clock, logger } = this.#options;
+    const { client, clock, logger, namespace, name } = this.#options;
     const startedMs = clock.monotonicMs();
+    let failure = '';
     try {
       await withTimeout(clock, timeoutMs, async (signal) => {
         for (;;) {
           try {
-            return await this.#vacate(signal);
+            // The lease is read first, because a renewal that had no answer may have changed it.
+            failure = 'error retrieving resource lock';
+            const lease = await this.#request(signal, (signal) =>
+              client.get(resources.leases, name, { namespace, signal }),
+            );
+            failure = 'Failed to release lease';
+            return await this.#vacate(lease, signal);
           } catch (error) {
             // The shutdown has aborted a renewal, and that was written after the read.
             if (!isConflict(error)) {
@@ -341,15 +348,13 @@ export class LeaderElector {
         }
       });
     } catch (error) {
-      logger.warn({ err: error, lock: this.#lock }, 'Failed to release lease');
+      logger.warn({ err: error, lock: this.#lock }, failure);
     }
     logWait(logger, { ...RELEASE, ms: clock.monotonicMs() - startedMs });
   }
 
-  /** Reads first, because a renewal that had no answer may have changed the lease. */
-  async #vacate(signal: AbortSignal): Promise<void> {
-    const { client, clock, namespace, name } = this.#options;
-    const lease = await this.#request(signal, (signal) => client.get(resources.leases, name, { namespace, signal }));
+  async #vacate(lease: Stored<Lease>, signal: AbortSignal): Promise<void> {
+    const { clock } = this.#options;
     this.#observe(lease);
     if (!this.#isHolder()) {
       return;

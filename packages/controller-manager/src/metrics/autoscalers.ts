@@ -1,5 +1,7 @@
 // Upstream: pkg/controller/podautoscaler/monitor/metrics.go.
 
+import { resources } from '@wherry/api';
+import { metricAtScrape } from '@wherry/daemon';
 import type { ControllerContext } from '../runtime/context.ts';
 import { type SyncMetric, syncMetric } from './sync-metric.ts';
 
@@ -22,6 +24,14 @@ export const autoscalerMonitor = (context: ControllerContext): AutoscalerMonitor
     labels: ['action', 'error', 'metric_type'],
   }),
 });
+
+export function countAutoscalers({ metrics, caches }: ControllerContext): void {
+  const autoscalers = caches.of(resources.horizontalpodautoscalers);
+  const name = 'horizontal_pod_autoscaler_controller_num_horizontal_pod_autoscalers';
+  metricAtScrape(metrics, 'gauge', name, 'Number of autoscalers', () => [
+    { labels: {}, value: autoscalers.list().length },
+  ]);
+}
 
 /** The value of the label `action`. */
 export function actionOf(current: number, wanted = current): string {

@@ -1,3 +1,4 @@
+import { statusErrorOf } from '@wherry/api';
 import { exponentialBuckets } from '@wherry/daemon';
 import type { SyncContext } from '../runtime/sync-context.ts';
 
@@ -32,4 +33,16 @@ export function syncMetric<Label extends string>(
       durations.observe(values, (clock.monotonicMs() - startMs) / 1000);
     };
   };
+}
+
+/** Measures some writes by the status code of the first that fails, as upstream's publishers do. */
+export async function measureByCode(start: SyncMetric<'code'>, write: () => Promise<void>): Promise<void> {
+  const end = start();
+  try {
+    await write();
+  } catch (error) {
+    end({ code: String(statusErrorOf(error)?.code ?? 500) });
+    throw error;
+  }
+  end({ code: '200' });
 }

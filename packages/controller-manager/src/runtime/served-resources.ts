@@ -73,7 +73,7 @@ export class ServedResources {
       if (failed.length > 0) {
         // The first line is from upstream's garbage collector, and the second from its quota controller.
         this.#controller.logger.warn({ groups: failed }, 'failed to discover some groups');
-        this.#controller.logger.warn({ err: incompleteDiscovery(failed) }, 'Unhandled Error');
+        this.#controller.logger.warn({ err: incompleteDiscovery(failed) }, 'Error during resource discovery');
       }
       const isChanged = found.map(keyOf).join() !== this.#resources.map(keyOf).join();
       const periodMs = this.#context.lengthOf(NEXT_DISCOVERY);

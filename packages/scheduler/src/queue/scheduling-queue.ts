@@ -78,7 +78,7 @@ export class SchedulingQueue {
   }
 
   /** Adds a new pending pod. */
-  add(info: PodInfo, nowMs: number, event = 'UnschedulablePodAdd'): void {
+  add(info: PodInfo, nowMs: number, event = 'UnscheduledPodAdd'): void {
     const queued: QueuedPod = {
       info,
       state: 'active',
@@ -99,7 +99,7 @@ export class SchedulingQueue {
 
   /** Counts a new pod that has scheduling gates. It is added when they are gone. */
   countGated(): void {
-    this.#onIncoming('unschedulable', 'UnschedulablePodAdd');
+    this.#onIncoming('unschedulable', 'UnscheduledPodAdd');
   }
 
   /** Updates a pending pod. An unschedulable one is retried if its spec or labels changed. */
@@ -199,7 +199,7 @@ export class SchedulingQueue {
     Object.assign(queued, { state: 'unschedulable', refusedBy: plugins, sinceMs: nowMs });
     this.#unschedulable.add(queued);
     this.#gated.add(queued);
-    this.#onIncoming('unschedulable', 'UnschedulablePodAdd');
+    this.#onIncoming('unschedulable', 'UnscheduledPodAdd');
   }
 
   /** Backs off after an error, for example a failed binding. */

@@ -118,12 +118,14 @@ export class Preemptor {
       return { key: `pods/${key}`, resourceVersion: metadata.resourceVersion };
     });
     const evicted: PodInfo[] = [];
+    let isAtLastVictim = false;
     try {
       // First clear the nominations of lower-priority pods, which may no longer fit on the node.
       for (const displaced of cluster.nominations.lowerPriorityAt(plan.nodeName, pod.priority)) {
         await this.#unnominate(displaced, signal);
       }
       for (const victim of plan.victims) {
+        isAtLastVictim = victim === plan.victims.at(-1);
         if (await this.#evictOne(pod, victim, plan.nodeName, signal)) {
           evicted.push(victim);
         }
@@ -132,7 +134,8 @@ export class Preemptor {
       if (signal.aborted) {
         return;
       }
-      logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, 'Error occurred during async preemption');
+      const message = `Error occurred during async preemption${isAtLastVictim ? ' of the last victim' : ''}`;
+      logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, message);
       cluster.nominations.delete(pod.key);
       queue.retry(pod.key, clock.monotonicMs());
     }

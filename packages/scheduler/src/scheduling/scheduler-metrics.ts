@@ -63,6 +63,10 @@ export function createSchedulerMetrics(
   metricAtScrape(metrics, 'gauge', 'scheduler_pending_pods', 'Number of pending pods, by the queue type', () =>
     Object.entries(cluster().pendingPods()).map(([queue, value]) => ({ labels: { queue }, value })),
   );
+  // An entity is a pod or a group of pods, and there are no groups here.
+  metricAtScrape(metrics, 'gauge', 'scheduler_queued_entities', 'Number of pending pods, by the queue type', () =>
+    Object.entries(cluster().pendingPods()).map(([queue, value]) => ({ labels: { queue, type: 'pod' }, value })),
+  );
   metricAtScrape(
     metrics,
     'gauge',
@@ -91,6 +95,11 @@ export function createSchedulerMetrics(
     'scheduler_queue_incoming_pods_total',
     'Pods that entered a queue, by the cause',
   );
+  const incomingEntities = new QuickCounter(
+    metrics.registry,
+    'scheduler_queue_incoming_entities_total',
+    'Pods that entered a queue, by the cause',
+  );
   const leader = metrics.gauge(
     'leader_election_master_status',
     'Gauge of if the reporting system is master of the relevant lease, 0 indicates backup, 1 indicates master.',
@@ -107,7 +116,10 @@ export function createSchedulerMetrics(
       attemptsOfPod.observe(tries);
     },
     timePoints: pointTimer(metrics, clock),
-    incoming: (queue, event) => incoming.labels({ queue, event }).inc(),
+    incoming(queue, event) {
+      incoming.labels({ queue, event }).inc();
+      incomingEntities.labels({ queue, event, type: 'pod' }).inc();
+    },
     preemptionTried: () => preemptions.inc(),
     preempted: (count) => victims.observe(count),
     volumeBindingFailed: () => volumeErrors.inc({ operation: 'bind' }),

@@ -282,7 +282,7 @@ describe('Scheduler', () => {
         'scheduler_pod_scheduling_sli_duration_seconds_sum{attempts=2}': 21.25,
         scheduler_pod_scheduling_attempts_sum: 2,
         scheduler_pod_scheduling_attempts_count: 1,
-        'scheduler_queue_incoming_pods_total{event=UnschedulablePodAdd,queue=active}': 1,
+        'scheduler_queue_incoming_pods_total{event=UnscheduledPodAdd,queue=active}': 1,
         'scheduler_queue_incoming_pods_total{event=ScheduleAttemptFailure,queue=unschedulable}': 1,
         'scheduler_queue_incoming_pods_total{event=AssignedPodDelete,queue=active}': 1,
       });
@@ -363,7 +363,7 @@ describe('Scheduler', () => {
     await clock.advance(1_000);
     const samples = await scrape(registered);
     expect(Object.entries(samples).filter(([series]) => series.includes('incoming'))).toEqual([
-      ['scheduler_queue_incoming_pods_total{event=UnschedulablePodAdd,queue=unschedulable}', 1],
+      ['scheduler_queue_incoming_pods_total{event=UnscheduledPodAdd,queue=unschedulable}', 1],
       ['scheduler_queue_incoming_pods_total{event=UnschedulablePodUpdatePodSchedulingGatesEliminated,queue=active}', 1],
     ]);
     expect(samples['scheduler_pod_scheduling_sli_duration_seconds_sum{attempts=1}']).toBe(0.25);

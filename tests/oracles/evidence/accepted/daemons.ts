@@ -1,20 +1,12 @@
 // What is accepted in the scenarios of one daemon.
-import { type Accepted, ofStep, reworded } from './entry.ts';
+import { type Accepted, ofStep } from './entry.ts';
 
 export const acceptedOfDaemons: readonly Accepted[] = [
-  reworded(/Unhandled Error: error syncing '/, 'Error processing node work item'),
-  reworded(/Unhandled Error: deletion of namespace/, 'Deletion of namespace failed'),
-  reworded(/Unhandled Error: error syncing StatefulSet/, 'Error syncing StatefulSet, requeuing … refused'),
-  reworded(/Unhandled Error: kube-[a-z-]+ failed with/, 'Service account work item failed … refused'),
-  reworded(/Unhandled Error: pod:default\/\w+ failed with/, 'Work item failed'),
-  reworded(/Unhandled Error: pods "(ended|over)"/, 'Failed to delete terminated pod … refused'),
-  reworded(/Unhandled Error: resourcequotas/, 'Error processing resource quota work item … refused'),
-
   ofStep(/logs (CIDR assignment for node|Failed to update node PodCIDR)/, 'Error processing node work item … refused'),
   ofStep(/logs Error removing protection finalizer from PVC/, 'PVC leaving/default failed with … refused'),
   ofStep(/logs Failed to sync PDB/, 'Error syncing PodDisruptionBudget, requeuing … refused'),
-  ofStep(/Unhandled Error: unable to get all supported/, 'Deletion of namespace failed'),
-  ofStep(/Unhandled Error: initial discovery check/, 'Unhandled Error: unable to retrieve the complete list'),
+  ofStep(/logs (Unable to get all supported|Couldn't update status condition for namespace)/, 'Deletion of namespace failed'),
+  ofStep(/logs Initial discovery check/, 'Error during resource discovery'),
   ofStep(/Unhandled Error: pods "job-/, 'syncing job … refused'),
   ofStep(/logs (Failed to taint NoSchedule|Unhandled Error: unable to remove)/, 'Error updating node … refused'),
   ofStep(/logs (Plugin [Ff]ailed|Error selecting node for pod)/, 'Error scheduling pod; retrying'),

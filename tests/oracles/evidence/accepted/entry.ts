@@ -6,13 +6,6 @@ export interface Accepted {
   readonly instead?: string;
 }
 
-/** The recorded programs are 1.34, and Wherry has the messages of v1.35's source. */
-export const reworded = (signs: RegExp, instead: string): Accepted => ({
-  signs,
-  instead,
-  reason: 'v1.35 has other words',
-});
-
 export const ofStep = (signs: RegExp, instead: string): Accepted => ({
   signs,
   instead,

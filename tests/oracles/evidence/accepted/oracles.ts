@@ -1,5 +1,5 @@
 // What is accepted in the cases of the other oracles.
-import { type Accepted, ofStep, reworded } from './entry.ts';
+import { type Accepted, ofStep } from './entry.ts';
 
 export const acceptedOfOracles: readonly Accepted[] = [
   {
@@ -47,7 +47,6 @@ export const acceptedOfOracles: readonly Accepted[] = [
       /^controller-manager logs (Failed to get node|Unhandled Error: (ReplicaSet has no controller|daemonset-corners\/ID))/,
     reason: 'Wherry handles these without an error: an unscheduled pod, an ownerless ReplicaSet and a long name',
   },
-  reworded(/Unhandled Error: error syncing StatefulSet/, 'Error syncing StatefulSet, requeuing'),
   ofStep(/Unhandled Error: pods "refused-"/, 'daemonset-corners/refused failed with'),
   ofStep(/Unhandled Error: error syncing item/, 'logs error syncing item'),
   {

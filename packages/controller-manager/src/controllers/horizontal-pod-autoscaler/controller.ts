@@ -18,7 +18,7 @@ import { logWait } from '@wherry/daemon';
 import { messageOf, ownValue, rfc3339 } from '@wherry/formats';
 import { MetricsApi } from '../../clients/metrics-api.ts';
 import { type Target, updateScale } from '../../clients/scale-control.ts';
-import { type AutoscalerMonitor, actionOf, autoscalerMonitor } from '../../metrics/autoscalers.ts';
+import { type AutoscalerMonitor, actionOf, autoscalerMonitor, countAutoscalers } from '../../metrics/autoscalers.ts';
 import { BY_NAMESPACE } from '../../runtime/caches.ts';
 import { type ControllerContext, recordEvents, referenceTo } from '../../runtime/context.ts';
 import type { Controller } from '../../runtime/controller.ts';
@@ -63,6 +63,7 @@ class HorizontalPodAutoscalerReconciler {
     this.#recorder = context.recorder('horizontal-pod-autoscaler');
     this.#metrics = new MetricsApi(context.client);
     this.#monitor = autoscalerMonitor(context);
+    countAutoscalers(context);
   }
 
   start(): void {

@@ -37,13 +37,14 @@ export function startResourceClaims(context: ControllerContext): void {
   const claims = caches.of(resources.resourceclaims);
   const templates = caches.of(resources.resourceclaimtemplates);
   const recorder = context.recorder('resource_claim');
-  const creations = context.metrics.counter('resourceclaim_controller_creates_total', 'Attempts to create a claim', [
-    'admin_access',
-    'status',
-  ]);
+  const creations = context.metrics.counter(
+    'dynamic_resource_allocation_resourceclaim_creates_total',
+    'Attempts to create a claim',
+    ['admin_access', 'owner_api_group', 'owner_api_kind', 'status'],
+  );
   const countCreation: CountCreation = ({ spec }, status) => {
     const hasAdminAccess = spec.devices?.requests?.some(({ exactly }) => exactly?.adminAccess) ?? false;
-    creations.inc({ admin_access: String(hasAdminAccess), status });
+    creations.inc({ admin_access: String(hasAdminAccess), owner_api_group: '', owner_api_kind: 'Pod', status });
   };
   const podKeys = (index: string, key: string) => pods.byIndex(index, key).map((pod) => POD + objectKey(pod));
   controller.watch(pods, ({ kind, key, object }) => {

@@ -1,7 +1,7 @@
 // Upstream: pkg/controller/certificates/rootcacertpublisher/publisher.go.
 
-import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources, statusErrorOf } from '@wherry/api';
-import { syncMetric } from '../../metrics/sync-metric.ts';
+import { ignoreErrors, isAlreadyExists, isNamespaceTerminating, resources } from '@wherry/api';
+import { measureByCode, syncMetric } from '../../metrics/sync-metric.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { planRootCa, ROOT_CA_NAME } from './plan.ts';
 
@@ -30,19 +30,14 @@ export function startRootCaPublisher(context: ControllerContext): void {
     if (namespace === undefined) {
       return undefined;
     }
-    const endSync = startSync();
     const existing = configMaps.get(`${name}/${ROOT_CA_NAME}`);
     const next = planRootCa(namespace, existing, rootCa);
     const verb = existing === undefined ? 'create' : 'update';
-    try {
+    await measureByCode(startSync, async () => {
       if (next !== undefined) {
         await sync[verb](resources.configmaps, next).catch(ignoreErrors(isAlreadyExists, isNamespaceTerminating));
       }
-    } catch (error) {
-      endSync({ code: String(statusErrorOf(error)?.code ?? 500) });
-      throw error;
-    }
-    endSync({ code: '200' });
+    });
     sync.logPlan([namespace], 'the published CA is missing or differs');
     return undefined;
   });

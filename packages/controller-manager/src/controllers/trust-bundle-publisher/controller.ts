@@ -2,6 +2,7 @@
 import { type ClusterTrustBundle, ignoreErrors, isNotFound, resources, type Stored } from '@wherry/api';
 import { type Informer, InformerFactory } from '@wherry/client';
 import { sha256 } from '@wherry/formats';
+import { measureByCode, syncMetric } from '../../metrics/sync-metric.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 
 const SIGNER = 'kubernetes.io/kube-apiserver-serving';
@@ -16,6 +17,12 @@ export function startTrustBundlePublisher(context: ControllerContext): void {
   }
   const resource = resources.clustertrustbundles;
   const name = `${SIGNER.replace('/', ':')}:${sha256(trustBundle).subarray(0, 12).toString('hex')}`;
+  const startSync = syncMetric(context, {
+    counter: 'clustertrustbundle_publisher_sync_total',
+    histogram: 'clustertrustbundle_publisher_sync_duration_seconds',
+    what: 'syncs of the trust bundle',
+    labels: ['code'],
+  });
   let bundles: Informer<Stored<ClusterTrustBundle>> | undefined;
   controller.queue.add(SIGNER);
   controller.run([], async (_, sync) => {
@@ -34,14 +41,16 @@ export function startTrustBundlePublisher(context: ControllerContext): void {
     const published = bundles.list();
     const current = bundles.get(name);
     const spec = { signerName: SIGNER, trustBundle };
-    if (current === undefined) {
-      await sync.create(resource, { metadata: { name }, spec });
-    } else if (current.spec.trustBundle !== trustBundle) {
-      await sync.update(resource, { ...current, spec });
-    }
-    for (const former of published.filter((each) => each !== current)) {
-      await sync.delete(resource, former).catch(ignoreErrors(isNotFound));
-    }
+    await measureByCode(startSync, async () => {
+      if (current === undefined) {
+        await sync.create(resource, { metadata: { name }, spec });
+      } else if (current.spec.trustBundle !== trustBundle) {
+        await sync.update(resource, { ...current, spec });
+      }
+      for (const former of published.filter((each) => each !== current)) {
+        await sync.delete(resource, former).catch(ignoreErrors(isNotFound));
+      }
+    });
     sync.logPlan(published, 'the published CA is missing or differs');
     return undefined;
   });
