@@ -8,7 +8,7 @@ import { boundaries, isTestSupport, readSources, root } from './sources.ts';
  * Import cycles among the files of one folder. The core has none, and these numbers may only fall. In kubectl, most are
  * a command's definition, which loads its code when it runs, and that code, which imports the type of its flags.
  */
-const FILE_CYCLES = { cel: 5, cli: 2, dns: 1, kubectl: 50, simulation: 1 };
+const FILE_CYCLES = { cel: 5, cli: 2, dns: 1, kubectl: 46, simulation: 1 };
 
 /** The folder directly below `parent` that holds `path`; `.` for a file of `parent` itself. */
 function childOf(parent, path) {

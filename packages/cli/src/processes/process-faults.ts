@@ -73,7 +73,7 @@ export function processFaults(context: Context, layout: ClusterLayout): Pick<Clu
         requireOwnEngine(context);
       }
       // containerd has no fault hooks, and no connections to other daemons that could be cut.
-      const isFromOutside = request.kind === 'kill' || request.kind === 'pause' || isLimit(request.kind);
+      const isFromOutside = ['kill', 'pause', 'kill-node'].includes(request.kind) || isLimit(request.kind);
       const members = (await withLeadersFor(request.targets, await readMembers(context, layout), leads))
         .filter(({ kind }) => isFromOutside || kind !== 'containerd')
         .map((member) => ({ ...member, unbreakablePeers: unbreakablePeers(member, config?.runtime) }));

@@ -22,9 +22,7 @@ export function faultOutage(
       return [];
     }
     if ('node' in step) {
-      // A node's own containerd loses its power too, although the node's name does not select it.
-      const runtime = members.filter(({ kind, node }) => kind === 'containerd' && node === step.node);
-      return names([...new Set([...select(members, step.node), ...(step.act === 'killNode' ? runtime : [])])]);
+      return names(select(members, step.node));
     }
     // On kubeadm's machines, packets are dropped by a machine.
     const isOfClients = step.act === 'lose' && step.loss.connections?.cgroups !== undefined;

@@ -223,7 +223,7 @@ export class Cluster implements ClusterView {
       this.nominations.set(info, nominatedNode);
     }
     if (wasGated) {
-      queue.add(info, clock.monotonicMs(), 'UnschedulablePodUpdatePodSchedulingGatesEliminated');
+      queue.add(info, clock.monotonicMs(), 'TargetPodUpdatePodSchedulingGatesEliminated');
     } else {
       queue.update(info, clock.monotonicMs());
     }

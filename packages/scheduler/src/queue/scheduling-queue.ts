@@ -117,7 +117,7 @@ export class SchedulingQueue {
     if (isActive) {
       this.#active.push(queued);
     } else if (hasChanged) {
-      this.#requeue(queued, nowMs, 'UnschedulablePodUpdate');
+      this.#requeue(queued, nowMs, 'UnscheduledPodUpdate');
     }
   }
 

@@ -364,7 +364,12 @@ describe('Scheduler', () => {
     const samples = await scrape(registered);
     expect(Object.entries(samples).filter(([series]) => series.includes('incoming'))).toEqual([
       ['scheduler_queue_incoming_pods_total{event=UnscheduledPodAdd,queue=unschedulable}', 1],
-      ['scheduler_queue_incoming_pods_total{event=UnschedulablePodUpdatePodSchedulingGatesEliminated,queue=active}', 1],
+      ['scheduler_queue_incoming_pods_total{event=TargetPodUpdatePodSchedulingGatesEliminated,queue=active}', 1],
+      ['scheduler_queue_incoming_entities_total{event=UnscheduledPodAdd,queue=unschedulable,type=pod}', 1],
+      [
+        'scheduler_queue_incoming_entities_total{event=TargetPodUpdatePodSchedulingGatesEliminated,queue=active,type=pod}',
+        1,
+      ],
     ]);
     expect(samples['scheduler_pod_scheduling_sli_duration_seconds_sum{attempts=1}']).toBe(0.25);
   });

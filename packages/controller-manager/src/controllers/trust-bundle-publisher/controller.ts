@@ -38,7 +38,7 @@ export function startTrustBundlePublisher(context: ControllerContext): void {
       controller.watch(bundles, () => [SIGNER]);
     }
     await bundles.synced(sync.signal);
-    const published = bundles.list();
+    const published = bundles.list().filter(({ spec }) => spec.signerName === SIGNER);
     const current = bundles.get(name);
     const spec = { signerName: SIGNER, trustBundle };
     await measureByCode(startSync, async () => {
