@@ -1,7 +1,7 @@
 title: A client gives up its connection to a frozen API server
 description: |
-  A client pings its connection 30 s after the last frame, and closes it 15 s later, which ends its watches. The manager
-  hears of the background writes until the freeze, whenever that is. The wait has no setting.
+  A client pings its connection 30 s after the last frame, and closes it 15 s later, which ends its watches. The manager's
+  first such connection is that of its publisher of trust bundles, which has been quiet since the start. The wait has no setting.
 
   wherry lab run frozen-server-ping.yaml --official all --set before=2s,17s
 parameters: { before: 2s }
