@@ -14,7 +14,7 @@ const implementations = `
   joining/join joining/reset clusters/compose-project faults/fault-lifecycle lab/run-lab lab/watch-lab lifecycle/restart-exited machines/doctor
   machines/down machines/engine machines/installation machines/images machines/nodes machines/shell
   machines/up processes/process-cluster standalone/standalone-host operations/doctor operations/image
-  pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/site
+  pki/encryption-keys pki/init pki/kubeconfig pki/node pki/renew pki/rotate pki/store store/access
   supervisor/supervise`;
 
 const lines = `

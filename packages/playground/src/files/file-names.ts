@@ -29,7 +29,7 @@ export function namesFile(line: string, name: string): boolean {
   const paths = parts.map((_, index) => parts.slice(0, index + 1).join('/'));
   const unescaped = line.replaceAll('\\ ', ' ');
   return paths.some((path) => {
-    const literal = RegExp.escape(path);
+    const literal = path.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
     return new RegExp(`(^|[^\\w./-]|\\s-f|(?<![\\w.-])\\.?/)${literal}/?($|[^\\w./-])`).test(unescaped);
   });
 }

@@ -63,28 +63,6 @@ test.each([
   expect(recording.mode).toEqual(meant);
 });
 
-test("an earlier link's clicks get today's names of faults", async () => {
-  const click = (kind) => [0, { kind: 'console', path: 'fault', body: { kind, targets: ['a'] } }];
-  const stored = { ...start, actions: ['cut', 'unplug', 'kill'].map(click) };
-  const { actions } = await fromLink(packed(JSON.stringify(stored)), '2');
-  expect(actions).toEqual(['partition', 'disconnect-node', 'kill'].map(click));
-});
-
-test("an earlier link's commands and experiments get today's names", async () => {
-  const text = 'title: a\nsteps: [{ fault: unplug, target: node-1, as: b }]';
-  const today = { title: 'a', steps: [{ fault: 'disconnect-node', target: 'node-1', name: 'b' }] };
-  const files = { 'a.yaml': text, 'pod.yaml': 'kind: Pod # as: b', 'notes.txt': '{ [' };
-  const typed = { kind: 'command', line: 'wherry fault add cut a b', files };
-  const stored = { ...start, scene: { kind: 'experiment', name: 'a', text }, actions: [[0, typed]] };
-  const { scene, actions } = await fromLink(packed(JSON.stringify(stored)), '2');
-  expect(JSON.parse(scene.text)).toEqual(today);
-  expect(actions[0][1]).toEqual({
-    kind: 'command',
-    line: 'wherry fault add partition a b',
-    files: { ...files, 'a.yaml': scene.text },
-  });
-});
-
 test('a run beyond the limits gives no link', async () => {
   const actions = [[0, command(randomBytes(30_000).toString('base64'))]];
   await expect(toFragment({ ...start, actions })).rejects.toThrow('at most 32,000 characters');

@@ -86,7 +86,7 @@ export async function fromLink(link: string, version: string): Promise<Recording
   return migrateRecording(checkRecording({ ...parsed, version: values.get('version') }, REFUSAL));
 }
 
-function fromHandWritten(values: URLSearchParams, version: string): Promise<Recording> | undefined {
+function fromHandWritten(values: URLSearchParams, version: string): Recording | undefined {
   const kind = (['experiment', 'challenge', 'course'] as const).find((each) => values.has(each));
   if (kind === undefined && !APPLICATION_KEYS.some((name) => values.has(name))) {
     return undefined;

@@ -6,11 +6,13 @@ export interface StoredRecording extends Omit<Recording, 'mode'> {
   readonly mode?: Recording['mode'];
 }
 
-export async function migrateRecording(stored: StoredRecording): Promise<Recording> {
-  const recording = { ...stored, mode: modeOf(stored) };
-  // Most links only name a lesson, and need not wait for the lab's code.
-  const hasOwnInput = stored.actions.length > 0 || 'text' in stored.scene || 'files' in stored.scene;
-  return hasOwnInput ? (await import('./migrate-names.ts')).migrateNames(recording) : recording;
+export function migrateRecording(stored: StoredRecording): Recording {
+  return { ...stored, mode: modeOf(stored) };
+}
+
+/** Up to 0.8, files and commands could have former names. Renaming them needs the lab's code, so a run does that. */
+export function mayHaveFormerNames({ version, scene, actions }: Recording): boolean {
+  return /^0\.[0-8]\./.test(version) && (actions.length > 0 || 'text' in scene || 'files' in scene);
 }
 
 /** Up to 0.7.0, a user's own file was mitigated unless it named a mode. Today's links all have `mode.failures`. */

@@ -9,6 +9,7 @@ import { consoleTransport } from '../console/console-transport.ts';
 import { SimulatedDaemons } from '../console/simulated-daemons.ts';
 import type { CourseFiles } from '../course/course.ts';
 import { ACTIONS_MAX } from '../link/check.ts';
+import { mayHaveFormerNames } from '../link/migrate.ts';
 import type { FileChange, Output } from '../protocol/calls.ts';
 import type { Action, Recording } from '../protocol/recording.ts';
 import type { StartProgress } from '../protocol/status.ts';
@@ -63,7 +64,8 @@ export class Run {
    * @param onBegin gets the run before that, to ask for its `progress`
    * @throws Error if it cannot be
    */
-  static async start(recording: Recording, host: RunHost, onBegin?: (run: Run) => void): Promise<Run> {
+  static async start(stored: Recording, host: RunHost, onBegin?: (run: Run) => void): Promise<Run> {
+    const recording = mayHaveFormerNames(stored) ? (await import('./migrate-names.ts')).migrateNames(stored) : stored;
     const run = new Run(recording, await prepareScene(recording.scene, host.courseFiles), host);
     onBegin?.(run);
     await run.#runUntil(run.#setScene());
