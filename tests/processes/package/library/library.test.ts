@@ -201,7 +201,7 @@ test.each([
     file,
     `import { type Cluster, startCluster } from 'wherry';
     await using cluster: Cluster = await startCluster({ hollowNodes: 1, manifests: ['a.yaml', { kind: 'Pod' }] });
-    await using fault = await cluster.fault('cut', ['apiserver', 'store'], { for: '5s' });
+    await using fault = await cluster.fault('partition', ['apiserver', 'store'], { for: '5s' });
     export const path: string = cluster.kubeconfig;
     await startCluster({ hollowNodes: 'many' });`,
   );
