@@ -5,10 +5,7 @@ export const acceptedOfDaemons: readonly Accepted[] = [
   ofStep(/logs (CIDR assignment for node|Failed to update node PodCIDR)/, 'Error processing node work item … refused'),
   ofStep(/logs Error removing protection finalizer from PVC/, 'PVC leaving/default failed with … refused'),
   ofStep(/logs Failed to sync PDB/, 'Error syncing PodDisruptionBudget, requeuing … refused'),
-  ofStep(
-    /logs (Unable to get all supported|Couldn't update status condition for namespace)/,
-    'Deletion of namespace failed',
-  ),
+  ofStep(/logs Unable to get all supported/, 'Deletion of namespace failed'),
   ofStep(/logs Initial discovery check/, 'Error during resource discovery'),
   ofStep(/Unhandled Error: pods "job-/, 'syncing job … refused'),
   ofStep(/logs (Failed to taint NoSchedule|Unhandled Error: unable to remove)/, 'Error updating node … refused'),
