@@ -25,7 +25,7 @@ test('a stable metric with other buckets is a difference', () => {
 
 test.each([
   ['scheduler', 'scheduler logs Failed to renew lease'],
-  ['controller-manager', 'controller-manager logs leaderelection lost'],
+  ['controller-manager', 'controller-manager logs leaderelection lost/stopped'],
 ])('a %s that has exited must say why, whether or not the official one exited', (daemon, sign) => {
   for (const name of recordedScenarios(recording).filter((each) => each.startsWith('experiment/'))) {
     expect(requiredSigns(recording, name, new Set([`${daemon} exited`])), name).toContain(sign);

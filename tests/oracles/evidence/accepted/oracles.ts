@@ -13,10 +13,6 @@ export const acceptedOfOracles: readonly Accepted[] = [
     reason: "Wherry tells a malformed request's mistake to its client, and does not log it",
   },
   {
-    signs: /^apiserver logs Failed to set admission audit annotation/,
-    reason: 'Wherry lists several failures in that annotation',
-  },
-  {
     signs: /^apiserver (logs Terminating all watchers|.*(dropped|oracle)\.example\.com)/,
     instead: 'code=500,component=apiserver,group=dropped.example.com',
     reason:
@@ -48,7 +44,6 @@ export const acceptedOfOracles: readonly Accepted[] = [
     reason: 'Wherry handles these without an error: an unscheduled pod, an ownerless ReplicaSet and a long name',
   },
   ofStep(/Unhandled Error: pods "refused-"/, 'daemonset-corners/refused failed with'),
-  ofStep(/Unhandled Error: error syncing item/, 'logs error syncing item'),
   {
     signs: /plugin=(VolumeRestrictions|NodeAffinity)|extension_point=PostFilter.*status=Error/,
     instead: 'scheduler_unschedulable_pods{plugin=VolumeBinding',
