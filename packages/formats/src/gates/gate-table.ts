@@ -560,7 +560,10 @@ export const gateTable: Readonly<Record<GateName, Gate>> = {
     test: 'scheduler/src/scheduling/scheduler.test.ts: clears the nominated node after each failed binding',
   },
   OpenAPIEnums: { state: 'works', test: "api/src/openapi/openapi.test.ts: enum: ['SCTP', 'TCP', 'UDP']" },
-  OpportunisticBatching: { state: 'inapplicable' },
+  OpportunisticBatching: {
+    state: 'works',
+    test: 'scheduler/src/framework/batch.test.ts: schedules equal pods in a batch',
+  },
   PersistentVolumeClaimUnusedSinceTime: {
     state: 'works',
     test: 'controller-manager/src/controllers/pvc-protection/unused.test.ts: a bound claim is Unused',

@@ -17,6 +17,7 @@
 //
 // Upstream: pkg/scheduler/schedule_one.go, schedulePod.
 
+import type { Batch, Turn } from './batch.ts';
 import type { Check, ClusterView, Explain, FilterPlugin, Numbers, Profile, Refusal } from './plugin.ts';
 import type { PodInfo } from './pod-info.ts';
 import { type Ranking, rank } from './ranking.ts';
@@ -131,7 +132,7 @@ export type CheckAt = (prepared: PreparedFilters, row: number) => Refusal | unde
 
 /** Called when the work that upstream does at one of its extension points has ended. */
 export type OnPoint = (
-  point: 'PreFilter' | 'Filter' | 'PostFilter' | 'Score' | 'Reserve' | 'PreBind' | 'Bind' | 'Unreserve',
+  point: 'Sign' | 'PreFilter' | 'Filter' | 'PostFilter' | 'Score' | 'Reserve' | 'PreBind' | 'Bind' | 'Unreserve',
   status: 'Success' | 'Error' | 'Unschedulable' | 'UnschedulableAndUnresolvable',
 ) => void;
 
@@ -139,6 +140,13 @@ export type OnPoint = (
 export interface Search extends Diagnosis {
   readonly prepared: PreparedFilters;
   readonly rows: Int32Array;
+}
+
+export interface InBatch {
+  readonly batch: Batch;
+  readonly turn: Turn;
+  readonly checkAt: CheckAt;
+  readonly onPoint?: OnPoint;
 }
 
 export class SchedulingCycle {
@@ -177,6 +185,22 @@ export class SchedulingCycle {
       onPoint?.('Score', 'Success');
     }
     return placed;
+  }
+
+  /** Like `attempt`, but begins with the nodes that fitted the previous pod, if that was equal. */
+  attemptInBatch(pod: PodInfo, view: ClusterView, { batch, turn, checkAt, onPoint }: InBatch): Attempt {
+    const hint = batch.hint(turn);
+    const hinted = hint && this.recheck(pod, view, hint, checkAt);
+    if (hinted !== undefined && hinted.rows.length > 0) {
+      batch.hintUsed(turn);
+      return this.choose(pod, view, hinted);
+    }
+    const attempt = this.attempt(pod, view, checkAt, onPoint);
+    if (attempt.kind === 'placed') {
+      const names = () => new Set(Array.from(attempt.ranking?.rows ?? [], (row) => view.table.names[row] ?? ''));
+      batch.searched(turn, attempt.feasible, names);
+    }
+    return attempt;
   }
 
   /** Finds feasible nodes, up to `feasibleNodesToFind`. */

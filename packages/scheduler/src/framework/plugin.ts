@@ -68,6 +68,8 @@ export interface FilterPlugin {
   readonly name: string;
   /** Why the pod cannot be tried yet (upstream's PreEnqueue). Such a pod gets no condition and no event. */
   waitsFor?(pod: PodInfo, view: ClusterView): string | undefined;
+  /** False if the plugin's verdict on this pod holds for no other; see batch.ts. */
+  isBatchable?(pod: PodInfo): boolean;
   prepare(pod: PodInfo, view: ClusterView): Prepared;
   /**
    * Whether the event may resolve this plugin's refusal of the pod (upstream's QueueingHint). A wrong true costs one
@@ -84,6 +86,8 @@ export interface Scorer {
 
 export interface ScorePlugin {
   readonly name: string;
+  /** See `FilterPlugin`. */
+  isBatchable?(pod: PodInfo): boolean;
   /** Upstream's PreScore. Returns undefined to skip the plugin, if all nodes would score the same. */
   prepare(pod: PodInfo, view: ClusterView, rows: Int32Array): Scorer | undefined;
 }

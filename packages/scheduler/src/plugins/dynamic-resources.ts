@@ -15,6 +15,7 @@ const NAME = 'DynamicResources';
 /** Checks that the node reaches the devices of the pod's allocated claims, and has devices for its other claims. */
 export const dynamicResources = ({ nodeStepsMax }: DeviceLimits): FilterPlugin => ({
   name: NAME,
+  isBatchable: ({ pod }) => (pod.spec?.resourceClaims ?? []).length === 0,
   waitsFor({ pod }, view) {
     if (pod.spec?.resourceClaims === undefined) {
       return undefined;

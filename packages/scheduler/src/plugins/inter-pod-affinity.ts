@@ -27,6 +27,7 @@ const EXISTING_ANTI_AFFINITY = refusal("node(s) didn't satisfy existing pods ant
 
 export const interPodAffinity: FilterPlugin = {
   name: NAME,
+  isBatchable: hasNoAffinity,
   prepare(pod, view) {
     const checks = [affinityCheck(pod, view), antiAffinityCheck(pod, view), existingCheck(pod, view)].filter(
       (check) => check !== undefined,
@@ -136,6 +137,7 @@ export function interPodAffinityScore({
 }: PluginArguments['InterPodAffinity'] = {}): ScorePlugin {
   return {
     name: NAME,
+    isBatchable: hasNoAffinity,
     prepare(pod, view, _rows) {
       const hasOwn = pod.affinity.preferred.length + pod.antiAffinity.preferred.length > 0;
       if (ignorePreferredTermsOfExistingPods && !hasOwn) {
@@ -234,4 +236,8 @@ function countsOf(term: AffinityTerm, view: ClusterView): Int32Array {
 
 function usesNamespaceLabels(term: AffinityTerm): boolean {
   return term.namespaceFilter !== undefined;
+}
+
+function hasNoAffinity({ pod }: PodInfo): boolean {
+  return pod.spec?.affinity?.podAffinity === undefined && pod.spec?.affinity?.podAntiAffinity === undefined;
 }

@@ -64,9 +64,15 @@ export function podTopologySpread(args: Arguments = {}): FilterPlugin {
   const defaults = args.defaultingType === 'List' ? (args.defaultConstraints ?? []).filter(isHard) : [];
   return {
     name: NAME,
+    isBatchable: (pod) => !isSpread(pod, args),
     prepare: (pod, view) => prepareFilter(pod, view, defaults),
     mayHelp: (event, pod) => mayHelp(event, pod, defaults),
   };
+}
+
+function isSpread({ pod }: PodInfo, { defaultingType, defaultConstraints = [] }: Arguments): boolean {
+  const own = pod.spec?.topologySpreadConstraints ?? [];
+  return defaultingType !== 'List' || defaultConstraints.length + own.length > 0;
 }
 
 const isHard = ({ whenUnsatisfiable }: TopologySpreadConstraint): boolean => whenUnsatisfiable === 'DoNotSchedule';
@@ -189,6 +195,7 @@ export function podTopologySpreadScore(args: Arguments = {}): ScorePlugin {
   const defaults = isSystem ? SYSTEM_DEFAULTS : (args.defaultConstraints ?? []).filter((entry) => !isHard(entry));
   return {
     name: NAME,
+    isBatchable: (pod) => !isSpread(pod, args),
     prepare(pod, view, rows) {
       const own = pod.pod.spec?.topologySpreadConstraints ?? [];
       const constraints = own.length > 0 ? softConstraints(own, pod, view) : defaultConstraints(defaults, pod, view);

@@ -9,6 +9,7 @@ import {
 } from '@wherry/daemon';
 import { getOrInsert } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
+import type { BatchMetrics } from '../framework/batch.ts';
 import type { OnPoint } from '../framework/cycle.ts';
 import type { OnIncoming } from '../queue/scheduling-queue.ts';
 
@@ -24,6 +25,9 @@ export interface SchedulerMetrics {
   /** Times extension points. Each begins where the one before it has ended, and the first one now. */
   timePoints(profile: string): OnPoint;
   readonly incoming: OnIncoming;
+  ofBatch(profile: string): BatchMetrics;
+  /** A binding has begun or ended. */
+  bindingsChanged(by: 1 | -1): void;
   preemptionTried(): void;
   preempted(victims: number): void;
   volumeBindingFailed(): void;
@@ -100,6 +104,20 @@ export function createSchedulerMetrics(
     'scheduler_queue_incoming_entities_total',
     'Pods that entered a queue, by the cause',
   );
+  const batchAttempts = new QuickCounter(
+    metrics.registry,
+    'scheduler_batch_attempts_total',
+    'Attempts, by whether the nodes of the previous pod were used',
+  );
+  const batchFlushes = new QuickCounter(
+    metrics.registry,
+    'scheduler_batch_cache_flushed_total',
+    'Attempts that could not keep or use those nodes, by the reason',
+  );
+  let bindings = 0;
+  metricAtScrape(metrics, 'gauge', 'scheduler_goroutines', 'Bindings in progress', () => [
+    { labels: { operation: 'binding' }, value: bindings },
+  ]);
   const leader = metrics.gauge(
     'leader_election_master_status',
     'Gauge of if the reporting system is master of the relevant lease, 0 indicates backup, 1 indicates master.',
@@ -119,6 +137,13 @@ export function createSchedulerMetrics(
     incoming(queue, event) {
       incoming.labels({ queue, event }).inc();
       incomingEntities.labels({ queue, event, type: 'pod' }).inc();
+    },
+    ofBatch: (profile) => ({
+      attempted: (result) => batchAttempts.labels({ profile, result }).inc(),
+      flushed: (reason) => batchFlushes.labels({ profile, reason }).inc(),
+    }),
+    bindingsChanged(by) {
+      bindings += by;
     },
     preemptionTried: () => preemptions.inc(),
     preempted: (count) => victims.observe(count),

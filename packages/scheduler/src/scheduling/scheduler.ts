@@ -16,11 +16,12 @@
 // Upstream: pkg/scheduler/schedule_one.go, ScheduleOne.
 
 import { type Clock, declareWait, type Logger, logWait, pause, type Scope } from '@wherry/daemon';
-import { messageOf, rethrowBrokenInvariant, rfc3339Micro } from '@wherry/formats';
+import { getOrInsert, messageOf, rethrowBrokenInvariant, rfc3339Micro } from '@wherry/formats';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { AttemptLog } from '../explanation/attempt-log.ts';
 import { buildRecord } from '../explanation/attempt-record.ts';
 import type { Extender } from '../extenders/extender.ts';
+import { Batch, signatureOf } from '../framework/batch.ts';
 import type { Attempt, CheckAt, Placed, Refused, SchedulingCycle } from '../framework/cycle.ts';
 import { fitErrorMessage } from '../framework/fit-error.ts';
 import type { Profile } from '../framework/plugin.ts';
@@ -80,6 +81,8 @@ export class Scheduler {
   readonly #options: SchedulerOptions;
   /** Bindings in flight. Invariant: at most `BINDINGS_MAX`. */
   #bindings = 0;
+  readonly #batches = new Map<string, Batch>();
+  #attemptCount = 0;
   #wake: () => void = () => undefined;
 
   constructor(options: SchedulerOptions) {
@@ -172,8 +175,16 @@ export class Scheduler {
 
   #schedule(state: CycleState, scope: Scope): void {
     const { info } = state.queued;
-    const { cluster, metrics } = this.#options;
-    const attempt = state.cycle.attempt(info, cluster, this.#checkAt(state), metrics.timePoints(info.schedulerName));
+    const { cluster, extenders, metrics } = this.#options;
+    const { cycle, startMs } = state;
+    const onPoint = metrics.timePoints(info.schedulerName);
+    // With extenders the cache has whole pods, and an extender may treat equal ones differently.
+    const signature = extenders.length === 0 ? signatureOf(info, cycle.profile) : undefined;
+    onPoint('Sign', 'Success');
+    const isNominated = (info.pod.status?.nominatedNodeName ?? '') !== '';
+    const turn = { signature, isNominated, number: ++this.#attemptCount, nowMs: startMs };
+    const batch = getOrInsert(this.#batches, info.schedulerName, () => new Batch(metrics.ofBatch(info.schedulerName)));
+    const attempt = cycle.attemptInBatch(info, cluster, { batch, turn, checkAt: this.#checkAt(state), onPoint });
     if (attempt.kind === 'placed') {
       this.#place(state, attempt, scope);
       return;
@@ -265,7 +276,9 @@ export class Scheduler {
     // The binding gets only these fields, so that the results for each node can be freed while the request waits.
     const { nodeName, row, score, feasible, evaluated } = attempt;
     scope.run('bind', async (signal) => {
+      metrics.bindingsChanged(1);
       await binder.bind(queued, { nodeName, row, score, feasible, evaluated, startMs }, reservations, signal);
+      metrics.bindingsChanged(-1);
       this.#bindings -= slots;
       this.wake();
     });
