@@ -5,6 +5,7 @@ import { votersOf } from '../raft/quorum.ts';
 import type { Raft } from '../raft/raft.ts';
 import { type Message, NO_MEMBER, type NodeId } from '../raft/types.ts';
 import { storeErrors } from '../schema/errors.ts';
+import { type StartTransfer, snapshotTransfers } from './snapshot-metrics.ts';
 import { type DiagnosticsParts, limitedWarnings, type Warn } from './warnings.ts';
 
 const READ_INDEX_RETRY = declareWait({
@@ -26,6 +27,8 @@ export interface RaftEventsOptions {
 
 /** Logs and counts what a member's Raft does, in etcd's words. The core itself is pure, so this compares its states. */
 export class RaftEvents {
+  readonly sendingSnapshot: StartTransfer;
+  readonly receivingSnapshot: StartTransfer;
   readonly #options: RaftEventsOptions;
   readonly #id: string;
   readonly #nowMs: () => number;
@@ -43,6 +46,8 @@ export class RaftEvents {
 
   constructor(options: RaftEventsOptions, parts: DiagnosticsParts) {
     const { clock, logger, metrics } = parts;
+    this.sendingSnapshot = snapshotTransfers(parts, 'send');
+    this.receivingSnapshot = snapshotTransfers(parts, 'receive');
     this.#options = options;
     this.#id = options.memberId.toString(16);
     this.#nowMs = () => clock.monotonicMs();
@@ -84,6 +89,15 @@ export class RaftEvents {
     } else if (message.kind === 'preVote' || message.kind === 'requestVote') {
       this.#voteRequest();
     }
+  }
+
+  /** The leader has confirmed a read for which nobody waits any more. */
+  readConfirmedLate(): void {
+    this.#slowReads.inc();
+    this.#warn(
+      {},
+      'ignored out-of-date read index response; local node read indexes queueing up and waiting to be in sync with leader',
+    );
   }
 
   /** @param readWaitMs how long the oldest linearizable read has waited */

@@ -48,6 +48,8 @@ export interface ApplierParts extends Pick<ReplicaParts, 'beforeCompaction'> {
 }
 
 export class Applier {
+  /** The entry by which the last member has joined the running cluster; 0 if none has. */
+  joinedAt = 0 as LogIndex;
   readonly #parts: ApplierParts;
   /** Replaced when a snapshot is installed. */
   #state: State;
@@ -149,6 +151,7 @@ export class Applier {
     const { raft, logger, peers, options, proposals } = this.#parts;
     const { cluster, mvcc } = this.#state;
     const reconfiguration = decodeReconfiguration(entry.data);
+    const countBefore = cluster.members.length;
     const refusal = checkReconfiguration(cluster, reconfiguration);
     if (refusal === undefined) {
       applyReconfiguration(cluster, reconfiguration);
@@ -161,6 +164,9 @@ export class Applier {
     }
     peers.setMembers(cluster);
     const proposalId = entry.data.length > 0 ? readProposalId(entry.data) : undefined;
+    if (proposalId !== undefined && cluster.members.length > countBefore) {
+      this.joinedAt = entry.index;
+    }
     if (proposalId?.memberId === options.memberId) {
       proposals.answer(proposalId.sequence, refusal ?? { revision: mvcc.revision });
     }

@@ -66,6 +66,10 @@ export class ConsistentReads {
     }
   }
 
+  isAwaited(context: number): boolean {
+    return this.#inFlight.has(context);
+  }
+
   /** Completes the reads whose index is applied. */
   applied(upTo: LogIndex): void {
     if (this.#confirmed.length === 0) {

@@ -17,6 +17,8 @@ export interface MaintenanceParts {
   readonly recoveredIndex: LogIndex;
   readonly state: () => State;
   readonly applied: () => LogIndex;
+  /** The entry by which the last member has joined the running cluster; 0 if none has. */
+  readonly joinedAt: () => LogIndex;
   readonly takeSnapshot: () => void;
   readonly diskIsFull: () => void;
   /** Does nothing once the member has stopped. */
@@ -40,7 +42,9 @@ export class Maintenance {
       wal.retryPreallocation();
     }
     const { mvcc } = state();
-    if (snapshots.isDue(applied(), mvcc.sizeBytes)) {
+    // As with etcd, a new member starts from a snapshot, which must have it as a member.
+    const isAwaited = this.#parts.joinedAt() > snapshots.last;
+    if (snapshots.isDue(applied(), mvcc.sizeBytes, isAwaited)) {
       takeSnapshot();
     }
     if (!snapshots.taking) {

@@ -168,6 +168,7 @@ export class Replica {
     this.#snapshotTransfers = new SnapshotTransfers({
       snapshots: this.#snapshots,
       peers: parts.peers,
+      events: parts.events,
       logger,
       stop: this.#stop.signal,
       step: (input) => this.#step(input),
@@ -202,6 +203,7 @@ export class Replica {
       recoveredIndex: this.#raft.lastIndex,
       state: () => this.#applier.state,
       applied: () => this.applied,
+      joinedAt: () => this.#applier.joinedAt,
       takeSnapshot: () => this.#takeSnapshot(),
       diskIsFull: () => this.#admission.diskIsFull(),
       guard: (work) => this.#guard(work),
@@ -360,6 +362,9 @@ export class Replica {
       this.#applier.apply(entry);
     }
     this.#reads.confirm(output.reads);
+    if (output.reads.some(({ context }) => !this.#reads.isAwaited(context))) {
+      this.#parts.events?.readConfirmedLate();
+    }
     for (const { data, reason } of output.refused) {
       this.#leaderLoss.proposalRefused(data, reason);
     }

@@ -1,4 +1,5 @@
 import type { Logger } from '@wherry/daemon';
+import type { RaftEvents } from '../diagnostics/raft-events.ts';
 import type { Input, LogIndex, MessageOf, SnapshotMeta } from '../raft/types.ts';
 import { isDiskBroken } from '../wal/disk.ts';
 import type { Peers } from './peers.ts';
@@ -7,6 +8,7 @@ import type { ReceivedState, Snapshots, State } from './snapshots.ts';
 export interface SnapshotTransfersParts {
   readonly snapshots: Snapshots;
   readonly peers: Peers;
+  readonly events?: RaftEvents | undefined;
   readonly logger: Logger;
   readonly stop: AbortSignal;
   /** Steps the Raft core; does nothing once the member has stopped. */
@@ -51,7 +53,8 @@ export class SnapshotTransfers {
   }
 
   async send(message: MessageOf<'installSnapshot'>): Promise<void> {
-    const { snapshots, peers, logger, step } = this.#parts;
+    const { snapshots, peers, events, logger, step } = this.#parts;
+    const end = events?.sendingSnapshot(message.to);
     let delivered = false;
     try {
       const newest = await snapshots.open();
@@ -65,6 +68,7 @@ export class SnapshotTransfers {
     } catch (error) {
       logger.warn({ err: error, peer: message.to }, 'snapshot not delivered');
     }
+    end?.(delivered);
     step({ kind: 'snapshotSent', peer: message.to, delivered });
   }
 
@@ -77,14 +81,17 @@ export class SnapshotTransfers {
   }
 
   async receive(message: MessageOf<'installSnapshot'>, chunks: AsyncIterable<Buffer>): Promise<void> {
-    const { snapshots, step, fatal } = this.#parts;
+    const { snapshots, events, step, fatal } = this.#parts;
+    const end = events?.receivingSnapshot(message.from);
     const state = await snapshots.receive(message.snapshot, chunks).catch((error: unknown) => {
+      end?.(false);
       // A lost sender only fails this transfer, but a failed disk stops the member.
       if (isDiskBroken(error)) {
         fatal(error);
       }
       throw error;
     });
+    end?.(true);
     this.#received = { meta: message.snapshot, state };
     step({ kind: 'message', message });
     // Still here if the core did not install it.

@@ -80,7 +80,8 @@ export class Snapshots {
     return this.#last;
   }
 
-  isDue(applied: LogIndex, stateBytes: number): boolean {
+  /** @param isAwaited a new member needs it */
+  isDue(applied: LogIndex, stateBytes: number, isAwaited = false): boolean {
     if (this.#taking || this.#receiving || applied <= this.#last) {
       return false;
     }
@@ -89,7 +90,7 @@ export class Snapshots {
       return stateBytes < before * RETRY_SIZE_FRACTION || this.#clock.monotonicMs() >= retryAtMs;
     }
     // A snapshot frees space, because the WAL segments before it can be deleted.
-    if (this.#wal.full) {
+    if (this.#wal.full || isAwaited) {
       return true;
     }
     const logBytes = this.#wal.bytesSinceSnapshot;

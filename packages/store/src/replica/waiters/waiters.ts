@@ -43,6 +43,10 @@ export class Waiters<T, C> {
     return number;
   }
 
+  has(number: number): boolean {
+    return this.#byNumber.get(number) !== undefined;
+  }
+
   context(number: number): C | undefined {
     return this.#byNumber.get(number)?.context;
   }
