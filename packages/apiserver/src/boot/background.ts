@@ -2,7 +2,7 @@ import type { Host } from '@wherry/daemon';
 import { isGateOn } from '@wherry/formats';
 import { runApiServiceController } from '../controllers/apiservice-controller.ts';
 import { runCrdController } from '../controllers/crd-controller.ts';
-import { EndpointReconciler } from '../controllers/endpoint-reconciler.ts';
+import type { EndpointReconciler } from '../controllers/endpoint-reconciler.ts';
 import { runFlowControlController } from '../controllers/flowcontrol-controller.ts';
 import { IdentityLease } from '../controllers/identity-lease.ts';
 import { compactRegularly, repairRegularly } from '../controllers/maintenance.ts';
@@ -13,10 +13,8 @@ import type { Apiserver } from './assemble.ts';
 export interface BackgroundOptions {
   readonly storage: Storage;
   readonly hostname: string;
-  /** The address at which clients in the cluster reach this server. */
-  readonly address: string;
-  readonly port: number;
-  readonly reconcilesEndpoints: boolean;
+  /** Undefined with --endpoint-reconciler-type=none. */
+  readonly endpoints: EndpointReconciler | undefined;
   /** 0 disables compaction. */
   readonly compactEveryMs: number;
   readonly systemObjects: readonly SystemObjects[];
@@ -26,11 +24,10 @@ export interface BackgroundOptions {
 export function runBackground(
   server: Apiserver,
   host: Pick<Host, 'scope' | 'clock' | 'random' | 'logger' | 'gates'>,
-  { storage, hostname, address, port, reconcilesEndpoints, compactEveryMs, systemObjects }: BackgroundOptions,
+  { storage, hostname, endpoints, compactEveryMs, systemObjects }: BackgroundOptions,
 ): void {
   const { scope, clock, random, logger } = host;
-  const endpoints = new EndpointReconciler(server, clock, address, port);
-  if (reconcilesEndpoints) {
+  if (endpoints !== undefined) {
     scope.run('endpoint lease renewal', (signal) => endpoints.run(signal));
   }
   if (isGateOn(host, 'APIServerIdentity')) {

@@ -1,6 +1,7 @@
 import { type APIService, resources } from '@wherry/api';
-import { type Metrics, registerBuildInfo, type VersionInfo } from '@wherry/daemon';
+import { type Metrics, metricAtScrape, registerBuildInfo, type VersionInfo } from '@wherry/daemon';
 import type { ObjectReader } from '../cache/object-reader.ts';
+import type { ResourceCache } from '../cache/resource-cache.ts';
 import type { KindTable } from '../resources/served-kind.ts';
 
 export interface ServerMetricsSources {
@@ -14,25 +15,32 @@ export function registerServerMetrics(metrics: Metrics, { kinds, reader, version
   registerBuildInfo(metrics, version);
   registerObjectCounts(metrics, kinds);
   registerApiServices(metrics, reader);
-  registerDecodeErrors(metrics, kinds);
+  countByResource(metrics, kinds, {
+    name: 'apiserver_storage_decode_errors_total',
+    help: 'Stored values that could not be decoded',
+    countOf: ({ decodeErrors }) => decodeErrors,
+  });
+  countByResource(metrics, kinds, {
+    name: 'apiserver_watch_cache_initialization_errors_total',
+    help: 'Lists that failed to fill a watch cache',
+    countOf: ({ fillFailures }) => fillFailures,
+  });
 }
 
-function registerDecodeErrors(metrics: Metrics, kinds: KindTable): void {
-  const errors = metrics.counter('apiserver_storage_decode_errors_total', 'Stored values that could not be decoded', [
-    'group',
-    'resource',
-  ]);
-  Object.assign(errors, {
-    collect: () => {
-      errors.reset();
-      for (const { group, resource, cache } of new Set(
-        [...kinds.all()].flatMap(({ storedKind }) => storedKind ?? []),
-      )) {
-        if (cache.decodeErrors > 0) {
-          errors.inc({ group, resource }, cache.decodeErrors);
-        }
-      }
-    },
+interface CacheCounter {
+  readonly name: string;
+  readonly help: string;
+  countOf(cache: ResourceCache): number;
+}
+
+function countByResource(metrics: Metrics, kinds: KindTable, { name, help, countOf }: CacheCounter): void {
+  metricAtScrape(metrics, 'counter', name, help, () => {
+    const stored = new Set([...kinds.all()].flatMap(({ storedKind }) => storedKind ?? []));
+    const series = [...stored].map(({ group, resource, cache }) => ({
+      labels: { group, resource },
+      value: countOf(cache),
+    }));
+    return series.filter(({ value }) => value > 0);
   });
 }
 

@@ -15,6 +15,7 @@ import { UnreadablePluginFile } from '../admission/configuration/admission-file.
 import type { AdmissionOptions } from '../admission/plugins/enabled-plugins.ts';
 import { findUnappliedPolicies } from '../admission/unapplied-policies.ts';
 import { storageMediaTypes } from '../cache/stored-object.ts';
+import { EndpointReconciler } from '../controllers/endpoint-reconciler.ts';
 import { parseServiceRanges } from '../registry/allocation/ip-range.ts';
 import { parsePortRange } from '../registry/allocation/port-bitmap.ts';
 import type { Handle } from '../request/exchange.ts';
@@ -140,10 +141,17 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   const { first, others } = bootstrapHooks(server, bootstrap);
   const addresses = flags['bind-address'].split(',').map((address) => formatHostPort(address, port));
   logger.info({ address: http.address }, `Serving securely on ${addresses.join(', ')}`);
+  const endpoints =
+    flags['endpoint-reconciler-type'] === 'none'
+      ? undefined
+      : new EndpointReconciler(server, host.clock, flags['advertise-address'], port);
   const load = async (): Promise<void> => {
     // A new cluster has no roles that a client could wait for.
     const isNew = server.watchCache.hasLoaded && server.registry.reader.cacheOf(resources.clusterroles).count === 0;
     await Promise.all([cacheLoad.run(), isNew ? undefined : server.roleDelay.wait(scope.signal)]);
+    if (endpoints !== undefined) {
+      scope.run('removal of a stale endpoint', () => endpoints.removeStaleAddress());
+    }
     hooks.loaded();
     parts.gate.loaded();
   };
@@ -158,9 +166,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     runBackground(server, host, {
       storage,
       hostname: platform.hostname,
-      address: flags['advertise-address'],
-      port,
-      reconcilesEndpoints: flags['endpoint-reconciler-type'] !== 'none',
+      endpoints,
       compactEveryMs: flags['etcd-compaction-interval'],
       systemObjects: systemObjects(bootstrap),
     });

@@ -14,6 +14,8 @@ import { checkIdentity, readStored, type StorageMediaType, type StoredObject, wr
 import { isWithin, type UnreadableObject, UnreadableObjects, unreadableError } from './unreadable-objects.ts';
 
 export interface CachedResource {
+  /** With its group: `deployments.apps`. */
+  readonly name: string;
   /** With a trailing slash: `/registry/pods/`. */
   readonly prefix: string;
   readonly namespaced: boolean;
@@ -96,6 +98,7 @@ export class ResourceCache {
   readonly unreadable = new UnreadableObjects();
   /** Values that could not be decoded, for the metrics. */
   decodeErrors = 0;
+  fillFailures = 0;
   /** Upstream's cache retries its watch on an unreadable value, and fails to list from this monotonic time on. */
   #listFailsAtMs = 0;
   readonly #listeners: ((event: ChangeEvent) => void)[] = [];
@@ -297,11 +300,20 @@ export class ResourceCache {
     }
   }
 
+  /** Reports that the objects could not be listed to fill the cache. */
+  fillFailed(error: unknown, fields: object = {}): void {
+    this.fillFailures += 1;
+    this.#logger.warn(
+      { err: { message: messageOf(error) }, ...fields },
+      `cacher (${this.resource.name}): unexpected ListAndWatch error: failed to list; reinitializing...`,
+    );
+  }
+
   /** Drops expired history and list snapshots, also when no events arrive, and reminds of an unreadable object. */
   sweep(): void {
     const unreadable = this.unreadable.find();
     if (unreadable !== undefined) {
-      this.#logUnreadable(unreadable, 'cacher: unexpected ListAndWatch error: failed to list');
+      this.fillFailed(unreadableError(unreadable, 'list'), { key: unreadable.key, problem: unreadable.problem });
     }
     this.pagedLists.expire();
     this.history.sweep(this.#clock.monotonicMs(), this.pagedLists.oldestRevision);

@@ -303,6 +303,11 @@ export class WatchCache {
         }
 
         this.#live = false;
+        if (step === 'reinitialize') {
+          for (const cache of this.caches()) {
+            cache.fillFailed(error);
+          }
+        }
         if (step === 'resume') {
           step = rules.recovery.after(error, clock.monotonicMs());
         }

@@ -268,6 +268,11 @@ export class Watcher implements CacheWatcher {
     }
   }
 
+  /** The client has not read what was written last. */
+  get isBlocked(): boolean {
+    return this.#full;
+  }
+
   cutOff(): void {
     this.#end('cutOff');
   }

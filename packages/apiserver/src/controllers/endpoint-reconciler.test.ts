@@ -37,3 +37,20 @@ test('the endpoints are reset only when the servers change, and that is logged',
     [{ addresses: ['192.0.2.1', '192.0.2.2'] }, expect.stringContaining('Resetting endpoints for master service')],
   ]);
 });
+
+test('a server that was killed leaves the endpoints when it starts again, unless it is the last', async () => {
+  const warn = vi.fn();
+  await using api = await startTestServer({ logger: { ...silentLogger, warn } });
+  const own = (address) => new EndpointReconciler(api.server, stallFreeClock, address, 6443);
+  const told = async () => (await api.request('GET', target)).json.endpoints.flatMap(({ addresses }) => addresses);
+  await own('192.0.2.1').publish();
+  await own('192.0.2.2').publish();
+  await own('192.0.2.1').removeStaleAddress();
+  expect(await told()).toEqual(['192.0.2.2']);
+  await own('192.0.2.2').removeStaleAddress();
+  expect(await told()).toEqual(['192.0.2.2']);
+  expect(warn.mock.calls.map(([, message]) => message.replace(/[,:].*/, ''))).toEqual([
+    'Found stale data',
+    'Error removing old endpoints from kubernetes service',
+  ]);
+});

@@ -30,6 +30,8 @@ export class EndpointReconciler {
   readonly #clock: Clock;
   readonly #address: string;
   readonly #port: number;
+  /** It must end before the first renewal, whose lease it would delete. */
+  #removal: Promise<void> | undefined;
 
   constructor(server: ControllerContext, clock: Clock, address: string, port: number) {
     this.#server = server;
@@ -40,6 +42,7 @@ export class EndpointReconciler {
 
   async run(signal: AbortSignal): Promise<void> {
     const { logger } = this.#server.registry;
+    await this.#removal;
     let isFirst = true;
     do {
       try {
@@ -60,6 +63,36 @@ export class EndpointReconciler {
   async publish(): Promise<boolean> {
     await this.#server.registry.clientMetrics.ownWrite('PUT', this.#renew());
     return this.#write(await this.#leasedAddresses());
+  }
+
+  /** A server that was killed is still in the endpoints. When it starts again, it leaves them until it is ready. */
+  removeStaleAddress(): Promise<void> {
+    this.#removal = this.#removeStaleAddress();
+    return this.#removal;
+  }
+
+  async #removeStaleAddress(): Promise<void> {
+    const { storage, logger } = this.#server.registry;
+    try {
+      const lease = await storage.get(this.#key());
+      if (lease === undefined) {
+        return;
+      }
+      await storage.delete(lease.key, lease.revision);
+      const others = await this.#leasedAddresses();
+      if (others.length === 0) {
+        throw new Error(
+          'no API server IP addresses were listed in storage, refusing to erase all endpoints for the kubernetes Service',
+        );
+      }
+      await this.#write(others);
+      logger.warn(
+        {},
+        "Found stale data, removed previous endpoints on kubernetes service, apiserver didn't exit successfully previously",
+      );
+    } catch (error) {
+      logger.warn({}, `Error removing old endpoints from kubernetes service: ${describeError(error)}`);
+    }
   }
 
   /** Deletes this server's lease and removes its address from the endpoints. */

@@ -70,7 +70,7 @@ test("only an API server's Lease that has expired is collected", async () => {
   expect((await listed(api)).map(({ metadata }) => metadata.name)).toEqual([name, 'kube-scheduler']);
 });
 
-test('refused renewals are logged as kube-apiserver 1.34.3 logs them with a full store', async () => {
+test('refused renewals are logged as kube-apiserver logs them with a full store', async () => {
   const lines = [];
   const stop = new AbortController();
   const log = (_, message) => {
@@ -90,5 +90,6 @@ test('refused renewals are logged as kube-apiserver 1.34.3 logs them with a full
     fallback,
     ...round,
     'Will retry updating lease',
+    'Cleaning up lease on exit',
   ]);
 });

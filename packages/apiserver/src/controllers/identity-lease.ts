@@ -61,6 +61,7 @@ export class IdentityLease {
       await this.#sync(signal);
     } while (await pause(this.#clock, jitter(this.#random, RENEWAL.ms, JITTER_FACTOR), signal));
 
+    logger.info({ lease: `${NAMESPACE}/${this.#name}` }, 'Cleaning up lease on exit');
     // An unreachable store must not delay shutdown.
     const removal = this.#remove(this.#name, () => true);
     const logged = removal.catch((error: unknown) => logger.warn({ err: error }, 'Unable to delete lease'));

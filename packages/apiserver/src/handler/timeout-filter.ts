@@ -2,6 +2,7 @@
 
 import { logWait } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
+import { mediaTypes } from '../codecs/negotiate.ts';
 import type { ApiResponse } from '../request/exchange.ts';
 import { isMutating } from '../request/request-info.ts';
 import { REQUEST_TIMEOUT, WRITE_MS_MAX } from '../request/timeouts.ts';
@@ -20,8 +21,11 @@ export function inTime(server: HandlerOptions, call: Call, work: Promise<ApiResp
   const onTimeout = (): void => {
     timedOutAtMs = clock.monotonicMs();
     metrics.terminated(forMetrics(info, kinds).info, request, 504);
-    const err = 'apiserver was unable to write a application/json response: http: Handler timeout';
-    logger.warn({ err, method: request.method, path: info.path }, 'Unhandled Error');
+    const type = request.header('accept')?.startsWith(mediaTypes.protobuf) ? mediaTypes.protobuf : mediaTypes.json;
+    for (const response of [type, `fallback ${type}`]) {
+      const err = `apiserver was unable to write a ${response} response: http: Handler timeout`;
+      logger.warn({ err, method: request.method, path: info.path }, 'Unhandled Error');
+    }
   };
   const onEnd = (hasFailed: boolean): void => {
     if (timedOutAtMs === undefined && hasFailed && signal.aborted) {

@@ -1,6 +1,6 @@
 // Whether the watch cache can answer a read.
 // Upstream: k8s.io/apiserver/pkg/storage/cacher/ready.go, and waitUntilFreshAndBlock in watch_cache.go.
-import { qualified, StatusError, timeout, tooManyRequests } from '@wherry/api';
+import { StatusError, timeout, tooManyRequests } from '@wherry/api';
 import { messageOf } from '@wherry/formats';
 import { unreadableError } from '../cache/unreadable-objects.ts';
 import { awaitConversion } from '../resources/custom-conversion.ts';
@@ -20,7 +20,7 @@ export function checkCacheIsReady({ registry }: StoredContext): void {
 }
 
 /** Upstream has a cache for each version of a resource, and fills it with all objects or not at all. */
-export function wholeCacheFailure({ registry, kind, storedKind }: StoredContext): ReturnType<FillFailure> {
+export function wholeCacheFailure({ kind, storedKind }: StoredContext): ReturnType<FillFailure> {
   const { group, resource, cache } = storedKind;
   // Upstream has no cache of events.
   if (group === '' && resource === 'events') {
@@ -33,10 +33,7 @@ export function wholeCacheFailure({ registry, kind, storedKind }: StoredContext)
   return awaitConversion(kind, cache.entries())?.then(
     () => undefined,
     (error: unknown) => {
-      registry.logger.warn(
-        { err: error, resource: qualified(storedKind) },
-        'cacher: unexpected ListAndWatch error; reinitializing',
-      );
+      cache.fillFailed(error);
       return initializing(0, error);
     },
   );

@@ -6,6 +6,7 @@ import {
   groupVersion,
   type JSONSchemaProps,
   type ObjectNode,
+  qualified,
   resourceTable,
   type ServedResource,
 } from '@wherry/api';
@@ -267,6 +268,7 @@ export class KindTable {
     }
     const strategy = strategyFor(resource);
     const cache = options.watchCache.add({
+      name: qualified(resource),
       prefix: `${REGISTRY_PREFIX}${storagePath(resource)}/`,
       namespaced: resource.namespaced,
       encoding: encodingOf(resource.kind, groupVersion(resource)),

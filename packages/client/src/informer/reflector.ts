@@ -70,6 +70,9 @@ const WATCH_TIMEOUT = declareWait({
   },
 });
 
+/** A list that takes this long is logged. */
+const TRACED_MS_MIN = 10_000;
+
 /** Runs until the signal aborts. Errors are logged and retried, never thrown. */
 export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>, signal: AbortSignal): Promise<void> {
   const { clock, logger, resource, reconnect } = options;
@@ -84,7 +87,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     const attempt: Attempt = { during: 'list', hasListed: false, hadEvents: false, startedMs: clock.monotonicMs() };
     try {
       if (needsList) {
-        await listOrLatest(options, signal);
+        await listOrLatest(options, signal).finally(() => traceIfLong(options, attempt.startedMs));
         attempt.hasListed = true;
         logState('listed, watching');
       }
@@ -140,6 +143,15 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
       reconnect.reset();
       needsList = true;
     }
+  }
+}
+
+function traceIfLong<T extends ApiObject>({ clock, logger, resource }: ReflectorOptions<T>, startedMs: number): void {
+  const totalMs = Math.round(clock.monotonicMs() - startedMs);
+  if (totalMs >= TRACED_MS_MIN) {
+    // Upstream's number in brackets is a random one.
+    const trace = `Trace[${Math.round(startedMs)}]: "Reflector ListAndWatch" (total time: ${totalMs}ms)`;
+    logger.info({ resource: resource.resource }, trace);
   }
 }
 

@@ -31,6 +31,13 @@ export function countAutoscalers({ metrics, caches }: ControllerContext): void {
   metricAtScrape(metrics, 'gauge', name, 'Number of autoscalers', () => [
     { labels: {}, value: autoscalers.list().length },
   ]);
+  const desired = 'horizontal_pod_autoscaler_controller_desired_replicas';
+  metricAtScrape(metrics, 'gauge', desired, 'The replicas that each autoscaler wants', () =>
+    autoscalers.list().map(({ metadata, status }) => ({
+      labels: { namespace: metadata.namespace ?? '', hpa_name: metadata.name },
+      value: status?.desiredReplicas ?? 0,
+    })),
+  );
 }
 
 /** The value of the label `action`. */

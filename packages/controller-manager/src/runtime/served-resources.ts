@@ -71,9 +71,14 @@ export class ServedResources {
     this.#controller.run([], async (_, { signal }) => {
       const { resources: found, failed } = await discover(this.#context.client, signal);
       if (failed.length > 0) {
-        // The first line is from upstream's garbage collector, and the second from its quota controller.
+        // The first line is from upstream's garbage collector, and the others from its quota controller.
         this.#controller.logger.warn({ groups: failed }, 'failed to discover some groups');
-        this.#controller.logger.warn({ err: incompleteDiscovery(failed) }, 'Error during resource discovery');
+        const err = incompleteDiscovery(failed);
+        if (this.#resources.length === 0) {
+          const message = 'Initial discovery check failure, continuing and counting on future sync update';
+          this.#controller.logger.warn({ err }, message);
+        }
+        this.#controller.logger.warn({ err }, 'Error during resource discovery');
       }
       const isChanged = found.map(keyOf).join() !== this.#resources.map(keyOf).join();
       const periodMs = this.#context.lengthOf(NEXT_DISCOVERY);

@@ -69,6 +69,7 @@ export function servedDefinition(definition: CustomResourceDefinition, convert: 
   const fieldSelectors = Object.assign({}, ...spec.versions.map(selectableFields));
   const versionOf = ({ apiVersion }: ApiObject) => all.find(({ encoding }) => encoding.apiVersion === apiVersion);
   const cached: CachedResource = {
+    name: `${names.plural}.${group}`,
     prefix: `${REGISTRY_PREFIX}${group}/${names.plural}/`,
     namespaced,
     encoding: storage.encoding,

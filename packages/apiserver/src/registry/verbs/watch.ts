@@ -142,7 +142,13 @@ function run(
     bookmarks.add(watcher);
   }
   const unsubscribeFaults = faults?.onChange(() => faults.of('watch') !== undefined && end('fault'));
-  signal.addEventListener('abort', () => end('gone'), { once: true });
+  const onGone = (): void => {
+    if (watcher.isBlocked) {
+      logger.warn({ err: signal.reason, path: context.info.path }, 'Failed to encode watch event');
+    }
+    end('gone');
+  };
+  signal.addEventListener('abort', onGone, { once: true });
   output.onDrain(() => watcher.resume());
   watcher.advance();
   if (faults?.of('watch') !== undefined) {

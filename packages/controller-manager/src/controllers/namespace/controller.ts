@@ -1,6 +1,14 @@
 // Upstream: pkg/controller/namespace/namespace_controller.go.
 
-import { ignoreErrors, isBeingDeleted, isNotFound, type Namespace, resources, type Stored } from '@wherry/api';
+import {
+  ignoreErrors,
+  isBeingDeleted,
+  isConflict,
+  isNotFound,
+  type Namespace,
+  resources,
+  type Stored,
+} from '@wherry/api';
 import { rfc3339 } from '@wherry/formats';
 import { deleteContent } from '../../clients/namespace-deleter.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
@@ -55,8 +63,18 @@ export function startNamespaces(context: ControllerContext): void {
 
 async function act(sync: Sync, namespace: Stored<Namespace>, { kind, conditions }: NamespaceStep): Promise<void> {
   const status = { ...namespace.status, phase: 'Terminating', ...(conditions && { conditions }) };
-  const current =
-    conditions === undefined ? namespace : await sync.updateStatus(resources.namespaces, { ...namespace, status });
+  let current = namespace;
+  if (conditions !== undefined) {
+    // As upstream, a condition that cannot be written does not hold up the deletion.
+    current = await sync.updateStatus(resources.namespaces, { ...namespace, status }).catch((error: unknown) => {
+      if (isNotFound(error) || isConflict(error) || sync.signal.aborted) {
+        throw error;
+      }
+      const fields = { err: error, namespace: namespace.metadata.name };
+      sync.context.logger.warn(fields, "Couldn't update status condition for namespace");
+      return namespace;
+    });
+  }
   if (kind !== 'finalize') {
     return;
   }

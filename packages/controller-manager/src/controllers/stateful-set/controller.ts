@@ -16,12 +16,13 @@ import { messageOf } from '@wherry/formats';
 import { PodControl, type PodEventMessages } from '../../clients/pod-control.ts';
 import { claimPodsAndRevisions, ensureRevision, pruneRevisions } from '../../clients/revision-control.ts';
 import { type Workload, workloadReconciler } from '../../clients/workload.ts';
+import { reportUnavailableReplicas } from '../../metrics/stateful-sets.ts';
 import { type BatchResult, forEachConcurrently, slowStart, throwIfFailed } from '../../runtime/batches.ts';
 import type { ControllerContext } from '../../runtime/context.ts';
 import { ownerKeys } from '../../runtime/owner-keys.ts';
 import { isClaimOf } from './claims.ts';
 import { ordinalOf } from './identity.ts';
-import { planStatefulSet, type StatefulSetPlan } from './plan.ts';
+import { planStatefulSet, type StatefulSetPlan, unavailableMax } from './plan.ts';
 import { AVAILABILITY } from './waits.ts';
 
 const POD_EVENT_MESSAGES: PodEventMessages = {
@@ -39,6 +40,9 @@ export function startStatefulSets(context: ControllerContext): void {
   const revisions = caches.of(resources.controllerrevisions);
   const claims = caches.of(resources.persistentvolumeclaims);
   const reconciler = workloadReconciler(resources.statefulsets, context.recorder('statefulset-controller'), reconcile);
+  if (context.options.hasMaxUnavailableStatefulSet) {
+    reportUnavailableReplicas(context, unavailableMax);
+  }
   controller.watchPrimary(sets);
   controller.watch(caches.pods, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));
   controller.watch(revisions, (change) => ownerKeys(change, 'StatefulSet', sets, (set) => set.spec?.selector));

@@ -200,6 +200,12 @@ function newPod(view: View, ordinal: number): Pod {
   return buildPod(set, owner, templateOf(revision), revision.metadata?.name ?? '', ordinal);
 }
 
+/** How many pods a rolling update may take away. Upstream rounds down, although the field's documentation says up. */
+export function unavailableMax({ spec }: StatefulSet): number {
+  const configured = spec?.updateStrategy?.rollingUpdate?.maxUnavailable ?? 1;
+  return Math.max(1, scaledValue(configured, spec?.replicas ?? 1, 'down') ?? 1);
+}
+
 /** Deletes outdated pods from the highest ordinal down to the partition. */
 function rollingUpdate(view: View): Steps {
   const { set, update, first } = view;
@@ -217,16 +223,13 @@ function rollingUpdate(view: View): Steps {
     revisionOf(pod) !== update.metadata?.name && pod.metadata.deletionTimestamp === undefined;
   let replaced: Stored<Pod>[];
   if (view.hasMaxUnavailable) {
-    // Upstream rounds down, although the field's documentation says up.
-    const configured = scaledValue(strategy?.rollingUpdate?.maxUnavailable ?? 1, view.replicas, 'down') ?? 1;
-    const unavailableMax = Math.max(1, configured);
     const unavailable = members.filter(([, pod]) => !isAvailable(view, pod)).length;
     const outdated = candidates.filter(isOutdated);
     // With the policy Parallel, a pod that is not available anyway is replaced outside the budget. So a rollout of a
     // revision that never becomes ready can be followed by one that repairs it.
     const free = view.ordered ? [] : outdated.filter((pod) => !isAvailable(view, pod));
     const others = outdated.filter((pod) => !free.includes(pod));
-    replaced = [...free, ...others.slice(0, Math.max(0, unavailableMax - unavailable))];
+    replaced = [...free, ...others.slice(0, Math.max(0, unavailableMax(set) - unavailable))];
   } else {
     // One at a time, and only when all pods above it are updated and available.
     const next = candidates.find((pod) => isOutdated(pod) || !isAvailable(view, pod));
