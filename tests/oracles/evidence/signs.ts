@@ -7,7 +7,8 @@ export const REFUSAL = 'refused by the oracle';
 const causes = [REFUSAL, 'connection refused', 'no space left on device', 'deadline exceeded'];
 
 /** A controller has acted on a cache that was behind. */
-const ofRace = /the object has been modified|informer cache is out of date|may specify no more than one CIDR/;
+const ofRace =
+  /the object has been modified|informer cache is out of date|may specify no more than one CIDR|is not as new as written version/;
 
 /** @param log JSON lines of klog or of Wherry */
 export function messageSigns(log: string): readonly string[] {
@@ -36,6 +37,8 @@ function headOf(text: string): string {
       // gRPC numbers its channels.
       .replace(/^\[core\].*\]/, '')
       .replace(/^Event\(.*/, 'Event')
+      // etcd names its file, which is in each cluster's own folder.
+      .replace(/(?<=^Opening (bbolt db|db file) )\(.*?\)/, '(FILE)')
       // The kubelet's messages end with the names of volumes and cgroups.
       .replace(
         /(?<=(started|succeeded|detached) for volume|for projected volume|process(ing| watch) event|^Operation for|^Flexvolume).*/,

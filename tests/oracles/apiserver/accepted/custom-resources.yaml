@@ -25,7 +25,7 @@
         - /apis/oracle.example.com/v1/namespaces/oracle/boxes scale
       differences:
         - at: body.message
-          official: no kind is registered for the type v1.Scale in scheme "pkg/apiserver/customresource_handler.go:781"
+          official: no kind is registered for the type v1.Scale in scheme "k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go:781"
           wherry: 'Box in version "v1" cannot be handled as a Scale: no kind "Box" is registered for version "oracle.example.com/v1" in scheme "pkg/api/legacyscheme/scheme.go:30"'
 
 - reason: In Wherry an integer may be a multiple of a fraction. Upstream cuts the factor to 0.
