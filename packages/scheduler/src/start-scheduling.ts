@@ -109,7 +109,19 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
     onResolved: (key) => failures.forget(key),
   });
   const binder = new Binder({ client, cluster, queue, events, extenders, failures, metrics, clock, logger });
-  const preemptor = new Preemptor({ client, cluster, queue, budgets, events, metrics, clock, random, logger, scope });
+  const preemptor = new Preemptor({
+    client,
+    cluster,
+    queue,
+    budgets,
+    events,
+    metrics,
+    clock,
+    random,
+    logger,
+    scope,
+    wake: () => scheduler.wake(),
+  });
   const cycles = new Map(
     profiles.map((profile) => [profile.schedulerName, new SchedulingCycle(profile, (count) => random.integer(count))]),
   );

@@ -5,20 +5,15 @@ import { validateTolerations } from '../core/scheduling/constraints.ts';
 import { nodeLabelWarning } from '../core/scheduling/node-labels.ts';
 import { ageColumn, nameColumn, text } from '../strategy/columns.ts';
 import { defineStrategy } from '../strategy/define.ts';
-import { declared, duplicate, immutable, required } from '../validation/errors.ts';
+import { declared, duplicate, type ErrorList, immutable, required } from '../validation/errors.ts';
 import { validateLabels, validateWith } from '../validation/fields.ts';
-import { shortName } from '../validation/names.ts';
+import { dns1123Label, type NameRule, shortName } from '../validation/names.ts';
 
 export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
   allowCreateOnUpdate: true,
   allowUnqualifiedFinalizers: true,
   allowUnconditionalUpdate: false,
   validateObject: (errors, runtimeClass) => {
-    if (runtimeClass.handler) {
-      validateWith(errors, shortName, runtimeClass.handler, 'handler');
-    } else {
-      errors.push(declared(required('handler')));
-    }
     validateOverhead(errors, runtimeClass.overhead?.podFixed, 'overhead');
     validateLabels(errors, runtimeClass.scheduling?.nodeSelector, 'scheduling.nodeSelector');
     const { tolerations = [] } = runtimeClass.scheduling ?? {};
@@ -33,9 +28,12 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
       seen.add(identity);
     }
   },
+  validateCreate: (errors, { handler }) => validateHandler(errors, handler, shortName),
   validateChange: (errors, next, old) => {
     if (next.handler !== old.handler) {
       errors.push(immutable('handler'));
+      // That error ends upstream's declared rules for the field, so the format is that of its handwritten ones.
+      validateHandler(errors, next.handler, dns1123Label);
     }
   },
   warnings: ({ scheduling }) =>
@@ -45,3 +43,11 @@ export const runtimeClassStrategy = defineStrategy<RuntimeClass>({
     }),
   columns: [nameColumn, text('Handler', (runtimeClass) => runtimeClass.handler), ageColumn],
 });
+
+function validateHandler(errors: ErrorList, handler: string | undefined, rule: NameRule): void {
+  if (handler) {
+    validateWith(errors, rule, handler, 'handler');
+  } else {
+    errors.push(declared(required('handler')));
+  }
+}

@@ -222,7 +222,13 @@ async function executeActions(
       environment,
       signal,
     );
-    await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
+    if (actions.createSandbox) {
+      await Promise.all(runtime.sandboxes.map(({ id }) => environment.runtime.remove(id)));
+    } else {
+      // A pod that has ended keeps its stopped sandbox, which its conditions tell of.
+      const ready = runtime.sandboxes.filter((sandbox) => sandbox.ready);
+      await Promise.all(ready.map(({ id }) => environment.runtime.stopSandbox(id)));
+    }
     await environment.network?.release(state.identity.uid, runtime.sandboxes);
     // If there was nothing to kill, as for a damaged pod without containers, the next sync would plan the same.
     const hasChanged = runtime.sandboxes.length + runtime.containers.length > 0;

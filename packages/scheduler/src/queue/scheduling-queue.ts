@@ -53,6 +53,8 @@ export class SchedulingQueue {
   readonly #unschedulable = new Set<QueuedPod>();
   /** The unschedulable pods that were held back before any node was tried. */
   readonly #gated = new Set<QueuedPod>();
+  /** The pods whose victims are being evicted, each with the last event that would have requeued it. */
+  readonly #preempting = new Map<string, string | undefined>();
   readonly #onIncoming: OnIncoming;
   #eventCount = 0;
   #firstFlushMs = 0;
@@ -227,6 +229,11 @@ export class SchedulingQueue {
         continue;
       }
       queued.wokenBy = resourceVersion;
+      if (this.#preempting.has(queued.info.key)) {
+        this.#preempting.set(queued.info.key, labelOf(event));
+        this.#onIncoming('unschedulable', labelOf(event));
+        continue;
+      }
       this.#requeue(queued, nowMs, labelOf(event));
       moved++;
     }
@@ -238,6 +245,27 @@ export class SchedulingQueue {
     const queued = this.#pods.get(key);
     if (queued !== undefined) {
       this.#requeue(queued, nowMs, 'ForceActivate');
+    }
+  }
+
+  /** No event requeues the pod until `endPreemption`, so that it does not choose further victims meanwhile. */
+  beginPreemption(key: string): void {
+    this.#preempting.set(key, undefined);
+  }
+
+  /** After a failure no deletion of a victim will requeue the pod, so it is tried again at once. */
+  endPreemption(key: string, hasFailed: boolean, nowMs: number): void {
+    const missedEvent = this.#preempting.get(key);
+    this.#preempting.delete(key);
+    const queued = this.#pods.get(key);
+    if (queued?.state !== 'unschedulable') {
+      return;
+    }
+    if (hasFailed) {
+      this.#dequeue(queued);
+      this.#activate(queued, nowMs, 'ForceActivate');
+    } else if (missedEvent !== undefined) {
+      this.#requeue(queued, nowMs, missedEvent);
     }
   }
 

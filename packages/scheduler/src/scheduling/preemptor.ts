@@ -37,6 +37,8 @@ export interface PreemptorOptions {
   readonly random: Random;
   readonly logger: Logger;
   readonly scope: Scope;
+  /** Wakes the scheduling loop. */
+  readonly wake: () => void;
 }
 
 /** Preempts lower-priority pods for a pod that fits nowhere. */
@@ -105,9 +107,10 @@ export class Preemptor {
     if (plan.kind === 'none') {
       return plan;
     }
-    const { cluster, scope, metrics } = this.#options;
+    const { cluster, queue, scope, metrics } = this.#options;
     metrics.preempted(plan.victims.length);
     cluster.nominations.set(pod, plan.nodeName);
+    queue.beginPreemption(pod.key);
     scope.run('preempt', (signal) => this.#evict(pod, plan, signal));
     return plan;
   }
@@ -119,6 +122,7 @@ export class Preemptor {
     });
     const evicted: PodInfo[] = [];
     let isAtLastVictim = false;
+    let hasFailed = false;
     try {
       // First clear the nominations of lower-priority pods, which may no longer fit on the node.
       for (const displaced of cluster.nominations.lowerPriorityAt(plan.nodeName, pod.priority)) {
@@ -137,8 +141,10 @@ export class Preemptor {
       const message = `Error occurred during async preemption${isAtLastVictim ? ' of the last victim' : ''}`;
       logger.warn({ err: error, pod: pod.key, node: plan.nodeName }, message);
       cluster.nominations.delete(pod.key);
-      queue.retry(pod.key, clock.monotonicMs());
+      hasFailed = true;
     }
+    queue.endPreemption(pod.key, hasFailed, clock.monotonicMs());
+    this.#options.wake();
     logPlan(logger, {
       controller: 'scheduler',
       key: pod.key,

@@ -145,7 +145,19 @@ describe('Scheduler', () => {
     const cycles = new Map([[component, new SchedulingCycle(defaultProfile, () => 0)]]);
     const budgets = new InformerCache<PodDisruptionBudget>({}, (object) => object);
     const random = seededRandom(1);
-    const preemptor = new Preemptor({ client, cluster, queue, budgets, events, metrics, clock, random, logger, scope });
+    const preemptor = new Preemptor({
+      client,
+      cluster,
+      queue,
+      budgets,
+      events,
+      metrics,
+      clock,
+      random,
+      logger,
+      scope,
+      wake: () => scheduler.wake(),
+    });
     attempts = new AttemptLog();
     reserve = () => undefined;
     const scheduler = new Scheduler({

@@ -19,26 +19,6 @@
         - at: status
           official: 500
           wherry: 400
-    - suite: invalid-objects
-      cases:
-        - 'Binding full: target = absent'
-        - 'Binding full: target = null'
-        - 'Binding full: target.kind = "-dash"'
-        - 'Binding full: target.kind = "../up"'
-        - 'Binding full: target.kind = "0"'
-        - 'Binding full: target.kind = "10.0.0.300"'
-        - 'Binding full: target.kind = "Bad Value!"'
-        - 'Binding full: target.kind = "a/b"'
-        - 'Binding full: target.kind = "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx…'
-        - 'Binding full: target.kind = "é"'
-        - 'Binding full: target.name = ""'
-        - 'Binding full: target.name = absent'
-        - 'Binding full: target.name = null'
-      steps: [1]
-      differences:
-        - at: status
-          official: 500
-          wherry: 422
     - suite: invalid-updates
       cases:
         - 'APIService v1.far.example.com: metadata.resourceVersion = "x"'

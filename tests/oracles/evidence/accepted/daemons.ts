@@ -6,11 +6,10 @@ export const acceptedOfDaemons: readonly Accepted[] = [
   ofStep(/logs Error removing protection finalizer from PVC/, 'PVC leaving/default failed with … refused'),
   ofStep(/logs Failed to sync PDB/, 'Error syncing PodDisruptionBudget, requeuing … refused'),
   ofStep(/logs Unable to get all supported/, 'Deletion of namespace failed'),
-  ofStep(/logs Initial discovery check/, 'Error during resource discovery'),
   ofStep(/Unhandled Error: pods "job-/, 'syncing job … refused'),
   ofStep(/logs (Failed to taint NoSchedule|Unhandled Error: unable to remove)/, 'Error updating node … refused'),
   ofStep(/logs (Plugin [Ff]ailed|Error selecting node for pod)/, 'Error scheduling pod; retrying'),
-  ofStep(/logs Could not add DisruptionTarget/, 'Error occurred during async preemption … refused'),
+  ofStep(/logs Could not add DisruptionTarget/, 'Error occurred during async preemption of the last victim … refused'),
   ofStep(/Unhandled Error: failed calling webhook "open/, 'Failed calling webhook, failing open'),
   {
     signs: /^controller-manager logs Operation for/,
@@ -61,10 +60,5 @@ export const acceptedOfDaemons: readonly Accepted[] = [
     signs: /cidrset_cidrs_releases_total/,
     instead: 'CIDRAssignmentFailed',
     reason: 'Wherry takes a CIDR by writing it into the Node, so after a refused write there is none to release',
-  },
-  {
-    signs: /event=ForceActivate,queue=active|pending_pods.queue=unschedulable/,
-    instead: 'event=ForceActivate,queue=backoff',
-    reason: 'After a failed preemption Wherry puts the pod into the back-off queue, and upstream tries again at once',
   },
 ];
