@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { load } from 'js-yaml';
 import { ratesInForce } from '../../../../packages/kubelet/src/apiclient/request-limits.ts';
 import { failureChoices } from '../../../../packages/kubelet/src/assembly/mitigations.ts';
 import { kubeletCommandLine } from '../../../../packages/kubelet/src/command-line.ts';
@@ -63,7 +64,8 @@ async function configuration(output: string, folder: string) {
   if (later.includes('Failed to listen')) {
     return undefined;
   }
-  return JSON.parse(/"KubeletConfiguration" configuration=<\n(.*?)\n >/s.exec(output)?.[1] ?? '');
+  const logged = /"Effective KubeletConfiguration" config=<\n(.*?)\n >/s.exec(output)?.[1] ?? '';
+  return load(logged.replace(/^\t/gm, ''));
 }
 
 function start(flags: Flags): Flags {

@@ -34,7 +34,11 @@ export async function getEntry(context: StoredContext): Promise<Entry> {
   if (entry === undefined) {
     throw notFound(storedKind, info.name);
   }
-  await awaitConversion(context.kind, [entry]);
+  await awaitConversion(context.kind, [entry])?.catch((error: unknown) => {
+    // Upstream's cache of this version cannot be filled while one of its objects cannot be converted.
+    storedKind.cache.fillFailed(error);
+    throw error;
+  });
   return entry;
 }
 
