@@ -157,25 +157,6 @@ const accepted: readonly Accepted[] = [
     scenarios: ['changes-ephemeral-no-owner', 'changes-ephemeral-other-owner'],
     lines: ['extra ResourceClaim a-c-* #2'],
   },
-  {
-    words: 'anti-affinity keeps away is not tried again',
-    scenarios: ['changes-waiting-relabelled'],
-    lines: [
-      'Pod shunned .metadata.labels.topology.kubernetes.io/zone: official nothing | wherry "a"',
-      `Pod shunned .status.conditions.PodScheduled.message: official "0/4 nodes are available: 1 node(s) didn't match Pod's node affinity/selector, 1 node(s) didn't satisfy existing pods anti-affinity rules, 1 node(s) had untolerated taint(s), 1 node(s) were unschedulable. preemption: 0/4 nodes are available: 1 No preemption victims fo… | wherry nothing`,
-      'Pod shunned .status.conditions.PodScheduled.observedGeneration: official true | wherry nothing',
-      'Pod shunned .status.conditions.PodScheduled.reason: official "Unschedulable" | wherry nothing',
-      'Pod shunned .status.conditions.PodScheduled.status: official "False" | wherry "True"',
-      'Pod shunned .status.conditions.Ready: official nothing | wherry {"lastTransitionTime":"<time>","status":"True","type":"Ready"}',
-      'Pod shunned .status.phase: official "Pending" | wherry "Running"',
-      'Pod shunned .status.containerStatuses: official nothing | wherry [{"image":"ready","imageID":"ready","lastState":{},"name":"main","ready":true,"resources":{},"restartCount":0,"state":{"running":{"startedAt":"<time>"}}}]',
-      'Pod shunned .status.message: official nothing | wherry "ready"',
-      'Pod shunned .status.podIP: official nothing | wherry "10.1.49.85"',
-      'Pod shunned .status.podIPs: official nothing | wherry [{"ip":"10.1.49.85"}]',
-      'Pod shunned .status.startTime: official nothing | wherry "<time>"',
-      'Pod shunned .spec.nodeName: official nothing | wherry "changes-waiting-relabelled.a"',
-    ],
-  },
 ];
 
 const chances: readonly Chance[] = [

@@ -354,10 +354,12 @@ export class WatchCache {
   /** @param at the revision to read at; 0 for the latest */
   async #list(prefix: string, at: number, signal: AbortSignal): Promise<{ items: StoredValue[]; revision: number }> {
     const items: StoredValue[] = [];
+    // Upstream fills a cache by etcd's RangeStream. So each failure is the cache's own, which pauses and starts again.
+    const isOnce = this.#reinitializingSinceMs !== undefined;
     let from = prefix;
     let revision = at;
     for (;;) {
-      const page = await this.#options.storage.list(prefix, { revision, from, limit: PAGE_KEYS, signal });
+      const page = await this.#options.storage.list(prefix, { revision, from, limit: PAGE_KEYS, isOnce, signal });
       revision = page.revision;
       for (const item of page.items) {
         items.push(item);

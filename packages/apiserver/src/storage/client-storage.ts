@@ -86,7 +86,7 @@ export class ClientStorage implements Storage {
           revision: options.revision,
           limit: options.limit,
         },
-        callOptions(prefix, options),
+        { ...callOptions(prefix, options), isOnce: options.isOnce },
       ),
     );
     return {

@@ -46,6 +46,8 @@ export interface ListOptions extends ReadOptions {
   readonly from?: string;
   /** A limit of 0 lists all items. */
   readonly limit: number;
+  /** The client does not retry it. */
+  readonly isOnce?: boolean;
 }
 
 export interface WriteOptions extends ReadOptions {

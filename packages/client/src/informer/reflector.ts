@@ -70,7 +70,7 @@ const WATCH_TIMEOUT = declareWait({
   },
 });
 
-/** A list that takes this long is logged. */
+/** A list that takes this long, with its failed attempts, is logged. */
 const TRACED_MS_MIN = 10_000;
 
 /** Runs until the signal aborts. Errors are logged and retried, never thrown. */
@@ -78,6 +78,7 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
   const { clock, logger, resource, reconnect } = options;
   let needsList = true;
   let isLost = false;
+  let listingSinceMs: number | undefined;
   const logState = (state: 'listed, watching' | 'watch lost' | 'watch resumed') => {
     isLost = state === 'watch lost';
     logger.info({ resource: resource.resource, resourceVersion: String(options.cache.resourceVersion) }, state);
@@ -87,7 +88,10 @@ export async function reflect<T extends ApiObject>(options: ReflectorOptions<T>,
     const attempt: Attempt = { during: 'list', hasListed: false, hadEvents: false, startedMs: clock.monotonicMs() };
     try {
       if (needsList) {
-        await listOrLatest(options, signal).finally(() => traceIfLong(options, attempt.startedMs));
+        listingSinceMs ??= attempt.startedMs;
+        await listOrLatest(options, signal);
+        traceIfLong(options, listingSinceMs);
+        listingSinceMs = undefined;
         attempt.hasListed = true;
         logState('listed, watching');
       }

@@ -124,6 +124,8 @@ export class Preemptor {
     let isAtLastVictim = false;
     let hasFailed = false;
     try {
+      // The scheduling loop sends its own request first. Otherwise a refused preemptor would always be its next pod.
+      await clock.sleep(0, signal);
       // First clear the nominations of lower-priority pods, which may no longer fit on the node.
       for (const displaced of cluster.nominations.lowerPriorityAt(plan.nodeName, pod.priority)) {
         await this.#unnominate(displaced, signal);

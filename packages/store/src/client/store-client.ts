@@ -145,7 +145,7 @@ class RemoteStore implements StoreClient {
           return await connection.call(method, request, deadline.signal);
         } catch (error) {
           const delayMs = this.#retryDelayMs(method, connection, error, attempt);
-          if (delayMs === undefined) {
+          if (delayMs === undefined || options?.isOnce === true) {
             throw error;
           }
           this.#logFailure(method.path, attempt, error, deadline.signal);

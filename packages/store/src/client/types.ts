@@ -25,6 +25,8 @@ export interface CallOptions {
   readonly timeoutMs?: number;
   /** With `roundRobin`, the requests of each resource take their own turns, and find a silent member for themselves. */
   readonly resource?: string | undefined;
+  /** The request is not sent again after a failure, as a stream of etcd's client is not. */
+  readonly isOnce?: boolean | undefined;
 }
 
 export interface WatchOptions {

@@ -9,7 +9,7 @@ export const acceptedOfClusters: readonly Accepted[] = [
   },
   {
     signs:
-      /^store logs (received signal|clos(ed|ing) |stopp(ed|ing) |skipped leadership|No snapshot found|recover|restarting local|restored last|server has been already|started as single|enabled backend quota|set cluster version)/,
+      /^store logs (received signal|clos(ed|ing) |stopp(ed|ing) |skipped leadership|No snapshot found|recover|restarting local|restored last|server has (already been|stopped)|setting up serving|started as single|enabled backend quota|(set|updated) cluster version|Bootstrapping WAL|[Cc]onstructed a|Skipping snapshot|ignore already)/,
     reason: 'These are the steps by which etcd starts and stops, and come without a failure too',
   },
   {
@@ -31,9 +31,9 @@ export const acceptedOfClusters: readonly Accepted[] = [
   },
   {
     signs:
-      /^store (logs (ID switched to|(added new|removed) remote peer|applied a configuration|leadership transfer|promote member|resolved URL)|moves etcd_server_learner_promote)/,
+      /^store (logs (ID (switched to|\[commit)|(added new|removed) remote peer|applied a configuration|leadership transfer|promote member|resolved URL|skipped attributes|(add|remov)(ed|ing) (old )?peers|restor(ed|ing) |.*[sS]napshot)|moves etcd_(server_learner_promote|(debugging_)?snap_|disk_backend_snapshot))/,
     instead: 'store logs members changed',
-    reason: "These are etcd's steps within a change of members that succeeds",
+    reason: "These are etcd's steps within a change of members that succeeds, with the snapshot for the new one",
   },
   ofStep(/^apiserver logs Unhandled Error: FinishRequest/, 'Post-timeout activity'),
   ofStep(/^apiserver logs Warning/, 'watch chan error'),
