@@ -37,6 +37,8 @@ function headOf(text: string): string {
       // gRPC numbers its channels.
       .replace(/^\[core\].*\]/, '')
       .replace(/^Event\(.*/, 'Event')
+      // Each client chooses its media type.
+      .replace(/(?<=^apiserver was unable to write a (fallback )?)application\/\S+/, 'TYPE')
       // etcd names its file, which is in each cluster's own folder.
       .replace(/(?<=^Opening (bbolt db|db file) )\(.*?\)/, '(FILE)')
       // The kubelet's messages end with the names of volumes and cgroups.

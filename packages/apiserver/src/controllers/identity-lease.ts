@@ -45,6 +45,7 @@ export class IdentityLease {
   readonly #name: string;
   readonly #holder: string;
   #hasRenewed = false;
+  #lastHolder: string | undefined;
 
   constructor(server: ControllerContext, clock: Clock, random: Random, hostname: string) {
     this.#server = server;
@@ -53,6 +54,7 @@ export class IdentityLease {
     this.#hostname = hostname;
     this.#name = identityOf(hostname);
     this.#holder = `${this.#name}_${random.uuid()}`;
+    this.#lastHolder = this.#holder;
   }
 
   async run(signal: AbortSignal): Promise<void> {
@@ -130,10 +132,24 @@ export class IdentityLease {
       metadata: { name: this.#name, namespace: NAMESPACE, labels },
       spec: { holderIdentity: this.#holder, leaseDurationSeconds: DURATION_SECONDS, renewTime },
     };
-    await createOrChange(registry, kinds, resources.leases.group, 'leases', lease, (existing: Lease) =>
-      this.#hasRenewed ? { ...existing, spec: { ...existing.spec, renewTime } } : 'recreate',
-    );
+    await createOrChange(registry, kinds, resources.leases.group, 'leases', lease, (existing: Lease) => {
+      if (!this.#hasRenewed) {
+        return 'recreate';
+      }
+      this.#noticeReplacement(existing);
+      return { ...existing, spec: { ...existing.spec, renewTime } };
+    });
     this.#hasRenewed = true;
+  }
+
+  /** Upstream first updates the Lease that it wrote last, which fails if another server on the host has replaced that. */
+  #noticeReplacement({ spec }: Lease): void {
+    if (spec?.holderIdentity === this.#lastHolder) {
+      return;
+    }
+    this.#lastHolder = spec?.holderIdentity;
+    const err = `Precondition failed: the Lease has been created again, by ${this.#lastHolder}`;
+    this.#server.registry.logger.warn({ err }, 'Failed to update lease');
   }
 
   /** Deletes the Leases of servers that have been gone for an hour, at once and then every hour. */

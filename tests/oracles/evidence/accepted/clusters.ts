@@ -35,6 +35,11 @@ export const acceptedOfClusters: readonly Accepted[] = [
     instead: 'store logs members changed',
     reason: "These are etcd's steps within a change of members that succeeds, with the snapshot for the new one",
   },
+  {
+    signs: /^apiserver logs Unhandled Error: unable to update peer endpoint leases/,
+    instead: 'unable to sync kubernetes service',
+    reason: 'Only the gate UnknownVersionInteroperabilityProxy has these leases, and Wherry leaves it out',
+  },
   ofStep(/^apiserver logs Unhandled Error: FinishRequest/, 'Post-timeout activity'),
   ofStep(/^apiserver logs Warning/, 'watch chan error'),
   ofStep(
