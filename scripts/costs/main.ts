@@ -5,8 +5,8 @@ import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type CostTable, KILOBYTE, MEGABYTE } from '../../packages/simulation/src/capacity/costs.ts';
+import { versionOfOfficial } from '../../tests/harness/official-programs.ts';
 import { repository } from '../../tests/harness/repository.ts';
-import { succeed } from '../../tests/harness/run.ts';
 import { sideBySide } from '../measure/play.ts';
 import { officialFolder } from '../measure/programs.ts';
 import { type Daemon, OfficialCluster } from './official-cluster.ts';
@@ -191,7 +191,6 @@ function pod(index: number, argument = 'x'): object {
 }
 
 async function versions(): Promise<string> {
-  const versionOf = async (program: string) =>
-    /\d+\.\d+\.\d+/.exec(await succeed(join(programs, program), ['--version']));
+  const versionOf = (program: string) => versionOfOfficial(join(programs, program));
   return `Kubernetes ${await versionOf('kube-apiserver')} and etcd ${await versionOf('etcd')}`;
 }

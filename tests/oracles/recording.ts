@@ -4,11 +4,24 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { KUBERNETES_MINOR } from '@wherry/formats';
-import { versionOfOfficial } from '../harness/official-programs.ts';
+import { fetchOfficial, versionOfOfficial } from '../harness/official-programs.ts';
 
 export const isRecording = process.env['WHERRY_TEST_RECORD'] === '1';
 
 const RECORD_AGAIN = 'tests/oracles/README.md says how to record it again';
+
+/** The versions of the programs that gave each record of a folder, by the record's name. */
+export const readVersions = (folder: string): Record<string, string> =>
+  JSON.parse(readFileSync(join(folder, 'versions.json'), 'utf8'));
+
+/** Notes that the official programs at hand have given this record. */
+export async function noteVersions(folder: string, name: string): Promise<void> {
+  const programs = await fetchOfficial();
+  const kubernetes = await versionOfOfficial(join(programs, 'kube-apiserver'));
+  const etcd = await versionOfOfficial(join(programs, 'etcd'));
+  const versions = { ...readVersions(folder), [name]: `Kubernetes ${kubernetes}, etcd ${etcd}` };
+  writeFileSync(join(folder, 'versions.json'), `${JSON.stringify(versions, undefined, 2)}\n`);
+}
 
 /** A file of JSON lines: the versions of the programs, and then each answer with its key. It may be compressed. */
 export class Recording {

@@ -2,6 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { sideBySide } from '../../../scripts/measure/play.ts';
+import { noteVersions } from '../recording.ts';
 import { evidenceOf, forget, keepAll, kept, keptCount } from './capture.ts';
 import { isOfCluster } from './chance.ts';
 import { type Comparison, compare, comparisonOf, MISSING_METRICS_FILE, missingMetrics } from './compare.ts';
@@ -51,6 +52,9 @@ async function record(): Promise<void> {
     recording = withScenario(recording, name, runsOf(name), healthyRuns);
   }
   writeRecording(recording);
+  for (const name of chosen) {
+    await noteVersions(import.meta.dirname, name);
+  }
   if (!recorded.filter(isOfCluster).every((name) => chosen.includes(name))) {
     return;
   }

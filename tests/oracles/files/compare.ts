@@ -1,3 +1,5 @@
+import { join } from 'node:path';
+import { noteVersions } from '../recording.ts';
 import { type Case, casesOf } from './mistakes.ts';
 import { readRecord, writeRecord } from './record.ts';
 import type { Outcome, Subject } from './subject.ts';
@@ -16,6 +18,9 @@ export async function record(subject: Subject, anew: boolean): Promise<void> {
     }
   }
   writeRecord(subject.name, cases, outcomes);
+  if (missing.length === cases.length) {
+    await noteVersions(join(import.meta.dirname, 'recorded'), subject.name);
+  }
 }
 
 /**

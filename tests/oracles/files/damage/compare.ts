@@ -1,6 +1,7 @@
 // Records the official programs' outcomes, a line for each case, and holds Wherry's against them.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { noteVersions } from '../../recording.ts';
 import type { Side } from '../subject.ts';
 import { type Case, casesOf, INTACT } from './cases.ts';
 import type { Setup } from './setup.ts';
@@ -68,6 +69,9 @@ export async function record(setup: Setup, anew: boolean, isChosen: (each: Case)
     outcomes.set(name, outcome);
     writeRecord(setup, outcomes);
   });
+  if (missing.length === casesOf(setup).length) {
+    await noteVersions(join(import.meta.dirname, 'recorded'), setup.name);
+  }
 }
 
 /** @returns a line for each case with a difference that is not accepted, and for each accepted one without any */
