@@ -11,7 +11,7 @@ export const isRecording = process.env['WHERRY_TEST_RECORD'] === '1';
 const RECORD_AGAIN = 'tests/oracles/README.md says how to record it again';
 
 /** The versions of the programs that gave each record of a folder, by the record's name. */
-export const readVersions = (folder: string): Record<string, string> =>
+const readVersions = (folder: string): Record<string, string> =>
   JSON.parse(readFileSync(join(folder, 'versions.json'), 'utf8'));
 
 /** Notes that the official programs at hand have given this record. */

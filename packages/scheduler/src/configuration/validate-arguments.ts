@@ -77,10 +77,7 @@ const checks: { readonly [Name in keyof PluginArguments]?: (args: PluginArgument
     ];
   },
 
-  VolumeBinding: (args) => [
-    ...outOfRange('bindTimeoutSeconds', args.bindTimeoutSeconds, 0),
-    ...forbidden(args, 'shape'),
-  ],
+  VolumeBinding: (args) => outOfRange('bindTimeoutSeconds', args.bindTimeoutSeconds, 0),
 };
 
 function curveProblems({ type, requestedToCapacityRatio }: ScoringStrategy): readonly string[] {

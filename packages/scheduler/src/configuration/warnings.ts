@@ -26,7 +26,10 @@ function profileWarnings({ plugins = {}, pluginConfig = [] }: ProfileConfigurati
       warnings.push(`plugins.${point}.disabled has no effect for "${name}": there is no such plugin at this point`);
     }
   }
-  for (const [index, { name }] of pluginConfig.entries()) {
+  for (const [index, { name, args }] of pluginConfig.entries()) {
+    if (name === 'VolumeBinding' && (args as { readonly shape?: unknown } | undefined)?.shape) {
+      warnings.push(`pluginConfig[${index}].args.shape has no effect: Wherry lacks StorageCapacityScoring`);
+    }
     if (Object.hasOwn(argumentShapes, name)) {
       continue;
     }

@@ -171,7 +171,12 @@ function withPart(
       case 'MutatingAdmissionWebhook':
       case 'ValidatingAdmissionWebhook': {
         const type = plugin === 'MutatingAdmissionWebhook' ? 'admit' : 'validating';
-        const users = await readKubeconfig(readKubeconfigPath(source, warn), options);
+        const path = readKubeconfigPath(source);
+        if (path === undefined) {
+          warn('it has no effect: kubeConfigFile is missing, so webhooks get no credentials');
+          return configuration;
+        }
+        const users = await readKubeconfig(path, options);
         return { ...configuration, credentials: { ...configuration.credentials, [type]: users } };
       }
       default:

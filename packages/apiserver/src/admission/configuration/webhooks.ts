@@ -1,20 +1,21 @@
 // Upstream: k8s.io/apiserver/pkg/admission/plugin/webhook/config/kubeconfig.go.
 import { quote } from '@wherry/api';
-import { decodeTypedFile, parseTypedFile, type Source, type Warn } from '@wherry/client';
+import { decodeStrictFile, type Source } from '@wherry/client';
 
-const format = {
-  forms: [
-    { apiVersion: 'apiserver.config.k8s.io/v1', kind: 'WebhookAdmissionConfiguration' },
-    { apiVersion: 'apiserver.config.k8s.io/v1alpha1', kind: 'WebhookAdmission' },
-  ],
-  shape: { kubeConfigFile: 'string' },
-} as const;
+const forms = [{ apiVersion: 'apiserver.config.k8s.io/v1', kind: 'WebhookAdmissionConfiguration' }] as const;
+const shape = { kubeConfigFile: 'string', staticManifestsDir: 'string' } as const;
 
-/** @throws Error that names the field */
-export function readKubeconfigPath(source: Source, warn: Warn): string {
-  const { kubeConfigFile = '' } = decodeTypedFile(parseTypedFile(source), format, warn);
-  if (kubeConfigFile.startsWith('/')) {
-    return kubeConfigFile;
+/**
+ * @returns undefined if the file names no kubeconfig
+ * @throws Error that names the field
+ */
+export function readKubeconfigPath(source: Source): string | undefined {
+  const { kubeConfigFile = '', staticManifestsDir = '' } = decodeStrictFile(source, forms, shape);
+  if (staticManifestsDir !== '') {
+    throw new Error('staticManifestsDir: Forbidden: Wherry lacks the feature ManifestBasedAdmissionControlConfig');
   }
-  throw new Error(`kubeConfigFile: Invalid value: ${quote(kubeConfigFile)}: must be an absolute file path`);
+  if (kubeConfigFile !== '' && !kubeConfigFile.startsWith('/')) {
+    throw new Error(`kubeConfigFile: Invalid value: ${quote(kubeConfigFile)}: must be an absolute file path`);
+  }
+  return kubeConfigFile || undefined;
 }
