@@ -39,6 +39,21 @@ describe('SchedulingQueue', () => {
     }
   });
 
+  it.each([
+    [false, 'backoff'],
+    [true, 'active'],
+  ])('holds a preemptor back until its evictions have ended; failed: %s', (hasFailed, state) => {
+    const queue = newQueue();
+    queue.add(info('p'), 0);
+    const preemptor = popped(queue, 0);
+    queue.refused(preemptor, fit, 0);
+    queue.beginPreemption(preemptor.info.key);
+    queue.onEvent({ kind: 'pod-left', pod: info('victim', 0, { nodeName: 'a' }) }, 1);
+    expect(preemptor.state).toBe('unschedulable');
+    queue.endPreemption(preemptor.info.key, hasFailed, 2);
+    expect(preemptor.state).toBe(state);
+  });
+
   it('counts errors apart from the attempts in which a pod did not fit', () => {
     const queue = newQueue();
     queue.add(info('p'), 0);
