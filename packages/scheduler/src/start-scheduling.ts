@@ -66,9 +66,11 @@ export function startScheduling(options: SchedulingOptions): Scheduling {
   const metrics = createSchedulerMetrics(options.metrics, clock, () => cluster);
   // Extenders receive whole pods and nodes, so those are not projected.
   const hasExtenders = extenders.length > 0;
-  for (const { schedulerName: profile } of hasExtenders ? profiles : []) {
-    logger.info({ profile }, 'Disabling signatures for profile because it has extenders configured.');
-    logger.info({ profile, plugins: [] }, 'Disabling signatures for profile because plugins do not support it.');
+  if (hasExtenders) {
+    for (const { schedulerName: profile } of profiles) {
+      logger.info({ profile }, 'Disabling signatures for profile because it has extenders configured.');
+      logger.info({ profile, plugins: [] }, 'Disabling signatures for profile because plugins do not support it.');
+    }
   }
   const namespaced = { [BY_NAMESPACE]: ({ metadata }: Stored) => [metadata.namespace ?? ''] };
   const pods = informers.informer(resources.pods, {

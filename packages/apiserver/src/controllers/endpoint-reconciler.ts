@@ -72,20 +72,16 @@ export class EndpointReconciler {
   }
 
   async #removeStaleAddress(): Promise<void> {
-    const { storage, logger } = this.#server.registry;
+    const { logger } = this.#server.registry;
     try {
-      const lease = await storage.get(this.#key());
-      if (lease === undefined) {
+      if (!(await this.#deleteLease())) {
         return;
       }
-      await storage.delete(lease.key, lease.revision);
-      const others = await this.#leasedAddresses();
-      if (others.length === 0) {
+      if (!(await this.#writeOthers())) {
         throw new Error(
           'no API server IP addresses were listed in storage, refusing to erase all endpoints for the kubernetes Service',
         );
       }
-      await this.#write(others);
       logger.warn(
         {},
         "Found stale data, removed previous endpoints on kubernetes service, apiserver didn't exit successfully previously",
@@ -97,19 +93,33 @@ export class EndpointReconciler {
 
   /** Deletes this server's lease and removes its address from the endpoints. */
   async withdraw(): Promise<void> {
-    const { storage, logger } = this.#server.registry;
     try {
-      const lease = await storage.get(this.#key());
-      if (lease !== undefined) {
-        await storage.delete(lease.key, lease.revision);
-      }
-      const others = (await this.#leasedAddresses()).filter((address) => address !== this.#address);
-      if (others.length > 0) {
-        await this.#write(others);
-      }
+      await this.#deleteLease();
+      await this.#writeOthers();
     } catch (error) {
-      logger.debug({ err: error }, 'could not leave the endpoints; the lease will run out');
+      this.#server.registry.logger.debug({ err: error }, 'could not leave the endpoints; the lease will run out');
     }
+  }
+
+  /** @returns false if this server's address has none */
+  async #deleteLease(): Promise<boolean> {
+    const { storage } = this.#server.registry;
+    const lease = await storage.get(this.#key());
+    if (lease === undefined) {
+      return false;
+    }
+    await storage.delete(lease.key, lease.revision);
+    return true;
+  }
+
+  /** @returns false if there is no other server, and the endpoints stay as they are */
+  async #writeOthers(): Promise<boolean> {
+    const others = (await this.#leasedAddresses()).filter((address) => address !== this.#address);
+    if (others.length === 0) {
+      return false;
+    }
+    await this.#write(others);
+    return true;
   }
 
   #key(): string {
