@@ -69,7 +69,7 @@ export class ApiClient {
     }
     sent.setTimeout(BODY_IDLE_MS_MAX);
     const { statusCode = 0, headers: answered } = response;
-    return { status: statusCode, headers: answered, body: await bodyOf(response) };
+    return { status: statusCode, headers: answered, body: await bodyOf(response, path) };
   }
 
   /** The body of a GET that does not end, such as a watch. The caller destroys it. */
@@ -90,13 +90,15 @@ export class ApiClient {
 }
 
 /** Reads as much of the body as arrives; the timeout cuts off an endless one. */
-async function bodyOf(response: IncomingMessage): Promise<Buffer> {
+async function bodyOf(response: IncomingMessage, path: string): Promise<Buffer> {
+  const startedMs = Date.now();
   const chunks: Buffer[] = [];
   try {
     for await (const chunk of response) {
       chunks.push(chunk as Buffer);
     }
-  } catch {
+  } catch (error) {
+    process.stderr.write(`The body of ${path} was cut off after ${Date.now() - startedMs} ms: ${error}\n`);
     chunks.push(Buffer.from('<cut off>'));
   }
   return Buffer.concat(chunks);

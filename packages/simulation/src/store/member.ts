@@ -101,7 +101,7 @@ export class SimulatedMember {
     const { network, timeline } = this.#world;
     const listen = async (address: Address, server: StreamServer | ClientPort) => {
       const stop = network.listen(host, `${address.host}:${address.port}`, server);
-      return { ...address, close: async () => stop() };
+      return { ...address, stopAccepting: stop, close: async () => stop() };
     };
     const delay = () => new Promise<void>((resolve) => timeline.after(this.diskMs(), () => host.life.happen(resolve)));
     return {

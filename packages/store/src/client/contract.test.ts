@@ -159,3 +159,39 @@ describe('the framed protocol', () => {
     expect(member.replica?.mvcc.revision).toBe(1);
   });
 });
+
+describe.each(['frames', 'grpc'])('a member that has sent GOAWAY over %s', (protocol) => {
+  it('gets no new request, is dialled again at once, and still serves the open watch', async () => {
+    const member = await running();
+    const other = clientOf(member, 'frames');
+    await other.put({ key: 'a', value: '1' });
+    const dialledAgain = Promise.withResolvers();
+    let isListening = true;
+    const client = createStoreClient({
+      endpoints: ['http://member'],
+      connector: async () => {
+        if (!isListening) {
+          dialledAgain.resolve();
+          throw new Error('connection refused');
+        }
+        return { stream: member.connect(protocol), protocol, Connection: EtcdConnection };
+      },
+      clock: stallFreeClock,
+      random: seededRandom(3),
+      logger: silentLogger,
+      requestTimeoutMs: 200,
+    });
+    closers.push(() => client.close());
+    const batches = client.watch({ key: 'a', startRevision: 1 })[Symbol.asyncIterator]();
+    await batches.next();
+
+    isListening = false;
+    member.sessions.at(-1).goAway();
+    await dialledAgain.promise;
+
+    await expect(client.put({ key: 'b', value: '1' })).rejects.toThrow();
+    expect((await other.range({ key: 'b' })).kvs).toEqual([]);
+    await other.put({ key: 'a', value: '2' });
+    expect((await batches.next()).value.events.map(({ kv }) => String(kv.value))).toEqual(['2']);
+  });
+});

@@ -36,12 +36,16 @@ export interface EndpointsParts {
   readonly firstBackoffMsMax?: number | undefined;
 }
 
-/** Opens a connection in the protocol that the member chooses. */
+/**
+ * Opens a connection in the protocol that the member chooses.
+ * @param onGoAway the member takes no new requests on it, and still serves the open ones
+ */
 export async function dial(
   { connector, clock }: EndpointsParts,
   endpoint: string,
   signal: AbortSignal,
   onClose: (connection: StoreConnection) => void,
+  onGoAway?: () => void,
 ): Promise<StoreConnection> {
   const dialed = await connector(endpoint, signal);
   if (signal.aborted) {
@@ -50,7 +54,7 @@ export async function dial(
   }
   const connection: StoreConnection =
     dialed.protocol === 'grpc'
-      ? new dialed.Connection(endpoint, dialed.stream, clock, () => onClose(connection))
-      : new FramedConnection(endpoint, dialed.stream, () => onClose(connection));
+      ? new dialed.Connection(endpoint, dialed.stream, clock, () => onClose(connection), onGoAway)
+      : new FramedConnection(endpoint, dialed.stream, () => onClose(connection), onGoAway);
   return connection;
 }

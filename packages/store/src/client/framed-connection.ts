@@ -52,16 +52,19 @@ export class FramedConnection implements StoreConnection {
   readonly #calls = new Pending<PendingCall>();
   readonly #watches = new Map<number, OpenWatch>();
   readonly #onClose: () => void;
+  readonly #onGoAway: (() => void) | undefined;
   #writer: ByteWriter | undefined;
   #lastId = 0;
   #retired = false;
+  #isGoingAway = false;
   #failure: StoreError | undefined;
   #received = 0;
 
-  constructor(endpoint: string, stream: ByteStream, onClose: () => void) {
+  constructor(endpoint: string, stream: ByteStream, onClose: () => void, onGoAway?: () => void) {
     this.endpoint = endpoint;
     this.#stream = stream;
     this.#onClose = onClose;
+    this.#onGoAway = onGoAway;
     const frames = new FrameReader(FRAME_BYTES_MAX, (kind, id, payload) => this.#frame(kind, id, payload));
     stream.on('data', (chunk: Buffer) => {
       this.#received += 1;
@@ -76,7 +79,7 @@ export class FramedConnection implements StoreConnection {
   }
 
   get closed(): boolean {
-    return this.#failure !== undefined;
+    return this.#failure !== undefined || this.#isGoingAway;
   }
 
   get received(): number {
@@ -93,7 +96,7 @@ export class FramedConnection implements StoreConnection {
   /** Buffers in the response are views into the received data. */
   call<Q, A>(method: Method<Q, A>, request: Q, signal: AbortSignal): Promise<A> {
     return new Promise((resolve, reject) => {
-      if (this.#failure !== undefined || signal.aborted) {
+      if (this.closed || signal.aborted) {
         // This request was never sent, so its outcome is known.
         reject(signal.aborted ? signal.reason : new StoreError('unavailable', { cause: this.#failure }));
         return;
@@ -245,6 +248,11 @@ export class FramedConnection implements StoreConnection {
       } else {
         watch?.batch(batch);
       }
+    } else if (kind === responses.goAway) {
+      // The connection stays open even without a watch. It stands for upstream's connections of all resources, and
+      // every member has the watches of some.
+      this.#isGoingAway = true;
+      this.#onGoAway?.();
     }
     this.#closeIfIdle();
   }

@@ -83,19 +83,28 @@ export class Subchannel {
     return this.#ready;
   }
 
-  /** Reconnects at once when the connection closes, and backs off while that fails. Ends when the signal aborts. */
+  /**
+   * Reconnects at once when the connection closes or the member sends GOAWAY, and backs off while that fails. Ends when
+   * the signal aborts.
+   */
   async run(signal: AbortSignal): Promise<void> {
     const { clock, logger } = this.#parts;
     const endpoint = this.endpoint;
-    signal.addEventListener('abort', () => this.#ready?.close(signal.reason), { once: true });
     let failures = 0;
     let paused = { ms: 0, untilMs: 0 };
     while (!signal.aborted) {
       const fixedMs = this.#balancer.fixedPauseMs();
       const backoffMs = fixedMs ?? this.#backoffMs(failures);
       const closed = Promise.withResolvers<void>();
+      const goneAway = Promise.withResolvers<void>();
+      const timeoutMs = Math.max(CONNECT_TIMEOUT.ms, backoffMs);
       try {
-        this.#ready = await this.#connect(Math.max(CONNECT_TIMEOUT.ms, backoffMs), signal, () => closed.resolve());
+        this.#ready = await this.#connect(
+          timeoutMs,
+          signal,
+          () => closed.resolve(),
+          () => goneAway.resolve(),
+        );
       } catch (error) {
         if (signal.aborted) {
           return;
@@ -120,15 +129,27 @@ export class Subchannel {
       failures = 0;
       this.isSilent = false;
       this.connectedMs = clock.monotonicMs();
-      if (signal.aborted) {
-        this.#ready.close(signal.reason);
-      }
-      this.#liveness = new Liveness(this.#parts, this.#ready);
+      const liveness = this.#keepAlive(this.#ready, closed.promise, signal);
+      this.#liveness = liveness;
       this.#balancer.onReady();
-      await closed.promise;
-      this.isSilent = this.#liveness.mayHaveTimedOut;
-      this.#liveness.stop();
+      const isClosed = await Promise.race([closed.promise.then(() => true), goneAway.promise]);
+      this.isSilent = isClosed === true && liveness.mayHaveTimedOut;
     }
+  }
+
+  /** Watches over the connection until it closes, also after GOAWAY. */
+  #keepAlive(connection: StoreConnection, closed: Promise<void>, signal: AbortSignal): Liveness {
+    const close = (): void => connection.close(signal.reason);
+    if (signal.aborted) {
+      close();
+    }
+    signal.addEventListener('abort', close, { once: true });
+    const liveness = new Liveness(this.#parts, connection);
+    void closed.then(() => {
+      signal.removeEventListener('abort', close);
+      liveness.stop();
+    });
+    return liveness;
   }
 
   #backoffMs(failures: number): number {
@@ -139,14 +160,19 @@ export class Subchannel {
     return Math.min(BACKOFF_MS_MAX, BACKOFF_MS_MIN * BACKOFF_FACTOR ** failures) * (1 + jitter);
   }
 
-  async #connect(timeoutMs: number, stop: AbortSignal, onClose: () => void): Promise<StoreConnection> {
+  async #connect(
+    timeoutMs: number,
+    stop: AbortSignal,
+    onClose: () => void,
+    onGoAway?: () => void,
+  ): Promise<StoreConnection> {
     const timeout = new AbortController();
     const signal = AbortSignal.any([timeout.signal, stop]);
     const expire = () => timeout.abort(new StoreError('timeout', { detail: this.endpoint }));
     const timer = this.#parts.clock.setTimer(timeoutMs, expire);
     let connection: StoreConnection | undefined;
     try {
-      connection = await dial(this.#parts, this.endpoint, signal, onClose);
+      connection = await dial(this.#parts, this.endpoint, signal, onClose, onGoAway);
       // The answer stands for gRPC's connection preface: it shows that the member serves, leader or not.
       await connection.call(methods.status, {}, signal);
       return connection;

@@ -36,6 +36,8 @@ export const responses = {
   /** The watch was created. The payload is a batch without events. */
   watchCreated: 131,
   watchBatch: 132,
+  /** The member is about to stop, and wants no new requests. The frame has the id 0 and no payload. */
+  goAway: 133,
 } as const;
 
 export function beginFrame(writer: ByteWriter, kind: number, id: number): number {

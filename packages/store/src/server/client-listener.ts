@@ -5,7 +5,7 @@ import { serveGrpc } from '../etcd/server/grpc-server.ts';
 import { type Address, addressOf } from '../replica/identity.ts';
 import { CLIENT_PROTOCOL, GRPC_PROTOCOL } from '../schema/limits.ts';
 import type { Page, Pages } from '../service/page.ts';
-import { type Listener, listen, mutualTlsServer, requireTls, type TlsFiles } from '../transport/listen.ts';
+import { type ClientListener, listen, mutualTlsServer, requireTls, type TlsFiles } from '../transport/listen.ts';
 import type { RunningMember } from './platform.ts';
 import type { StoreServer } from './store-server.ts';
 
@@ -27,7 +27,7 @@ const NEEDS_HTTP2: Page = {
  * Opens the client port. ALPN selects the framed protocol, gRPC or HTTP/1.1. All of them require TLS and, unless `tls.isOpen`,
  * a client certificate from the store's CA.
  */
-export function listenForClients(address: Address, tls: TlsFiles, parts: RunningMember): Promise<Listener> {
+export function listenForClients(address: Address, tls: TlsFiles, parts: RunningMember): Promise<ClientListener> {
   const pages = pagesServer(parts.grpc.pages);
   const server = mutualTlsServer(
     tls,
@@ -53,7 +53,7 @@ export function listenForClients(address: Address, tls: TlsFiles, parts: Running
 }
 
 /** Opens a client port without TLS, as etcd does for an http:// URL: the first bytes select gRPC or HTTP/1.1. */
-export function listenWithoutTls(address: Address, parts: RunningMember): Promise<Listener> {
+export function listenWithoutTls(address: Address, parts: RunningMember): Promise<ClientListener> {
   const pages = pagesServer(parts.grpc.pages);
   const server = createServer({ noDelay: true }, (socket) => {
     socket.on('error', (error) => parts.grpc.logger.debug({ err: error }, 'client connection failed'));

@@ -52,6 +52,7 @@ import type { ByteStream } from '../transport/byte-stream.ts';
 import { feedFrames } from '../transport/feed.ts';
 import { methods } from '../transport/methods.ts';
 import { OutBuffer } from '../transport/out-buffer.ts';
+import type { ClientSession } from './client-gate.ts';
 
 export interface SessionParts {
   readonly replica: Replica;
@@ -77,7 +78,7 @@ const grpcPaths = new Map<number, string>(
  * Serves the framed protocol on one client connection. Responses are sent as they complete, in any order. Watches share
  * the connection and pause while its buffer is full.
  */
-export class FramedSession {
+export class FramedSession implements ClientSession {
   readonly #parts: SessionParts;
   readonly #stream: ByteStream;
   readonly #out: OutBuffer;
@@ -108,6 +109,10 @@ export class FramedSession {
       this.#refuse(id, { refused });
     }
     this.#watches.clear();
+  }
+
+  goAway(): void {
+    this.#out.frame(responses.goAway, 0, () => undefined);
   }
 
   #drained(): void {

@@ -9,8 +9,9 @@ import type { Replica } from '../replica/replica.ts';
 import type { MemberOperations } from '../service/member-operations.ts';
 import type { Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
-import type { Listener } from '../transport/listen.ts';
+import type { ClientListener } from '../transport/listen.ts';
 import type { WalIdentity } from '../wal/recovery.ts';
+import type { ClientSession } from './client-gate.ts';
 
 /** What a member needs of its machine. Implemented by `node-platform.ts` and by the simulation. */
 export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
@@ -24,7 +25,7 @@ export interface StorePlatform extends Pick<ReplicaParts, 'onFatal'> {
   readonly profiles?: (clock: Clock) => Profiles;
   /** Lets the simulation observe and lose single Raft messages. */
   wrapPeers?(peers: Peers): Peers;
-  listenForClients(address: Address, member: RunningMember): Promise<Listener>;
+  listenForClients(address: Address, member: RunningMember): Promise<ClientListener>;
 }
 
 export interface MemberData extends Pick<ReplicaParts, 'disk' | 'files'> {
@@ -45,7 +46,7 @@ export interface RunningMember {
   readonly health: Health;
   readonly grpc: EtcdApi;
   /** Calls `serve` for a new connection as soon as the member serves clients, unless it has closed by then. */
-  admit(stream: ByteStream, serve: () => void): void;
+  admit(stream: ByteStream, serve: () => ClientSession): void;
   /** Serves the framed protocol on an authenticated connection. */
   serveFrames(stream: ByteStream): void;
 }

@@ -1,7 +1,7 @@
 import { bugParts, Health, type Host } from '@wherry/daemon';
 import { formatDuration } from '@wherry/formats';
 import { parseInitialCluster } from '../replica/identity.ts';
-import { replicaDefaults } from '../replica/options.ts';
+import { replicaDefaults, requestTimeoutMs } from '../replica/options.ts';
 import { REQUEST_BYTES_MAX } from '../schema/limits.ts';
 import { compactionSchedule, compactOnSchedule } from './auto-compaction.ts';
 import { bugs } from './bugs.ts';
@@ -71,6 +71,12 @@ export async function runMember(values: StoreFlags, host: Host, platform: StoreP
     },
   );
   host.scope.onClose(() => server.close());
+  host.scope.shutdownMsMax += requestTimeoutMs(values['election-timeout']);
+  // As work of the scope this ends before anything is closed, so the metrics and health checks are served meanwhile.
+  host.scope.run('draining clients', async (signal) => {
+    await new Promise((resolve) => signal.addEventListener('abort', resolve));
+    await server.drain();
+  });
   if (schedule) {
     host.scope.run('auto compaction', (signal) => compactOnSchedule(schedule, server.replica, host, signal));
   }

@@ -33,7 +33,7 @@ import type { Pages } from '../service/page.ts';
 import { clientPages, withProfiles } from '../service/pages.ts';
 import { type RequestLimits, Requests } from '../service/requests.ts';
 import type { ByteStream } from '../transport/byte-stream.ts';
-import type { Listener } from '../transport/listen.ts';
+import type { ClientListener } from '../transport/listen.ts';
 import type { Disk } from '../wal/disk.ts';
 import { faultyDisk } from '../wal/faulty-disk.ts';
 import { ForeignData, isSegmentName, type WalIdentity } from '../wal/recovery.ts';
@@ -45,7 +45,7 @@ import { MemberHashes } from './member-hashes.ts';
 import { type FailureParts, failureParts } from './mitigations.ts';
 import type { MemberData, RunningMember, StorePlatform } from './platform.ts';
 import { publishAttributes } from './publish.ts';
-import { handOverLeadership } from './start-and-stop.ts';
+import { drainClients, handOverLeadership } from './start-and-stop.ts';
 import { addStoreMetrics, measuredDisk } from './store-metrics.ts';
 
 /** Election timeouts without a leader before watches are ended, as in etcd. */
@@ -109,11 +109,13 @@ export interface StoreServerParts {
 
 export interface StoreServer extends RunningMember {
   /** The client listeners, with their bound addresses. */
-  readonly clients: readonly Listener[];
+  readonly clients: readonly ClientListener[];
   readonly links: PeerHub['links'];
   /** What --listen-metrics-urls serve. */
   readonly metricsPages: Pages;
   readonly corruption: CorruptionChecker;
+  /** Refuses new requests, and serves the open ones for up to the request timeout. It comes before an orderly `close`. */
+  drain(): Promise<void>;
   close(): Promise<void>;
 }
 
@@ -268,10 +270,11 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
     const mayServe = failures.mayServe(replica);
     const checked = options.initialCorruptCheck ? mayServe.then(() => corruption.initialCheck()) : mayServe;
     checked.then(() => gate.open(), platform.onFatal);
-    const openSession = (stream: ByteStream): void => {
+    const openSession = (stream: ByteStream): FramedSession => {
       const session = new FramedSession(stream, { replica, requests, clock, logger, onRequest, calls });
       sessions.add(session);
       stream.on('close', () => sessions.delete(session));
+      return session;
     };
     const member: RunningMember = {
       replica,
@@ -282,7 +285,7 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       admit: (stream, serve) => gate.admit(stream, serve),
       serveFrames: (stream) => gate.admit(stream, () => openSession(stream)),
     };
-    const clients: Listener[] = [];
+    const clients: ClientListener[] = [];
     opened.push(endWatchesWithoutLeader(replica, sessions, grpc, { clock, logger }));
     for (const url of options.listenClientUrls) {
       const listener = await platform.listenForClients(addressOf(url), member);
@@ -294,7 +297,8 @@ export async function startStoreServer(options: StoreServerOptions, parts: Store
       'serving',
     );
     wal.ensureReserve();
-    return { ...member, clients, links: hub.links, corruption, metricsPages, close };
+    const drain = (): Promise<void> => drainClients(clients, gate, requestTimeoutMs(electionMs), parts);
+    return { ...member, clients, links: hub.links, corruption, metricsPages, drain, close };
   } catch (error) {
     await close();
     throw error;

@@ -8,6 +8,7 @@ import type { NodeId } from '../raft/types.ts';
 import { replicaDefaults } from '../replica/options.ts';
 import { noPeers } from '../replica/peers.ts';
 import type { Replica } from '../replica/replica.ts';
+import type { ClientSession } from '../server/client-gate.ts';
 import { FramedSession } from '../server/framed-session.ts';
 import { clientPages } from '../service/pages.ts';
 import { Requests } from '../service/requests.ts';
@@ -20,6 +21,7 @@ export class Member {
   readonly disk = new SimulatedDisk({ random: () => 0 });
   replica: Replica | undefined;
   readonly streams = new Set<Duplex>();
+  readonly sessions: ClientSession[] = [];
 
   async start(): Promise<void> {
     const memberId = 1 as NodeId;
@@ -44,10 +46,10 @@ export class Member {
     const requests = new Requests(replica, seededRandom(2));
     const parts = { replica, requests, clock: stallFreeClock, logger: silentLogger, onRequest: () => undefined };
     if (protocol === 'frames') {
-      new FramedSession(there, parts);
+      this.sessions.push(new FramedSession(there, parts));
     } else {
       const pages = clientPages(replica, new Health(), createMetrics());
-      serveGrpc(there, createEtcdApi({ ...parts, cluster: testCluster(requests), pages }));
+      this.sessions.push(serveGrpc(there, createEtcdApi({ ...parts, cluster: testCluster(requests), pages })));
     }
     return here;
   }

@@ -43,14 +43,19 @@ export interface Listener {
   close(): Promise<void>;
 }
 
+export interface ClientListener extends Listener {
+  /** Refuses new connections, and leaves the open ones. */
+  stopAccepting(): void;
+}
+
 /** Starts listening. `close` also destroys the open connections. */
 export async function listen(
   server: Server,
   { host, port }: { readonly host: string; readonly port: number },
-): Promise<Listener> {
+): Promise<ClientListener> {
   const close = closerOf(server);
   const bound = await listenOn(server, { host, port });
-  return { host: bound.address, port: bound.port, close };
+  return { host: bound.address, port: bound.port, stopAccepting: () => server.close(), close };
 }
 
 /**

@@ -45,7 +45,12 @@ export class GrpcChannel {
   #received = 0;
 
   /** @param transport an existing stream, or TLS options for a new connection */
-  constructor(url: string, transport: { readonly stream: Duplex } | { readonly tls: object }, onClose?: () => void) {
+  constructor(
+    url: string,
+    transport: { readonly stream: Duplex } | { readonly tls: object },
+    onClose?: () => void,
+    onGoAway?: () => void,
+  ) {
     this.url = url;
     this.#session = connect(url, {
       ...('stream' in transport ? { createConnection: () => transport.stream } : transport.tls),
@@ -59,6 +64,9 @@ export class GrpcChannel {
     });
     if (onClose !== undefined) {
       this.#session.on('close', onClose);
+    }
+    if (onGoAway !== undefined) {
+      this.#session.on('goaway', onGoAway);
     }
   }
 

@@ -43,11 +43,11 @@ export class EtcdConnection implements StoreConnection {
   #isChannelClosed = false;
   #keepAlive: Timer;
 
-  constructor(endpoint: string, stream: Duplex, clock: Clock, onClose: () => void) {
+  constructor(endpoint: string, stream: Duplex, clock: Clock, onClose: () => void, onGoAway?: () => void) {
     this.endpoint = endpoint;
     this.#clock = clock;
     this.#onClose = onClose;
-    this.#channel = new GrpcChannel(endpoint, { stream }, () => this.#onChannelClosed());
+    this.#channel = new GrpcChannel(endpoint, { stream }, () => this.#onChannelClosed(), onGoAway);
     this.#keepAlive = clock.setTimer(PING_EVERY_MS, () => this.#sendKeepAlive());
   }
 

@@ -40,7 +40,7 @@ const sessionOptions = {
 };
 
 /** Serves etcd's gRPC API on one connection. */
-export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
+export function serveGrpc(socket: Duplex, parts: GrpcServerParts): { goAway(): void } {
   const onError = (error: Error) => parts.logger.debug({ err: error }, 'gRPC connection failed');
   const connection: ConnectionState = { pings: new PingPolicy(parts.clock), heldBytes: 0 };
   const streams = new Set<ServerHttp2Stream>();
@@ -66,6 +66,7 @@ export function serveGrpc(socket: Duplex, parts: GrpcServerParts): void {
     session.goaway(constants.NGHTTP2_ENHANCE_YOUR_CALM, 0, Buffer.from('too_many_pings'));
     session.destroy(new Error('too_many_pings'), constants.NGHTTP2_ENHANCE_YOUR_CALM);
   });
+  return { goAway: () => session.close() };
 }
 
 function serveStream(
