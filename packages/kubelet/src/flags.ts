@@ -43,7 +43,7 @@ export const kubeletFlags = {
   'rotate-server-certificates': {
     kind: 'boolean',
     default: false,
-    help: 'serve with a certificate that the cluster signs, and renew it; not with --tls-cert-file',
+    help: 'serve with a certificate that the cluster signs, and renew it; --tls-cert-file is then not read',
   },
   'hostname-override': { kind: 'string', help: 'name of the node' },
   'node-ip': {

@@ -150,7 +150,7 @@ async function start(flags: Flags, host: Host): Promise<void> {
     nodeName: config.nodeName,
     nodeIps: config.nodeIps,
     certificateDirectory: certificateDirectory(flags),
-    given: cert === undefined || key === undefined ? undefined : { cert, key },
+    given: cert === undefined && key === undefined ? undefined : { cert, key },
     rotate: flags['rotate-server-certificates'],
   });
 

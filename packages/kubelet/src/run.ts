@@ -69,18 +69,23 @@ export function checkFlags(flags: Flags, gated: Gated = {}): readonly string[] {
   checkEach(flags);
   const settings = { ...configOf(flags), rotatesServerCertificates: flags['rotate-server-certificates'] };
   const problems = [...configurationProblems(settings, gated), ...pullProblems(flags)];
-  if ((flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined)) {
-    problems.push(
-      'tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',
-    );
-  }
   if (flags['engine-missing'] && flags.runtime !== 'hollow') {
     problems.push('--engine-missing needs --runtime hollow');
   }
   if (problems.length > 0) {
     throw new FlagError(problems);
   }
-  return [...accessWarnings(flags), ...thresholdWarnings(flags)];
+  return [...accessWarnings(flags), ...thresholdWarnings(flags), ...certificateWarnings(flags)];
+}
+
+function certificateWarnings(flags: Flags): readonly string[] {
+  const isHalfAPair = (flags['tls-cert-file'] === undefined) !== (flags['tls-private-key-file'] === undefined);
+  if (!isHalfAPair || flags['rotate-server-certificates']) {
+    return [];
+  }
+  return [
+    'no serving certificate available for the kubelet, so logs and exec will fail: tlsCertFile (--tls-cert-file) and tlsPrivateKeyFile (--tls-private-key-file) must be given together',
+  ];
 }
 
 function thresholdWarnings(flags: Flags): readonly string[] {

@@ -45,6 +45,19 @@ it('serves with the given certificate', async () => {
   expect((await serve(api, { given: files })).pair).toEqual({ cert, key });
 });
 
+it('has no certificate if only one of the two files is given', async () => {
+  const api = new SigningApi(await testAuthority(), systemClock);
+  const credentials = await serve(api, { given: { cert: join(folder, 'a.crt'), key: undefined } });
+  expect(credentials.pair).toEqual({ cert: '', key: '' });
+});
+
+it('does not read the given files if the certificate is rotated', async () => {
+  const api = new SigningApi(await testAuthority(), systemClock);
+  const given = { cert: join(folder, 'absent.crt'), key: join(folder, 'absent.key') };
+  const { pair } = await serve(api, { given, rotate: true });
+  expect(new X509Certificate(pair.cert).checkIP('10.0.0.1')).toBe('10.0.0.1');
+});
+
 it.each([true, false])('follows its files, and waits for a key that matches; given by flags: %s', async (isGiven) => {
   const authority = await testAuthority();
   const files = { cert: join(folder, 'kubelet.crt'), key: join(folder, 'kubelet.key') };

@@ -33,8 +33,8 @@ export interface ServingCredentialsOptions {
   readonly nodeName: string;
   readonly nodeIps: readonly string[];
   readonly certificateDirectory: string;
-  /** Files of --tls-cert-file and --tls-private-key-file. */
-  readonly given: PairFiles | undefined;
+  /** Files of --tls-cert-file and --tls-private-key-file. They are not read if the certificate is rotated. */
+  readonly given: { readonly cert: string | undefined; readonly key: string | undefined } | undefined;
   readonly rotate: boolean;
   readonly client: ApiClient;
   readonly clock: Clock;
@@ -54,11 +54,15 @@ export interface ServingCredentials {
 const USAGES = ['digital signature', 'server auth'];
 const SIGNER = 'kubernetes.io/kubelet-serving';
 
+/** With only one of the two files upstream's kubelet runs its pods, and every handshake on its port fails. */
+const NO_CERTIFICATE: ServingCredentials = { pair: { cert: '', key: '' }, follow: () => undefined };
+
 export async function servingCredentials(options: ServingCredentialsOptions): Promise<ServingCredentials> {
   const { given, client, clock, random, logger, scope } = options;
   const metrics = certificateMetrics('server', options.metrics, clock);
-  if (given !== undefined) {
-    return fromFiles(given, options, metrics.use);
+  if (given !== undefined && !options.rotate) {
+    const { cert, key } = given;
+    return cert === undefined || key === undefined ? NO_CERTIFICATE : fromFiles({ cert, key }, options, metrics.use);
   }
   // The certificate has only IP addresses: the cluster approves no DNS names, and the API server dials by address.
   const template = nodeTemplate(options.nodeName, options.nodeIps);
