@@ -9,7 +9,7 @@ const READS_MAX = 100_000;
 
 /**
  * Linearizable reads: each waits until this member has applied its ReadIndex. Upstream's counterpart: etcd,
- * server/etcdserver/v3_server.go (linearizableReadLoop).
+ * server/etcdserver/read/read.go (LinearizableReadLoop).
  */
 export class ConsistentReads {
   /** ReadIndex requests in flight. Each stands for a batch of reads. */
@@ -86,6 +86,24 @@ export class ConsistentReads {
 
   refuse(context: number, refusal: Refusal): void {
     this.#inFlight.answer(context, refusal);
+  }
+
+  /** The contexts of the requests that no leader has confirmed, oldest first. */
+  unconfirmed(): readonly number[] {
+    const confirmed = new Set(this.#confirmed.map(({ context }) => context));
+    return this.#inFlight.numbers().filter((context) => !confirmed.has(context));
+  }
+
+  /**
+   * etcd has one request in flight, and a new leader fails only that. So the oldest request is refused, and the later
+   * reads are queued again for the next batch.
+   */
+  leaderChanged(): void {
+    const [oldest, ...later] = this.unconfirmed();
+    this.#queued = [...later.flatMap((context) => this.#inFlight.take(context) ?? []), ...this.#queued];
+    if (oldest !== undefined) {
+      this.refuse(oldest, { refused: 'leaderChanged' });
+    }
   }
 
   refuseAll(kind: StoreErrorKind): void {

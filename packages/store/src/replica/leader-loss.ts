@@ -91,7 +91,7 @@ export class WaitForTimeout implements LeaderLoss {
     if (raft.role === 'leader') {
       this.#electedAtMs = clock.monotonicMs();
     }
-    reads.refuseAll('leaderChanged');
+    reads.leaderChanged();
     for (const data of this.#held.values()) {
       proposeAgain(data);
     }

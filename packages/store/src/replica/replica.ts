@@ -360,6 +360,9 @@ export class Replica {
     this.#writer.add(output);
     for (const entry of output.apply) {
       this.#applier.apply(entry);
+      if (entry.data.length === 0 && entry.kind === undefined) {
+        this.#resendReads();
+      }
     }
     this.#reads.confirm(output.reads);
     if (output.reads.some(({ context }) => !this.#reads.isAwaited(context))) {
@@ -370,6 +373,15 @@ export class Replica {
     }
     for (const { context, reason } of output.refusedReads) {
       this.#leaderLoss.readRefused(context, reason);
+    }
+  }
+
+  /** As in etcd, the first commit of a term repeats the open ReadIndex request. Its second answer is then out of date. */
+  #resendReads(): void {
+    const [context] = this.#reads.unconfirmed();
+    if (context !== undefined) {
+      this.#parts.logger.info({}, 'first commit in current term: resending ReadIndex request');
+      this.#loop.step({ kind: 'read', context });
     }
   }
 
@@ -394,6 +406,8 @@ export class Replica {
     const cluster = this.options.clusterId.toString(16);
     this.#parts.logger.info({ cluster, leader, term, role: this.#raft.role }, 'leader changed');
     this.#leaderLoss.leaderChanged(known.leader);
+    // Reads may have been queued again.
+    this.#loop.scheduleFlush();
     this.leases.restart(leading ? this.mvcc.leases.all() : []);
     if (leader === NO_MEMBER) {
       return;

@@ -21,9 +21,9 @@ export const acceptedOfClusters: readonly Accepted[] = [
     reason: "Wherry has these, but the lab asks etcd at /health and Wherry's store at /healthz",
   },
   {
-    signs: /^store logs (failed to (get version|reach the peer URL|find remote peer)|first commit in current term)/,
+    signs: /^store logs failed to (get version|reach the peer URL|find remote peer)/,
     reason:
-      "They come from etcd's polling of its peers' versions, its HTTP streams and its loop of reads. Wherry's peers have one connection",
+      "They come from etcd's polling of its peers' versions and its HTTP streams. Wherry's peers have one connection",
   },
   {
     signs: /^apiserver moves rest_client_request/,

@@ -47,13 +47,23 @@ export class Waiters<T, C> {
     return this.#byNumber.get(number) !== undefined;
   }
 
+  /** The numbers of the pending requests, oldest first. */
+  numbers(): readonly number[] {
+    return [...this.#byNumber.numbers()];
+  }
+
+  /** Ends the wait without an answer, and leaves that to the caller. */
+  take(number: number): Answer<T> | undefined {
+    return this.#byNumber.take(number)?.answer;
+  }
+
   context(number: number): C | undefined {
     return this.#byNumber.get(number)?.context;
   }
 
   /** Does nothing if the request is no longer pending. */
   answer(number: number, outcome: T | Refusal): void {
-    this.#byNumber.take(number)?.answer(outcome);
+    this.take(number)?.(outcome);
   }
 
   refuseAll(kind: StoreErrorKind): void {
