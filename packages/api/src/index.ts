@@ -57,7 +57,14 @@ export { resources, resourceTable } from './resources/generated/table.ts';
 export * from './schema/decode.ts';
 export { addNullFields, dropNullLists, emptyValue, jsonKind } from './schema/go-values.ts';
 export type * from './schema/nodes.ts';
-export { holdsSentEmpty, noteSentEmpty, sentEmptyFields, wasSent, withoutSentEmpty } from './schema/sent-empty.ts';
+export {
+  holdsOmittedQuantity,
+  holdsSentEmpty,
+  noteSentEmpty,
+  sentEmptyFields,
+  wasSent,
+  withoutSentEmpty,
+} from './schema/sent-empty.ts';
 export { equalByAmounts, withoutKeptSpellings } from './schema/spellings.ts';
 export { strictJsonProblems } from './schema/strict-json.ts';
 export { facts } from './schema/table.ts';

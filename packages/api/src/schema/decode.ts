@@ -171,6 +171,9 @@ class Decoder {
     for (const field of node.alwaysWritten) {
       if (kept[field.name] === undefined) {
         kept[field.name] = emptyValue(field.node);
+        if (field.node.type === 'quantity') {
+          empty = [...(empty ?? []), field.name];
+        }
       }
     }
     if (this.#notesEmpty) {

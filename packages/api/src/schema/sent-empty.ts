@@ -16,7 +16,10 @@ export function noteSentEmpty(struct: object, fields: readonly string[] | undefi
   }
 }
 
-/** The lists and maps of a struct that the request had as `[]` or `{}`; of a map of bytes, the keys that had null. */
+/**
+ * The lists and maps of a struct that the request had as `[]` or `{}`, and the quantities that it left out. Of a map of
+ * bytes, the keys that had null.
+ */
 export function sentEmptyFields(struct: object | undefined): readonly string[] {
   return (struct as Noted | undefined)?.[SENT_EMPTY] ?? [];
 }
@@ -32,6 +35,15 @@ export function holdsSentEmpty(value: unknown): boolean {
     return false;
   }
   return sentEmptyFields(value).some((field) => !(field in value)) || Object.values(value).some(holdsSentEmpty);
+}
+
+/** Whether the request left out a quantity anywhere in the value. It is stored as 0, but has no format until then. */
+export function holdsOmittedQuantity(value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) {
+    return false;
+  }
+  const isZero = (field: string): boolean => Reflect.get(value, field) === '0';
+  return sentEmptyFields(value).some(isZero) || Object.values(value).some(holdsOmittedQuantity);
 }
 
 /** A copy without notes, as the value would be read from the store. */

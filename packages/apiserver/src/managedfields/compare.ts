@@ -1,6 +1,6 @@
 // The fields that were added, modified and removed between two states of an object.
 // Upstream: sigs.k8s.io/structured-merge-diff/typed/compare.go.
-import { holdsSentEmpty, sentEmptyFields } from '@wherry/api';
+import { holdsOmittedQuantity, holdsSentEmpty, sentEmptyFields } from '@wherry/api';
 import { jsonEqual, ownValue } from '@wherry/formats';
 import { subtreeOf } from './extract.ts';
 import { type FieldSet, isEmpty, leaf, nodeOf } from './field-set.ts';
@@ -120,7 +120,7 @@ function compareValues(shape: Shape, before: unknown, after: unknown): Change | 
 /** Upstream compares the lists of an atomic value with `reflect.DeepEqual`, for which an empty field differs from none. */
 function hasListWithSentEmpty(value: unknown): boolean {
   if (Array.isArray(value)) {
-    return holdsSentEmpty(value);
+    return holdsSentEmpty(value) || holdsOmittedQuantity(value);
   }
   return isFields(value) && Object.values(value).some(hasListWithSentEmpty);
 }
