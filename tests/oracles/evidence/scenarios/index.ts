@@ -9,7 +9,7 @@ import {
   rareWritesAreRefused,
 } from './controllers.ts';
 import { builtInExperiments, ownExperiments } from './experiments.ts';
-import { apiCases, controllerCases, kubeletCases } from './oracles.ts';
+import { apiCases, apiStart, controllerCases, kubeletCases } from './oracles.ts';
 import {
   extendersFail,
   pluginsRefuse,
@@ -54,10 +54,14 @@ export const daemonScenarios = Object.fromEntries(
   Object.entries(setUps).map(([name, setUp]) => [name, onStage(setUp)]),
 );
 
+/** The healthy run of `oracle/apiserver` alone. */
+const API_START = 'oracle/apiserver/healthy';
+
 export const scenarios: Readonly<Record<string, Player>> = {
   ...daemonScenarios,
   ...ownExperiments,
   'oracle/apiserver': apiCases,
+  [API_START]: apiStart,
   'oracle/controllers': controllerCases,
   'oracle/kubelet': kubeletCases,
   ...builtInExperiments,
@@ -66,5 +70,10 @@ export const scenarios: Readonly<Record<string, Player>> = {
 export const isHealthy = (scenario: string): boolean => scenario.endsWith('/healthy');
 
 /** The scenarios that show what is no sign of this one's failure. */
-export const healthyOf = (scenario: string): readonly string[] =>
-  scenario in daemonScenarios ? [scenario.replace(/\/.*/, '/healthy')] : Object.keys(scenarios).filter(isHealthy);
+export function healthyOf(scenario: string): readonly string[] {
+  if (scenario in daemonScenarios) {
+    return [scenario.replace(/\/.*/, '/healthy')];
+  }
+  const healthy = Object.keys(scenarios).filter(isHealthy);
+  return scenario === 'oracle/apiserver' ? healthy : healthy.filter((name) => name !== API_START);
+}

@@ -45,7 +45,12 @@ function scrapeBeforeDeletions(api: ApiClient): readonly string[] {
   return scrapes;
 }
 
-export async function apiCases(): Promise<Captures> {
+export const apiCases = (): Promise<Captures> => withApiSuites(apiSuites);
+
+/** That oracle's servers have alpha features, so their start shows signs that other healthy servers do not. */
+export const apiStart = (): Promise<Captures> => withApiSuites([]);
+
+async function withApiSuites(suites: readonly string[]): Promise<Captures> {
   const { clientsOf, logFiles, startServers, stopServers } = await import('../../apiserver/servers.ts');
   const { compareServers, prepareServers } = await import('../../apiserver/compare-servers.ts');
   await using cleanUp = new AsyncDisposableStack();
@@ -56,7 +61,7 @@ export async function apiCases(): Promise<Captures> {
   }
   const material = await prepareServers(servers);
   const earlier = { official: [], wherry: scrapeBeforeDeletions(servers.wherry) };
-  for (const suite of apiSuites) {
+  for (const suite of suites) {
     await compareServers(servers, material, suite, {});
   }
   const capture = async (side: SideName) => {
