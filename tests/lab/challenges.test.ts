@@ -12,7 +12,7 @@ const expectedErrors = [
   // A member that replaces another at its address dials that one, and so itself, until it has replayed the removal.
   'peer refused us',
   // In dead-after-restart the API server exits for want of its store, and the leaders exit for want of the API.
-  'Error creating leases: error creating storage factory: context deadline exceeded',
+  'command failed',
   'leaderelection lost/stopped',
   'Leaderelection lost',
 ];

@@ -15,7 +15,7 @@ fault:
   - run: sed -i 's|{{right}}|{{wrong}}|' /etc/kubernetes/manifests/kube-apiserver.yaml
 signs:
   - run: cat /var/log/pods/*/kube-apiserver/*.log
-    shows: 'Error creating leases: .*context deadline exceeded'
+    shows: 'error creating storage factory: .*context deadline exceeded'
     means: The API server waits for its storage, and then gives up.
   - run: cat /var/log/pods/*/kube-apiserver/*.log
     shows: '{{message}}'

@@ -3,7 +3,7 @@ summary: >-
   An API server started while the store was down. It answered nothing and exited, so the symptom was a crash loop of a
   server that had no fault.
 description: |
-  An API server that cannot connect to the store serves nothing, and exits after 20 s with "Error creating leases".
+  An API server that cannot connect to the store serves nothing, and exits after 20 s with "error creating storage factory".
   It is started again after a back-off that doubles each time. Clients see only failed connections and a crash loop of
   the API server, although nothing is wrong with it, and the API returns later than the store does.
 

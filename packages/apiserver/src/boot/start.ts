@@ -21,7 +21,7 @@ import { parsePortRange } from '../registry/allocation/port-bitmap.ts';
 import type { Handle } from '../request/exchange.ts';
 import { readRuntimeConfig } from '../resources/runtime-config.ts';
 import { PostStartHooks } from '../startup/post-start-hooks.ts';
-import { CacheLoad, NO_STORAGE, StartupFailure } from '../startup/startup.ts';
+import { CacheLoad, NoStorage, StartupFailure } from '../startup/startup.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { ServerOptions } from '../transport/server.ts';
 import { abruptShutdown, SHUTDOWN_DELAY } from '../transport/shutdown.ts';
@@ -71,7 +71,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
   try {
     plain = { flags, host, platform, storage: await connectStorage(flags, host, platform) };
   } catch (error) {
-    host.exit(FATAL_EXIT_CODE, `${NO_STORAGE}: ${inGoWording(messageOf(error))}`);
+    new NoStorage(inGoWording(messageOf(error))).exit(host);
     return health;
   }
   const encryption = await encryptionFromFlags(plain);
@@ -98,7 +98,7 @@ export async function startApiserver(flags: ApiserverFlags, host: Host, platform
     }
     shutdown = abruptShutdown;
     delayMs = 0;
-    host.exit(FATAL_EXIT_CODE, error.message);
+    error.exit(host);
   };
   scope.onClose(() => storage.close());
   const watchScope = scopeOfWatches(host);

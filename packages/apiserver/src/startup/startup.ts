@@ -1,7 +1,7 @@
 // What a starting server does when the store does not answer, or refuses its writes.
 // Upstream: k8s.io/apiserver/pkg/server/hooks.go, and the dial in pkg/storage/storagebackend/factory/etcd3.go.
 
-import { backOff, type Host, logWait, logWaitFromNow, pause, type Wait } from '@wherry/daemon';
+import { backOff, FATAL_EXIT_CODE, type Host, logWait, logWaitFromNow, pause, type Wait } from '@wherry/daemon';
 import { HEAD_START_MS } from '../handler/while-loading.ts';
 import type { Storage } from '../storage/storage.ts';
 import type { BootstrapHook } from './post-start-hooks.ts';
@@ -10,11 +10,25 @@ import { DIAL, HOOK_DEADLINE, HOOK_POLL, LOAD, PREPARE } from './waits.ts';
 /** Pause between attempts to reach, load from or bootstrap the store. */
 const STORE_RETRY_MS = 100;
 
-export const NO_STORAGE = 'Error creating leases: error creating storage factory';
-
 /** The server cannot start. The message is upstream's, where that fails too. */
 export class StartupFailure extends Error {
   override readonly name = 'StartupFailure';
+
+  /** Ends the process as upstream's does after a post-start hook has failed. */
+  exit(host: Pick<Host, 'exit'>): void {
+    host.exit(FATAL_EXIT_CODE, this.message);
+  }
+}
+
+/** The first client of the store cannot be made. Upstream makes it with its configuration, so the command itself fails. */
+export class NoStorage extends StartupFailure {
+  constructor(reason: string) {
+    super(`error creating storage factory: ${reason}`);
+  }
+
+  override exit(host: Pick<Host, 'exit'>): void {
+    host.exit(1, this.message, 'command failed');
+  }
 }
 
 /** Fills the watch cache, and repeats an attempt that fails. */
@@ -63,8 +77,7 @@ export const exitOnFailure = (waitMsMax: number): Startup => ({
   async reachStore(storage, host) {
     // Any member will do, also one without a leader.
     const dialed = retry(() => storage.status(), STORE_RETRY_MS, undefined, host);
-    const message = `${NO_STORAGE}: context deadline exceeded`;
-    await within(dialed, DIAL, message, host);
+    await within(dialed, DIAL, new NoStorage('etcd grpc connection not ready: context deadline exceeded'), host);
   },
 
   async prepare(load, host) {
@@ -82,7 +95,7 @@ export const exitOnFailure = (waitMsMax: number): Startup => ({
       'start-service-ip-repair-controllers',
       'unable to perform initial IP and Port allocation check',
     );
-    await within(work.load(), LOAD, message, host);
+    await within(work.load(), LOAD, new StartupFailure(message), host);
     await runHook(work.first, startedMs, work, host);
     const pauseAndRun = async (hook: BootstrapHook): Promise<void> => {
       if (hook.pausesFirst) {
@@ -175,11 +188,16 @@ function waitAtMost(work: Promise<void>, ms: number, { clock }: StartupHost): Pr
   });
 }
 
-function within(work: Promise<void>, wait: Wait, message: string, { clock, logger }: StartupHost): Promise<void> {
+function within(
+  work: Promise<void>,
+  wait: Wait,
+  failure: StartupFailure,
+  { clock, logger }: StartupHost,
+): Promise<void> {
   return new Promise((resolve, reject) => {
     const timer = clock.setTimer(wait.ms, () => {
       logWait(logger, wait);
-      reject(new StartupFailure(message));
+      reject(failure);
     });
     work.then(resolve, reject).finally(() => timer.cancel());
   });

@@ -42,8 +42,11 @@ export interface Host extends Mitigated, Gated {
   readonly zPages?: ZPages | undefined;
   /** Closes on the first signal. A failure of work started directly in it ends the process. */
   readonly scope: Scope;
-  /** Shuts down gracefully and exits with `code`. */
-  exit(code: number, reason: string): void;
+  /**
+   * Shuts down gracefully and exits with `code`.
+   * @param message that of the last log line, whose error is then the reason. By default the reason is the message.
+   */
+  exit(code: number, reason: string, message?: string): void;
   /** Re-executes the process at once, keeping its pid. For a leader that has lost its lease. */
   restart(reason: string): void;
 }
@@ -92,7 +95,7 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
   };
   const scope = new Scope(daemon.name, logger, (work, error) => crash(error, `${work} failed`));
   let ending = false;
-  const exit = (code: number, reason: string): void => {
+  const exit = (code: number, reason: string, message?: string): void => {
     if (ending) {
       return;
     }
@@ -107,6 +110,8 @@ function run<S extends FlagSpec>(daemon: Daemon<S>, settings: Settings<S>): void
       // The last lines and the errors are all that many readers see, so the cause of a failure is both.
       if (code === FATAL_EXIT_CODE) {
         logger.fatal?.({}, reason);
+      } else if (message !== undefined) {
+        logger.error({ err: reason }, message);
       } else if (code !== 0) {
         logger.error({}, reason);
       } else {

@@ -210,7 +210,7 @@ export class SimulatedProcess {
   }
 
   /** Acts like SIGTERM, or with a `code` like an exit of the process itself. Resolves when the process is gone. */
-  async stop(reason = 'SIGTERM', code = 0): Promise<void> {
+  async stop(reason = 'SIGTERM', code = 0, message?: string): Promise<void> {
     this.#cancelRestart();
     const { host } = this;
     if (host === undefined) {
@@ -224,7 +224,9 @@ export class SimulatedProcess {
     if (this.host !== host) {
       return;
     }
-    if (code !== 0) {
+    if (message !== undefined) {
+      host.logger.error({ err: reason }, message);
+    } else if (code !== 0) {
       host.logger.error({}, reason);
     }
     this.#exit(code, reason);
@@ -331,9 +333,9 @@ export class SimulatedProcess {
         }
       },
       crash,
-      exit: (code, reason) => {
+      exit: (code, reason, message) => {
         if (!life.isDead) {
-          void this.stop(reason, code);
+          void this.stop(reason, code, message);
         }
       },
       restart: (reason) => {
