@@ -25,7 +25,5 @@ function checkClientCa(flags: Flags & { readonly 'check-flags'?: boolean }): voi
   if (path === '' || flags['check-flags'] || existsSync(path)) {
     return;
   }
-  throw new Error(
-    `failed to construct kubelet dependencies: unable to load client CA file ${path}: open ${path}: no such file or directory; see --client-ca-file`,
-  );
+  throw new Error(`failed to run Kubelet: open ${path}: no such file or directory; see --client-ca-file`);
 }

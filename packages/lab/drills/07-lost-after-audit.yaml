@@ -19,7 +19,7 @@ signs:
     shows: 'Active: activating \(auto-restart\)'
     means: The kubelet fails at each start, and systemd tries again.
   - run: journalctl -u kubelet --since -2min
-    shows: 'unable to load client CA file {{wrong}}.*no such file or directory'
+    shows: 'failed to run Kubelet: open {{wrong}}.*no such file or directory'
     means: Its last line names the file that it misses.
 hints:
   - Does the kubelet run on {{machine}}? Read its last lines in "journalctl -u kubelet".

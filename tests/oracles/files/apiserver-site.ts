@@ -18,14 +18,7 @@ import type { Outcome, Probe, Side, Site, Subject } from './subject.ts';
 const USERS = ['alice,staff', 'bob,staff', 'carol,staff', 'dave,guests'];
 
 /** The official server starts sooner without the parts that no probe uses. */
-const UNUSED_GROUPS = [
-  'apps/v1',
-  'autoscaling/v1',
-  'autoscaling/v2',
-  'batch/v1',
-  'certificates.k8s.io/v1',
-  'policy/v1',
-];
+const UNUSED_GROUPS = ['apps/v1', 'autoscaling/v1', 'autoscaling/v2', 'batch/v1', 'policy/v1'];
 export const FASTER_START = [
   '--watch-cache=false',
   '--enable-priority-and-fairness=false',

@@ -6,5 +6,5 @@ it.each(['secp224r1', 'prime256v1', 'secp384r1', 'secp521r1'])('a point must be 
   const key = generateKeyPairSync('ec', { namedCurve }).publicKey.export({ type: 'spki', format: 'der' });
   expect(parsePublicKey(key).type).toBe('ECDSA');
   key[key.length - 1] ^= 1;
-  expect(() => parsePublicKey(key)).toThrow('x509: failed to unmarshal elliptic curve point');
+  expect(() => parsePublicKey(key)).toThrow(`P${namedCurve.match(/\d{3}/)} point not on curve`);
 });

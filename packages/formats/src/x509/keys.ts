@@ -1,6 +1,6 @@
 // Public keys and signature algorithms. The arithmetic is the platform's, and is passed in.
 // Upstream: Go's crypto/x509, parsePublicKey, getSignatureAlgorithmFromAI and checkSignature; crypto/rsa, checkPublicKey.
-import { curves, isPointOn } from './curves.ts';
+import { checkPoint, curves } from './curves.ts';
 import { DerReader, hex, x509Error } from './der-reader.ts';
 import { encode, objectIdentifier, sequence, Tag } from './der-writer.ts';
 
@@ -118,9 +118,7 @@ export function parsePublicKey(raw: Uint8Array): PublicKey {
     if (curve === undefined) {
       throw x509Error('unsupported elliptic curve');
     }
-    if (!isPointOn(curve, bytes)) {
-      throw x509Error('failed to unmarshal elliptic curve point');
-    }
+    checkPoint(curve, bytes);
   }
   if (type === 'Ed25519') {
     if (parameters.length > 0) {

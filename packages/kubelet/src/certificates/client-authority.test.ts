@@ -20,5 +20,5 @@ it('drops a CA that is removed from the file, and keeps the last bundle while th
     await host.clock.advance(2_000);
     expect(current()).toBe(kept);
   }
-  expect(() => followClientCa(path, host)).toThrow(`unable to load client CA file ${path}`);
+  expect(() => followClientCa(path, host)).toThrow(`missing content for CA bundle "client-ca-bundle::${path}"`);
 });

@@ -1,6 +1,6 @@
 // The CA of the kubelet's clients. Upstream: cmd/kubelet/app/auth.go, BuildAuthn.
-import { type Host, openBundle, parseFile } from '@wherry/daemon';
-import { explaining, parseCertificates } from '@wherry/formats';
+import { type Host, openBundle } from '@wherry/daemon';
+import { explaining } from '@wherry/formats';
 
 /**
  * Reads --client-ca-file, and follows it until the scope closes.
@@ -12,11 +12,7 @@ export function followClientCa(path: string, host: Pick<Host, 'clock' | 'logger'
   if (path === '') {
     return () => '';
   }
-  const file = explaining(`failed to construct kubelet dependencies: unable to load client CA file ${path}`, () => {
-    // Upstream's kubelet reads it this way first, so its error for an empty file differs from that of other servers.
-    parseFile(path, parseCertificates);
-    return openBundle('client-ca-bundle', path);
-  });
+  const file = explaining('failed to run Kubelet', () => openBundle('client-ca-bundle', path));
   let bundle = file.initial;
   file.follow((next) => {
     bundle = next;

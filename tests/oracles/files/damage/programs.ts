@@ -1,9 +1,9 @@
 // Both sides run as processes with the same flags, so that their exit codes and logs can be compared.
 import { join } from 'node:path';
+import type { OutsideProgram } from '../../../../packages/cli/src/official/outside-programs.ts';
 import type { ProgramKind } from '../../../../packages/cli/src/state/daemon-spec.ts';
 import { daemonFile } from '../../../harness/daemon-file.ts';
 import { fetchOfficial } from '../../../harness/official-programs.ts';
-import { unpackedPackage } from '../../../harness/unpacked-package.ts';
 import type { Side } from '../subject.ts';
 
 /** A node's daemons would change the host's rules, sysctls and cgroups. So they run as `nobody`, with folders of their own. */
@@ -23,15 +23,7 @@ export async function commandOf(daemon: ProgramKind, side: Side): Promise<readon
 }
 
 async function official(daemon: ProgramKind): Promise<string> {
-  if (daemon === 'store') {
-    return join(await unpackedPackage('etcd-server', 'trixie'), 'usr/bin/etcd');
-  }
-  const folder = await fetchOfficial([
-    'kube-apiserver',
-    'kube-controller-manager',
-    'kube-scheduler',
-    'kubelet',
-    'kube-proxy',
-  ]);
-  return join(folder, daemon === 'kubelet' ? daemon : `kube-${daemon}`);
+  const names: Partial<Record<ProgramKind, string>> = { store: 'etcd', kubelet: 'kubelet' };
+  const program = (names[daemon] ?? `kube-${daemon}`) as OutsideProgram;
+  return join(await fetchOfficial([program]), program);
 }

@@ -9,7 +9,7 @@ const signs = [
   'failed to find any PEM data in key input',
   'private key does not match public key',
   'failed to parse private key',
-  'failed to unmarshal elliptic curve point',
+  'point not on curve',
   'missing content for',
   'data does not contain any valid RSA or ECDSA certificates',
   'data does not contain any valid RSA or ECDSA public keys',

@@ -123,7 +123,8 @@ export const resources: Cases = {
     running,
     up,
   ]),
-  'resources-oom': pod('exec dd if=/dev/zero of=/dev/null bs=64M count=1', {
+  // containerd begins to watch for OOM kills only after the start, and reports an earlier one as `Error`.
+  'resources-oom': pod('sleep 2; exec dd if=/dev/zero of=/dev/null bs=64M count=1', {
     resources: { limits: { memory: '16Mi' } },
   }),
   ...table<Fields>('resize', { cpu: { cpu: '300m' }, memory: { memory: '48Mi' } }, (limited) =>

@@ -48,6 +48,7 @@ function kubelet(path: string, own: (folder: string) => readonly string[], hasJo
         ...ofRuntime[side],
         `--cert-dir=${folder}/pki`,
         '--fail-swap-on=false',
+        '--fail-cgroupv1=false',
         '--hostname-override=node-1',
         '--node-ip=192.0.2.1',
         '--address=127.0.0.1',
@@ -118,7 +119,7 @@ const joining: Setup = {
   },
   // The requests that wait for the node's certificate are not compared.
   open: kubelet(
-    '/bootstrap-kubeconfig/apis/certificates.k8s.io',
+    '/bootstrap-kubeconfig/apis/certificates.k8s.io/v1/certificatesigningrequests',
     (folder) => [
       '--rotate-certificates',
       '--rotate-server-certificates',

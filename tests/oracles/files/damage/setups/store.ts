@@ -31,12 +31,6 @@ export const store: Setup = {
     ...pairFiles('peer-cert-file', 'peer-key-file', twoPairs('ECDSA')),
     authorityFile('peer-trusted-ca-file'),
   ],
-  accepted: {
-    '--cert-file: changed at its end':
-      "Both run. etcd's gateway is a client of its own port, and logs that it is refused.",
-    '--key-file: changed at its end':
-      "The older Go of etcd 3.5 does not check an RSA key's coefficient. Wherry refuses the key, as Kubernetes does.",
-  },
   open: ({ folder, ports: [clients, peers, metrics] }) => ({
     flags: [
       `--data-dir=${folder}/data`,
