@@ -18,6 +18,7 @@ import { endBackoffs, startDaemons, stopObsoleteDaemons } from '../start-daemons
 import { type AnchorPids, startNetwork, startNodes } from '../start-nodes.ts';
 import { waitForApi, withAdminClient } from '../wait.ts';
 import { applyAddons } from './addons.ts';
+import { rollStore } from './roll-store.ts';
 import { engineHost, isAwaited, type Plan, type Startup, specsOf } from './startup.ts';
 
 export async function startAll(startup: Startup, plan: Plan): Promise<StartedLeaders> {
@@ -34,9 +35,11 @@ export async function startAll(startup: Startup, plan: Plan): Promise<StartedLea
   const network = host === undefined ? Promise.resolve() : startNetwork(context, dockerAt(host), config, layout, undo);
   const nodes = createNodes(startup, config, host, network);
   const certificates = makeCertificates(startup, config);
-  const servers = allSettledOrThrow([certificates, network]).then(() =>
-    startDaemons(context, layout, specs.filter(isServer), new Map(), undo),
+  // A member with a new certificate may not be trusted by those that still have their old ones.
+  const rolled = allSettledOrThrow([certificates, network]).then(([made]) =>
+    made.length === 0 ? rollStore(startup, plan, specs) : [],
   );
+  const servers = rolled.then(() => startDaemons(context, layout, specs.filter(isServer), new Map(), undo));
   const api = servers.then(() => awaitApi(startup, config));
   const addons = api.then(() => applyAddons(startup, plan));
   const programs = servers.then(() => allSettledOrThrow(specs.map((spec) => specProgram(context, spec))));
@@ -59,11 +62,18 @@ export async function startAll(startup: Startup, plan: Plan): Promise<StartedLea
   const firewall = allSettledOrThrow([nodes, api]).then(([pids]) => checkFirewall(startup, config, pids));
 
   const [ofServers, ofLeaders, ofClients] = await allSettledOrThrow([servers, leaders, clients, firewall]);
-  const actions = [...stopped, ...ofServers, ...(await runtimes), ...ofLeaders.actions, ...ofClients];
+  const actions = [
+    ...stopped,
+    ...(await rolled),
+    ...ofServers,
+    ...(await runtimes),
+    ...ofLeaders.actions,
+    ...ofClients,
+  ];
   return { ...ofLeaders, actions };
 }
 
-function makeCertificates({ context, layout, progress }: Startup, config: ClusterConfig): Promise<unknown> {
+function makeCertificates({ context, layout, progress }: Startup, config: ClusterConfig): Promise<readonly unknown[]> {
   const describe = ({ length }: readonly unknown[]): string | undefined => {
     const made = length === 1 ? '1 certificate or key' : `${length} certificates and keys`;
     return length === 0 ? undefined : `${made} in ${layout.pki}`;
