@@ -14,10 +14,11 @@ import { homedir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { type Context, checkFormat, layoutAt, VISIT_VARIABLE } from '@wherry/clusters/home';
 import { systemClock, systemRandom } from '@wherry/daemon';
-import { CommandError, nodeMachine, normalizeArguments, processTerminal } from '@wherry/kubectl';
+import { CommandError, nodeMachine, normalizeArguments, processTerminal, takeKubercFlag } from '@wherry/kubectl';
 import { Exit, Failure } from '@wherry/kubectl/failure';
 import { DEFAULT_CLUSTER } from '@wherry/presets';
 import { takesClusterName } from './clusters/choosing-a-cluster.ts';
+import { withPreferences } from './commands/preferences.ts';
 import { fitError } from './context/columns.ts';
 import { failureText } from './context/failure-text.ts';
 import { adviceForHabit } from './context/habits.ts';
@@ -48,7 +49,7 @@ const context: Context = {
   // The file that Node was started with is three folders below the root, in a checkout and in a release.
   root: resolve(realpathSync(process.argv[1] ?? import.meta.filename), '../../../..'),
   home,
-  words: process.argv.slice(2),
+  ...takeKubercFlag(process.argv.slice(2)),
   environment: process.env,
   terminal,
   clock: systemClock,
@@ -97,7 +98,8 @@ try {
         cluster = { name: action.opts()['name'] };
       }
     });
-    const run = () => program.parseAsync(normalizeArguments(words, program), { from: 'user' });
+    const preferred = await withPreferences(context, words, program);
+    const run = () => program.parseAsync(normalizeArguments(preferred, program), { from: 'user' });
     await (visit === undefined
       ? run()
       : (await import('@wherry/clusters/lab')).noteDaemons(

@@ -10,10 +10,12 @@
 //
 // Upstream: k8s.io/kubectl.
 
+export { locateKuberc, takeKubercFlag } from './command-line/kuberc-location.ts';
 export { completionCommand } from './commands/completion/command.ts';
 export { configCommand } from './commands/config/command.ts';
 export { copyCommand } from './commands/cp/command.ts';
 export { debugCommand } from './commands/debug/command.ts';
+export { kubercCommand } from './commands/kuberc/command.ts';
 export { portForwardCommand } from './commands/port-forward/command.ts';
 export { proxyCommand } from './commands/proxy/command.ts';
 export { nodeMachine } from './machine/node-machine.ts';

@@ -109,6 +109,7 @@ const others: readonly CommandDefinition[] = [
   joinCommand,
   resetCommand,
   heading('Other:'),
+  kubectl.kubercCommand,
   kubectl.completionCommand,
   versionCommand,
   superviseCommand,
@@ -119,3 +120,6 @@ export const commands: readonly CommandDefinition[] = [...ofClusters, ...ofKubec
 
 /** The same for finding one command. Scripts call kubectl's most often, so those are defined first. */
 export const commandsByUse: readonly CommandDefinition[] = [...ofKubectl, ...ofClusters, ...others];
+
+/** The commands to which the user's kuberc applies. */
+export const commandsWithPreferences: readonly CommandDefinition[] = [...ofKubectl, versionCommand];

@@ -3,7 +3,8 @@ import type { Context as KubectlContext } from '@wherry/kubectl';
 import type { Command } from 'commander';
 
 /** The process environment and I/O that every command receives. */
-export interface Context extends Required<KubectlContext> {
+export interface Context extends KubectlContext {
+  readonly checkKubeconfig: NonNullable<KubectlContext['checkKubeconfig']>;
   /** The checkout or the release that runs (bundles/release.ts). It may be read-only. */
   readonly root: string;
   /** The command line's arguments, as typed. */

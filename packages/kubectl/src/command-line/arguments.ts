@@ -64,7 +64,7 @@ interface CommandPath {
   readonly rest: readonly string[];
 }
 
-function findCommand(args: readonly string[], program: Command): CommandPath {
+export function findCommand(args: readonly string[], program: Command): CommandPath {
   let command = program;
   const names: string[] = [];
   const flags: string[] = [];

@@ -8,6 +8,8 @@ export interface Context {
   /** $WHERRY_HOME: holds one folder per local cluster, with that cluster's kubeconfig. */
   readonly home: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
+  /** The value of --kuberc, which is taken from the command line before that is parsed. */
+  readonly kubercFlag?: string;
   readonly terminal: Terminal;
   readonly clock: Clock;
   /** Aborted by SIGINT and SIGTERM. */

@@ -7,6 +7,7 @@ import { findProgram, readAtMost } from '@wherry/daemon';
 import { withoutUndefined } from '@wherry/formats';
 import type { Context } from '../command-line/context.ts';
 import { CommandError } from '../errors/command-error.ts';
+import { preferencesOf } from './preferences.ts';
 import type { ResolvedKubeconfig } from './resolve-kubeconfig.ts';
 
 const API_VERSIONS = ['client.authentication.k8s.io/v1', 'client.authentication.k8s.io/v1beta1'];
@@ -114,7 +115,25 @@ function checkConfig({ apiVersion = '', command, interactiveMode, args, env }: E
   }
 }
 
-async function runPlugin({ environment, signal }: Context, connection: ServerConnection, plugin: Plugin) {
+/**
+ * @param file the program that would run; undefined if there is none
+ * @throws Error unless the policy in the user's kuberc allows it
+ */
+function checkAllowed(context: Context, command: string, file: string | undefined): void {
+  // The warnings about the file were printed when the command line was read.
+  const { credentialPluginPolicy: policy, credentialPluginAllowlist = [] } = preferencesOf(context, () => undefined);
+  if (policy === 'DenyAll') {
+    throw new Error(`plugin "${command}" not allowed: policy set to "DenyAll"`);
+  }
+  // The programs are compared, and not their names, because a kubeconfig can give the plugin another PATH.
+  const allowed = credentialPluginAllowlist.map((entry) => findProgram(entry.command ?? '', context.environment));
+  if (policy === 'Allowlist' && file !== undefined && !allowed.includes(file)) {
+    throw new Error(`plugin path "${file}" is not permitted by the credential plugin allowlist`);
+  }
+}
+
+async function runPlugin(context: Context, connection: ServerConnection, plugin: Plugin) {
+  const { environment, signal } = context;
   const {
     apiVersion,
     command = '',
@@ -133,6 +152,7 @@ async function runPlugin({ environment, signal }: Context, connection: ServerCon
   const variables = Object.fromEntries((env ?? []).map(({ name, value }) => [name, value]));
   const program = command.includes('/') ? resolve(plugin.folder, command) : command;
   const file = findProgram(program, { ...environment, ...variables });
+  checkAllowed(context, command, file);
   if (file === undefined) {
     throw new Error(`exec: executable ${command} not found${installHint ? `\n\n${installHint}` : ''}`);
   }
