@@ -14,6 +14,8 @@ const BEFORE_RBAC =
   'A starting API server answers 403 until it has read the roles. In the simulation that takes a moment, in which none of these clients ends its back-off.';
 const EQUAL_SHARES =
   'A simulated core gives all requests equal shares, so a small one is never slow. A real one can wait for many seconds.';
+const ONE_WATCH =
+  "The cache of a resource is filled again if its member loses the leader twice, 30 to 60 s apart. Upstream has a watch for each resource, so that happens to some. Wherry's one watch is seldom on that member both times.";
 
 const inSimulation = (experiment: string, fact: string, reason: string): AcceptedDifference => ({
   experiment,
@@ -23,11 +25,11 @@ const inSimulation = (experiment: string, fact: string, reason: string): Accepte
 });
 
 export const acceptedDifferences: readonly AcceptedDifference[] = [
-  {
+  ...['a watch ended', 'a watch got 410', 'controller-manager listed again', 'scheduler listed again'].map((fact) => ({
     experiment: 'one-way-cut',
-    fact: 'a read got 500',
-    reason: 'While etcd 3.5 stops, it answers some calls without a gRPC header, and its client does not repeat those.',
-  },
+    fact,
+    reason: ONE_WATCH,
+  })),
   inSimulation('list-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('list-storm', 'controller-manager exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler exited', EQUAL_SHARES),

@@ -64,7 +64,7 @@ export const exceptions: readonly Exception[] = [
     // These two exit in an outage, so their counters hold only what came after the last restart.
     /^(scheduler|controller-manager) moves (rest_client_|leader_election_slowpath|scheduler_unschedulable_pods)/,
     // Whether a request meets a starting server.
-    /^kubelet moves rest_client_request_retries_total\{code=\d/,
+    /^kubelet moves rest_client_(request_retries_total\{code=\d|requests_total\{code=403)/,
     // A new node is tainted if it is slow to become ready.
     /moves node_collector_evictions_total/,
     // Work that comes every 30 s or 5 min, and may miss the fault.
@@ -83,6 +83,8 @@ export const exceptions: readonly Exception[] = [
   ...each(isOneOf('follower-returns', 'leader-cut-off'), /watch chan error/),
   // The last renewal is due at the moment of the deadline. If it starts first, upstream's rate limiter refuses its read.
   ...each(isOneOf('store-quota'), /Error retrieving lease lock/),
+  // Whether the pod garbage collector's check sees an unscheduled pod between the two writes of its deletion.
+  ...each(isOneOf('request-limit'), /Failed to (delete unscheduled terminating pod|get node)|reason=unscheduled/),
   // A container that ran for longer than its back-off restarts at once.
   ...each(isOneOf('crash-loop'), /BackOff of Pod lab-unhealthy/),
   ...exits.flatMap(({ daemon, fact, mark, signs }): readonly Exception[] => [

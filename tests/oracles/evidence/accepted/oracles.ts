@@ -4,16 +4,11 @@ import { type Accepted, ofStep } from './entry.ts';
 export const acceptedOfOracles: readonly Accepted[] = [
   {
     signs:
-      /^apiserver (logs (Start|Workers|component has alpha|informer started|Failed to update lock|error initially creating leader)|.*leader-election-controller|moves apiserver_authentication_config)/,
-    reason: "Only the official server is started with that oracle's alpha features and its authentication file",
-  },
-  {
-    signs:
       /^apiserver logs (Couldn't parse request|Error - invalid timeout|Failed to convert options|Unhandled Error: requested \[)/,
     reason: "Wherry tells a malformed request's mistake to its client, and does not log it",
   },
   {
-    signs: /^apiserver (logs Terminating all watchers|.*(dropped|oracle)\.example\.com)/,
+    signs: /^apiserver (logs (Terminating all watchers|failed to prepare current)|.*(dropped|oracle)\.example\.com)/,
     instead: 'code=500,component=apiserver,group=dropped.example.com',
     reason:
       'Upstream starts a converted cache for each version of a CRD, and answers 429 meanwhile. Wherry converts when a client reads',
