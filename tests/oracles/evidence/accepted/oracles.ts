@@ -3,6 +3,10 @@ import { type Accepted, ofStep } from './entry.ts';
 
 export const acceptedOfOracles: readonly Accepted[] = [
   {
+    signs: /^apiserver logs informer started for/,
+    reason: "Upstream starts an informer for a policy's parameters. Wherry reads them from its watch cache",
+  },
+  {
     signs:
       /^apiserver logs (Couldn't parse request|Error - invalid timeout|Failed to convert options|Unhandled Error: requested \[)/,
     reason: "Wherry tells a malformed request's mistake to its client, and does not log it",
