@@ -130,6 +130,7 @@ const attachment = named('volumeattachments', 'x', {
   spec: { attacher: 'd', nodeName: 'a', source: { persistentVolumeName: 'e' } },
 });
 const limited = [a, limit(1), ...disk('c'), ...disk('e')];
+const ephemeral = { ...user[1], spec: { ...user[1].spec, volumes: [{ name: 'v', ephemeral: {} }] } };
 const exclusive = [a, volumeOf(volume('v')), claimOf(boundClaim('c', 'v', 'ReadWriteOncePod'))];
 const zonal = (zone) => volumeOf(volume('v'), { [ZONE]: zone });
 const elsewhere = [inZone('a'), zonal('b'), claimOf(boundClaim('c', 'v')), user];
@@ -211,7 +212,10 @@ const rows = {
     ['Pod UpdatePodScaleDown', [a, placed(cpu('4')), waiting({}, cpu('1'))], placed(cpu('3'))],
     ['Pod UpdatePodScaleDown of itself', [a, waiting({}, cpu('5'))], waiting({}, cpu('4'))],
   ],
-  VolumeRestrictions: [['Pod Delete', [...exclusive, placed({ spec: mounting('c') }), user], gone(placed())]],
+  VolumeRestrictions: [
+    ['Pod Delete', [...exclusive, placed({ spec: mounting('c') }), user], gone(placed())],
+    ['PersistentVolumeClaim Add', [a, classOf(), user], claimOf(claim('c'))],
+  ],
   NodeVolumeLimits: [
     ['CSINode Update', [...limited, placed({ spec: mounting('e') }), user], limit(2)],
     ['Pod Delete', [...limited, placed({ spec: mounting('e') }), user], gone(placed())],
@@ -220,7 +224,17 @@ const rows = {
   VolumeBinding: [
     ['StorageClass Add', [a, claimOf(claim('c')), user], classOf()],
     ['StorageClass Update', [a, onlyZoneB, claimOf(claim('c')), user], classOf()],
-    ['PersistentVolumeClaim Add', [a, classOf(), user], claimOf(claim('c'))],
+    [
+      'PersistentVolumeClaim Add',
+      [a, classOf(), ['pods', ephemeral]],
+      claimOf(
+        claim(
+          `${ephemeral.metadata.name}-v`,
+          {},
+          { ownerReferences: [{ uid: ephemeral.metadata.uid, controller: true }] },
+        ),
+      ),
+    ],
     [
       'PersistentVolumeClaim Update',
       [a, volumeOf(volume('v')), claimOf(claim('c')), user],

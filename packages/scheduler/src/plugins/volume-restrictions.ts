@@ -14,10 +14,14 @@ const IN_USE: Refusal = {
   resolvable: true,
 };
 
-/** Rejects a pod whose ReadWriteOncePod claim another pod uses. */
+/** Rejects a pod whose claim is missing, or is a ReadWriteOncePod claim that another pod uses. */
 export const volumeRestrictions: FilterPlugin = {
   name: NAME,
   prepare(pod, view) {
+    const missing = missingClaim(pod, view);
+    if (missing !== undefined) {
+      return { kind: 'refuse', message: `persistentvolumeclaim "${missing}" not found` };
+    }
     const exclusive = exclusiveClaims(pod, view);
     if (exclusive.length === 0) {
       return SKIP;
@@ -32,17 +36,26 @@ export const volumeRestrictions: FilterPlugin = {
     if (event.kind === 'claim-changed') {
       return usesClaim(pod, event.claim.metadata?.namespace, event.claim.metadata?.name);
     }
-    return event.kind === 'pod-left' && event.pod.namespace === pod.namespace;
+    if (event.kind === 'pod-left') {
+      return claimNames(pod).some((name) => usesClaim(event.pod, pod.namespace, name));
+    }
+    return event.kind === 'node-added';
   },
 };
 
-function exclusiveClaims({ pod, namespace }: PodInfo, { storage }: ClusterView): readonly string[] {
-  return (pod.spec?.volumes ?? []).flatMap((volume) => {
-    const name = claimNameOf(pod, volume);
-    if (name === undefined) {
-      return [];
-    }
-    const modes = storage.claim(namespace, name)?.spec?.accessModes ?? [];
-    return modes.includes('ReadWriteOncePod') ? [name] : [];
-  });
+function missingClaim({ pod, namespace }: PodInfo, { storage }: ClusterView): string | undefined {
+  const names = (pod.spec?.volumes ?? []).flatMap(
+    ({ persistentVolumeClaim }) => persistentVolumeClaim?.claimName ?? [],
+  );
+  return names.find((name) => storage.claim(namespace, name) === undefined);
+}
+
+function claimNames({ pod }: PodInfo): readonly string[] {
+  return (pod.spec?.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
+}
+
+function exclusiveClaims(pod: PodInfo, { storage }: ClusterView): readonly string[] {
+  return claimNames(pod).filter((name) =>
+    storage.claim(pod.namespace, name)?.spec?.accessModes?.includes('ReadWriteOncePod'),
+  );
 }

@@ -8,6 +8,7 @@ import type { StorageView } from '../framework/storage-view.ts';
 import { node, pod, storageOf, viewOf } from '../testing/cluster-builder.ts';
 import { boundClaim, claim, podWith, storageClass, volume } from '../testing/storage-objects.ts';
 import { asStored } from '../testing/stored.ts';
+import { volumeRestrictions } from './volume-restrictions.ts';
 
 const nodes = [node('a', { labels: { 'topology.kubernetes.io/zone': 'z1' } }), node('b')];
 const classes = [storageClass('late'), storageClass('static', { provisioner: 'kubernetes.io/no-provisioner' })];
@@ -181,4 +182,20 @@ describe('a pod with claims', () => {
     const both = { ...podWith('c', 'e'), metadata: { name: 'x', namespace: 'default' } };
     expect(place(podWith('e'), storage, { a: [asStored(both)], b: [asStored(other('y'))] })).toBe('a');
   });
+});
+
+it('a pod whose claim is missing is tried again for that claim or a new node, and not for other storage or pods', () => {
+  const waiting = newPodInfo(podWith('c'));
+  const view = viewOf(nodes, {}, { storage: storageOf({}) });
+  expect(new SchedulingCycle(defaultProfile, () => 0).attempt(waiting, view).plugins).toEqual(
+    new Set(['VolumeRestrictions']),
+  );
+  const events = [
+    { kind: 'claim-changed', claim: claim('c') },
+    { kind: 'node-added' },
+    { kind: 'pod-left', pod: newPodInfo(podWith('c')) },
+    { kind: 'pod-left', pod: newPodInfo(podWith('other')) },
+    { kind: 'storage-changed' },
+  ];
+  expect(events.map((event) => volumeRestrictions.mayHelp(event, waiting))).toEqual([true, true, true, false, false]);
 });

@@ -52,9 +52,9 @@ export const acceptedOfDaemons: readonly Accepted[] = [
     reason: "Wherry patches a claim's selected node",
   },
   {
-    signs: /plugin=VolumeRestrictions|extension_point=PostFilter.*status=Error/,
+    signs: /extension_point=PostFilter.*status=Error/,
     instead: 'FailedScheduling of Pod claimless',
-    reason: 'A pod whose claim is missing counts for another of the volume plugins, and no PostFilter fails for it',
+    reason: 'No PostFilter fails for a pod whose claim is missing',
   },
   {
     signs: /cidrset_cidrs_releases_total/,

@@ -44,9 +44,9 @@ export const acceptedOfOracles: readonly Accepted[] = [
   },
   ofStep(/Unhandled Error: pods "refused-"/, 'daemonset-corners/refused failed with'),
   {
-    signs: /plugin=(VolumeRestrictions|NodeAffinity)|extension_point=PostFilter.*status=Error/,
-    instead: 'scheduler_unschedulable_pods{plugin=VolumeBinding',
-    reason: 'A pod whose claim is missing or unbound counts for VolumeBinding, and no PostFilter fails for it',
+    signs: /extension_point=PostFilter.*status=Error/,
+    instead: 'scheduler_unschedulable_pods{plugin=VolumeRestrictions',
+    reason: 'No PostFilter fails for a pod whose claim is missing',
   },
   ofStep(/^kubelet logs Failed to generate sandbox config/, 'CreatePodSandbox for pod failed'),
   ofStep(/^kubelet logs Failed to prepare subPath/, 'start failed in pod local-sub-path-link-out'),
