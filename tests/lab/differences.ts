@@ -10,8 +10,8 @@ export interface AcceptedDifference {
   readonly only?: 'simulated' | 'real';
 }
 
-const BEFORE_RBAC =
-  'A starting API server answers 403 until it has read the roles. In the simulation that takes a moment, in which none of these clients ends its back-off.';
+const THRESHOLD =
+  'It occurs only beyond a certain load. The simulation has the shape of an overload, and not its thresholds.';
 const EQUAL_SHARES =
   'A simulated core gives all requests equal shares, so a small one is never slow. A real one can wait for many seconds.';
 const ONE_WATCH =
@@ -34,8 +34,9 @@ export const acceptedDifferences: readonly AcceptedDifference[] = [
   inSimulation('list-storm', 'controller-manager exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler listed again', 'The simulated scheduler keeps its Lease, and so its caches.'),
+  inSimulation('herd-after-restart', 'a client got 429', THRESHOLD),
   inSimulation('retry-storm', 'a write hung', EQUAL_SHARES),
-  inSimulation('retry-storm-with-back-off', 'a client got 403', BEFORE_RBAC),
+  inSimulation('retry-storm-with-back-off', 'a client timed out', THRESHOLD),
   inSimulation('retry-storm-with-back-off', 'a write hung', EQUAL_SHARES),
 ];
 
