@@ -1,17 +1,6 @@
 import type { CommandDefinition } from '../../command-line/context.ts';
 import { collectArray } from '../../command-line/flags.ts';
-
-export interface SetFlags {
-  readonly section: string;
-  readonly command?: string;
-  readonly name?: string;
-  readonly policy?: string;
-  readonly option?: readonly string[];
-  readonly prependarg?: readonly string[];
-  readonly appendarg?: readonly string[];
-  readonly allowlistEntry?: readonly string[];
-  readonly overwrite?: boolean;
-}
+import type { SetFlags } from './set.ts';
 
 export const kubercCommand: CommandDefinition = (parent, context) => {
   const kuberc = parent

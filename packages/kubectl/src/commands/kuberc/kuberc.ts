@@ -9,8 +9,7 @@ import { parseOutput } from '../../command-line/output-format.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { printDocument, toYaml } from '../../printers/printer.ts';
 import { PREFERENCE, type Preferences, readPreferences } from '../../session/preferences.ts';
-import type { SetFlags } from './command.ts';
-import { withPreference } from './set.ts';
+import { type SetFlags, withPreference } from './set.ts';
 
 const RECOMMENDED: Preferences = {
   defaults: [

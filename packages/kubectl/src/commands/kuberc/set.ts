@@ -2,7 +2,18 @@
 import { omit } from '@wherry/formats';
 import { CommandError } from '../../errors/command-error.ts';
 import type { OptionDefaults, Preferences } from '../../session/preferences.ts';
-import type { SetFlags } from './command.ts';
+
+export interface SetFlags {
+  readonly section: string;
+  readonly command?: string;
+  readonly name?: string;
+  readonly policy?: string;
+  readonly option?: readonly string[];
+  readonly prependarg?: readonly string[];
+  readonly appendarg?: readonly string[];
+  readonly allowlistEntry?: readonly string[];
+  readonly overwrite?: boolean;
+}
 
 /** @throws CommandError if the flags do not fit the section, or would replace an entry without --overwrite */
 export function withPreference(preferences: Preferences, flags: SetFlags): Preferences {
