@@ -25,11 +25,7 @@ const inSimulation = (experiment: string, fact: string, reason: string): Accepte
 });
 
 export const acceptedDifferences: readonly AcceptedDifference[] = [
-  ...['a watch ended', 'a watch got 410', 'controller-manager listed again', 'scheduler listed again'].map((fact) => ({
-    experiment: 'one-way-cut',
-    fact,
-    reason: ONE_WATCH,
-  })),
+  { experiment: 'one-way-cut', fact: 'controller-manager listed again', reason: ONE_WATCH },
   inSimulation('list-storm', 'a write hung', EQUAL_SHARES),
   inSimulation('list-storm', 'controller-manager exited', EQUAL_SHARES),
   inSimulation('list-storm', 'scheduler exited', EQUAL_SHARES),
