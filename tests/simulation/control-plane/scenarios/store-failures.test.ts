@@ -91,10 +91,14 @@ it('with early-election a killed leader is replaced at once', async () => {
   expect(await until(hasNewLeader, 5)).toBeLessThan(0.5);
 });
 
-it('a leader that is stopped in order hands its leadership over', async () => {
-  const { cluster, leader, until, hasNewLeader } = await storeScenario(3);
+it('a leader that is stopped in order leads for 7 s more, and then hands its leadership over', async () => {
+  const { cluster, leader, until, hasNewLeader, advance, create } = await storeScenario(3);
   const stopped = cluster.process(leader).stop();
-  expect(await until(hasNewLeader, 5)).toBeLessThan(0.5);
+  await advance(1);
+  expect(await cluster.run(create()), 'a write goes through another member').toMatchObject({ code: 200 });
+  await advance(5.5);
+  expect(hasNewLeader()).toBe(false);
+  expect(await until(hasNewLeader, 5)).toBeLessThan(1);
   await cluster.run(stopped);
 });
 
