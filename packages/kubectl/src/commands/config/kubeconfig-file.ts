@@ -1,27 +1,18 @@
-import { mkdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
-import { dirname } from 'node:path';
+import { readFileSync, statSync } from 'node:fs';
 import { checkIsKubeconfig, decodeKubeconfig } from '@wherry/client';
-import { writeAtomically } from '@wherry/daemon';
 import { byBytes, messageOf } from '@wherry/formats';
 import { readFlagFile } from '../../command-line/read-file.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { toYaml } from '../../printers/printer.ts';
 import type { Fields, KubeconfigFile } from '../../session/kubeconfig.ts';
+import { replaceFile } from '../../session/replace-file.ts';
 
-/**
- * Replaces the file atomically, so that a concurrent reader never sees a partial one. A link to it and its mode stay.
- * @throws CommandError if it is no kubeconfig
- */
+/** @throws CommandError if the file exists, and is no kubeconfig */
 export function writeKubeconfigFile(path: string, file: KubeconfigFile): Promise<void> {
-  const existing = statSync(path, { throwIfNoEntry: false });
-  if (existing?.isFile()) {
+  if (statSync(path, { throwIfNoEntry: false })?.isFile()) {
     requireKubeconfig(path);
   }
-  // The directory gets the same mode as with kubectl.
-  mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-  const target = existing === undefined ? path : realpathSync(path);
-  const mode = existing === undefined ? 0o600 : existing.mode & 0o777;
-  return writeAtomically(target, toYaml(canonical(file)), mode);
+  return replaceFile(path, toYaml(canonical(file)), 0o600);
 }
 
 function requireKubeconfig(path: string): void {

@@ -1,7 +1,5 @@
 // Upstream: k8s.io/kubectl/pkg/cmd/kuberc.
-import { existsSync, mkdirSync, realpathSync } from 'node:fs';
-import { dirname } from 'node:path';
-import { writeAtomically } from '@wherry/daemon';
+import { existsSync } from 'node:fs';
 import { messageOf, withoutUndefined } from '@wherry/formats';
 import type { Context } from '../../command-line/context.ts';
 import { type KubercLocation, locateKuberc } from '../../command-line/kuberc-location.ts';
@@ -9,6 +7,7 @@ import { parseOutput } from '../../command-line/output-format.ts';
 import { CommandError } from '../../errors/command-error.ts';
 import { printDocument, toYaml } from '../../printers/printer.ts';
 import { PREFERENCE, type Preferences, readPreferences } from '../../session/preferences.ts';
+import { replaceFile } from '../../session/replace-file.ts';
 import { type SetFlags, withPreference } from './set.ts';
 
 const RECOMMENDED: Preferences = {
@@ -67,8 +66,7 @@ function read(path: string): Preferences {
 }
 
 async function save({ terminal }: Context, path: string, preferences: Preferences): Promise<void> {
-  mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-  await writeAtomically(existsSync(path) ? realpathSync(path) : path, toYaml(documentOf(preferences, null)), 0o644);
+  await replaceFile(path, toYaml(documentOf(preferences, null)), 0o644);
   terminal.out(`Updated ${path}`);
 }
 
